@@ -21,7 +21,10 @@ export function getQuestionPreset({ preset, question }: Scenario): Scenario | un
  * unchanged run: the preset for a library question, or else the scenario as it was opened.
  */
 export function hasBet(opened: Scenario, scenario = opened): boolean {
-  return opened.question !== undefined && !differsFromBaseline(getQuestionPreset(opened) ?? opened, scenario);
+  if (opened.question === undefined) return false;
+  const baseline = getQuestionPreset(opened) ?? opened;
+  // A shorter run may end before it shows the answer.
+  return scenario.untilMs >= baseline.untilMs && !differsFromBaseline(baseline, scenario);
 }
 
 function getStorageKey(scenario: Scenario): string | undefined {

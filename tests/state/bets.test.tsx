@@ -33,6 +33,7 @@ describe('there is no bet', () => {
   const { seed, parameters } = preset('naive');
   it.each<[string, Scenario]>([
     ['with other settings', { ...preset('naive'), parameters: { ...parameters, failureProbability: 0 } }],
+    ['on a run that is cut short', { ...preset('naive'), untilMs: preset('naive').untilMs - 1 }],
     ['with another seed', { ...preset('naive'), seed: seed + 1 }],
     ['with an action that is not offered', withActions('naive', { atMs: 650, do: 'crash', target: 'worker-1' })],
     [

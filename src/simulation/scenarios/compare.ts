@@ -37,7 +37,8 @@ export function withSeed(scenario: Scenario, seed: number): Scenario {
   return mapSides({ ...scenario, seed }, ({ seed: _, ...side }) => side);
 }
 
-function mapSides(scenario: Scenario, change: (side: Side) => Side): Scenario {
+/** Changes both sides of a comparison. Any other scenario stays as it is. */
+export function mapSides(scenario: Scenario, change: (side: Side) => Side): Scenario {
   const { compare } = scenario;
   if (compare === undefined) return scenario;
   return { ...scenario, compare: { first: change(compare.first), second: change(compare.second) } };

@@ -13,7 +13,7 @@ import {
   refuseUnknownScenario,
   type SplitLink,
 } from './linkFormat.ts';
-import { diffFromPreset } from './scenario.ts';
+import { diffFromPreset, endingAt } from './scenario.ts';
 import { checkScenario } from './schema.ts';
 import { areComparable, sideBySide } from './sideBySide.ts';
 import type { Checked, Parameters, Problem, Scenario } from './types.ts';
@@ -68,7 +68,8 @@ function readReadableForm(keys: ReadonlyMap<string, string>, catalogue: Catalogu
   if (!actions.ok) return actions;
   const base = keys.has('vs') ? compareWithPreset(preset.value, keys.get('vs')!, catalogue) : preset;
   if (!base.ok) return base;
-  const changed = withChanges(base.value, parameters.value, seed.value);
+  const inherited = until === undefined ? base.value : endingAt(base.value, Number(until));
+  const changed = withChanges(inherited, parameters.value, seed.value);
   return accept({
     format: 1,
     preset: s,

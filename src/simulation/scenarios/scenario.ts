@@ -1,6 +1,7 @@
 import { msToMicros } from '../kernel/time.ts';
 import type { Json, Parameters, ScriptEntry } from '../kernel/types.ts';
 import { canonicalScenario } from './canonical.ts';
+import { mapSides } from './compare.ts';
 import { isList, type JsonObject, sortedJson } from './json.ts';
 import { SCENARIO_KEYS } from './keys.ts';
 import type { Scenario, ScenarioEntry, World } from './types.ts';
@@ -73,11 +74,14 @@ export function exportScenario(scenario: Scenario, world: World, preset?: Scenar
 
 /** Changes the end of a run, dropping everything scheduled after it. */
 export function endingAt(scenario: Scenario, untilMs: number): Scenario {
-  const { stops, opensAtMs, expects, ...rest } = scenario;
+  const truncate = (script: readonly ScenarioEntry[]) => script.filter((entry) => entry.atMs <= untilMs);
+  const { stops, opensAtMs, expects, ...rest } = mapSides(scenario, (side) =>
+    side.script === undefined ? side : { ...side, script: truncate(side.script) },
+  );
   return {
     ...rest,
     untilMs,
-    script: scenario.script.filter((entry) => entry.atMs <= untilMs),
+    script: truncate(scenario.script),
     ...(stops && { stops: stops.filter(({ when }) => !('atMs' in when) || when.atMs <= untilMs) }),
     ...(opensAtMs !== undefined && opensAtMs <= untilMs && { opensAtMs }),
     ...(expects && {

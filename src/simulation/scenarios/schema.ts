@@ -8,7 +8,7 @@ import { isJsonObject, type JsonObject } from './json.ts';
 import { SCENARIO_KEYS } from './keys.ts';
 import { fillParameters } from './parameters.ts';
 import { plainCopy } from './plainCopy.ts';
-import { withRemovedFields } from './scenario.ts';
+import { endingAt, withRemovedFields } from './scenario.ts';
 import { checkChange, checkCommand, checkProcessCount, checkScript } from './scriptValidation.ts';
 import { checkShape, type ParsedScenario } from './shape.ts';
 import { areComparable, sideBySide } from './sideBySide.ts';
@@ -69,8 +69,10 @@ function mergeWithPreset(input: JsonObject, catalogue: Catalogue): Checked<JsonO
     const expected = `expected ${preset.value.world}, the world of the scenario ${preset.value.preset}`;
     return refuse('world', `world is ${describeValue(given.world)}: ${expected}`);
   }
+  // What the preset schedules after the given end is dropped. The input's own times are validated instead.
+  const base = typeof given.untilMs === 'number' ? endingAt(preset.value, given.untilMs) : preset.value;
   const inherited: { [key: string]: Json } = {};
-  for (const [key, value] of Object.entries(preset.value)) {
+  for (const [key, value] of Object.entries(base)) {
     if (input[key] !== null || !isOptional(key)) inherited[key] = value;
   }
   const parameters = isJsonObject(given.parameters)
@@ -123,8 +125,11 @@ function checkComparison(
     if (!base.ok) return refused('preset', base.problem.sentence);
     if (!areComparable(scenario, base.value))
       return refused('preset', `${preset} has another world or another start: expected a scenario that has the same`);
-    const run = getSideScenario({ ...base.value, compare: { ...compare, [name]: side } }, name);
-    const checked = checkChange(world, { ...run, untilMs: scenario.untilMs });
+    const run = getSideScenario(
+      { ...endingAt(base.value, scenario.untilMs), compare: { ...compare, [name]: side } },
+      name,
+    );
+    const checked = checkChange(world, run);
     if (!checked.ok) return refused(checked.problem.where, checked.problem.sentence);
     runs.push(run);
   }

@@ -134,11 +134,15 @@ const judgePoisonInBatch: Judge = (get) => {
 
 const judgeDeploy: Judge = (get) => {
   const hasFailed = get('interrupted') > 0;
-  const summary = hasFailed ? 'The job was cut off, and has to start again.' : 'The job ended within the grace period.';
+  const fate =
+    get('lost') > 0
+      ? 'It is lost, unless you use a reliable fetch, which keeps a job until it is done.'
+      : 'It starts again if its queue still has it.';
+  const summary = hasFailed ? 'The job was cut off.' : 'The job ended within the grace period.';
   return {
     hasFailed,
     title: hasFailed ? 'The deploy kills the job' : 'The deploy waits for the job',
-    text: summary,
+    text: hasFailed ? `${summary} ${fate}` : summary,
     evidence: lanes('process', summary, ['crash', 'down', 'work', 'failedWork']),
     failure: FAILURES.killedMidJob,
     code: FIX_CODES.longerGracePeriod,

@@ -66,6 +66,11 @@ type Shutdown = {
   readonly sigtermAtMs: number;
   /** Sidekiq's timeout ends the job before the grace period does. */
   readonly isEndedBySidekiq: boolean;
+  /**
+   * SIGKILL comes before Sidekiq's timeout. Sidekiq removes a job from Redis when it fetches it (lib/sidekiq/fetch.rb),
+   * and pushes it back only at that timeout (`hard_shutdown` in lib/sidekiq/manager.rb).
+   */
+  readonly losesJobs: boolean;
   /** The time that the last job has. */
   readonly drainMs: number;
 };
@@ -79,7 +84,9 @@ function getShutdown(settings: PodSettings, facts: Facts): Shutdown {
   const timeoutAtMs = facts.waitsForJobs ? Infinity : sigtermAtMs + (shutdownTimeoutMs ?? Infinity);
   const graceMs = getGraceMs(settings);
   const drainMs = Math.max(0, Math.min(graceMs, timeoutAtMs) - lastJobAtMs);
-  return { lastJobAtMs, sigtermAtMs, isEndedBySidekiq: timeoutAtMs < graceMs, drainMs };
+  const isEndedBySidekiq = timeoutAtMs < graceMs;
+  const losesJobs = shutdownTimeoutMs !== undefined && !isEndedBySidekiq;
+  return { lastJobAtMs, sigtermAtMs, isEndedBySidekiq, losesJobs, drainMs };
 }
 
 /** Raises what is too short for the longest job. The grace period must also outlast Sidekiq's timeout. */
@@ -87,8 +94,11 @@ function raiseLimits(setup: Setup<PodSettings>, facts: Facts): PodSettings {
   const { preStopMs, shutdownTimeoutMs, longestMs } = setup;
   const { lastJobAtMs, sigtermAtMs } = getShutdown(setup, facts);
   const enoughMs = ceilToSeconds(HEADROOM * longestMs);
-  if (shutdownTimeoutMs === undefined || facts.waitsForJobs)
-    return { preStopMs, gracePeriodMs: lastJobAtMs + enoughMs };
+  if (shutdownTimeoutMs === undefined) return { preStopMs, gracePeriodMs: lastJobAtMs + enoughMs };
+  if (facts.waitsForJobs) {
+    const exitAtMs = sigtermAtMs + shutdownTimeoutMs + SIDEKIQ_EXIT_MS;
+    return { preStopMs, gracePeriodMs: Math.max(lastJobAtMs + enoughMs, exitAtMs) };
+  }
   const timeoutMs = sigtermAtMs - lastJobAtMs + shutdownTimeoutMs > longestMs ? shutdownTimeoutMs : enoughMs;
   const gracePeriodMs = Math.max(setup.gracePeriodMs, sigtermAtMs + timeoutMs + SIDEKIQ_EXIT_MS);
   return { preStopMs, shutdownTimeoutMs: timeoutMs, gracePeriodMs };
@@ -99,7 +109,7 @@ const killedJob: ConfigProblem<PodSettings> = {
   title: 'A deploy kills a running job',
   failure: FAILURES.killedMidJob,
   createReplay(setup, _, facts) {
-    const { drainMs } = getShutdown(setup, facts);
+    const { drainMs, losesJobs } = getShutdown(setup, facts);
     return {
       world: 'work-queue',
       ...REPLAY_TEXTS.deploy,
@@ -109,6 +119,7 @@ const killedJob: ConfigProblem<PodSettings> = {
       tickMs: 3_000,
       parameters: {
         gracePeriodMs: Math.max(1, drainMs),
+        ...(losesJobs && { retryStrategy: 'none' }),
         processingMs: setup.longestMs,
         visibilityTimeoutMs: VISIBILITY_TIMEOUT_MS,
         heartbeatMs: VISIBILITY_TIMEOUT_MS / 2,
@@ -118,7 +129,8 @@ const killedJob: ConfigProblem<PodSettings> = {
         linkMs: LINK_MS,
         storeLinkMs: LINK_MS,
       },
-      script: [{ atMs: DEPLOY_AT_MS, do: 'deploy' }],
+      // Deleting the job first delays its start by a round trip.
+      script: [{ atMs: DEPLOY_AT_MS + (losesJobs ? 2 * LINK_MS : 0), do: 'deploy' }],
     };
   },
   getCandidates(setup, _, facts) {
@@ -144,6 +156,14 @@ function describeLimit(settings: PodSettings, shutdown: Shutdown): string {
   return `${hook} ${time(lastJobAtMs)} of the grace period’s ${grace}, which leaves ${time(drainMs)}`;
 }
 
+const JOB_IS_LOST = 'is lost, unless you use a reliable fetch, such as Sidekiq Pro’s super_fetch';
+
+function describeFate({ losesJobs, isEndedBySidekiq }: Shutdown): string {
+  if (losesJobs) return `It ${JOB_IS_LOST}.`;
+  if (isEndedBySidekiq) return 'Sidekiq pushes it back, and it starts again.';
+  return 'It starts again if its queue still has it.';
+}
+
 const drainLimit: ConfigRule<PodSettings> = {
   title: killedJob.title,
   judge({ values, facts, jobs }) {
@@ -161,8 +181,45 @@ const drainLimit: ConfigRule<PodSettings> = {
       describeWork: ({ longestMs }) => `Your longest job takes ${time(longestMs)}`,
       rule: 'A job must end before its pod is killed',
       problem: killedJob,
-      consequence: `A job that begins just before ${signal} is cut off, and has to start again.${aboutReplay}`,
+      consequence: `A job that begins just before ${signal} is cut off. ${describeFate(shutdown)}${aboutReplay}`,
     });
+  },
+};
+
+const killedSidekiq: ConfigProblem<PodSettings> = {
+  id: 'sidekiq-outlasts-grace',
+  title: 'Sidekiq is killed before it pushes its jobs back',
+  failure: FAILURES.killedMidJob,
+  getCandidates(setup, _, facts) {
+    const shutdownTimeoutMs = getGraceMs(setup) - getShutdown(setup, facts).sigtermAtMs - SIDEKIQ_EXIT_MS;
+    const longerGrace = {
+      changes: raiseLimits(setup, facts),
+      note: 'A deploy can then take longer.',
+      code: FIX_CODES.longerGracePeriod,
+    };
+    // A hook that waits for the jobs holds back SIGTERM, so no timeout is short enough.
+    if (facts.waitsForJobs) return [longerGrace];
+    return [
+      longerGrace,
+      { changes: { shutdownTimeoutMs }, note: 'A job that needs longer is then pushed back, and starts again.' },
+    ];
+  },
+};
+
+/** It ignores the job time, because one unusually slow job is enough to lose work. */
+const sidekiqTimeout: ConfigRule<PodSettings> = {
+  judge({ values, facts }) {
+    const { shutdownTimeoutMs } = values;
+    if (shutdownTimeoutMs === undefined) return undefined;
+    const { sigtermAtMs } = getShutdown(values, facts);
+    const graceMs = getGraceMs(values);
+    if (sigtermAtMs + shutdownTimeoutMs < graceMs) return undefined;
+    const hook = sigtermAtMs > 0 ? `, which the preStop hook delays by ${time(sigtermAtMs)}` : '';
+    return {
+      problem: killedSidekiq,
+      threshold: 'Breaks whenever a job outlasts the grace period.',
+      explanation: `Sidekiq pushes unfinished jobs back ${time(shutdownTimeoutMs)} after SIGTERM${hook}, but the grace period is ${time(graceMs)}. A job that is still running at SIGKILL ${JOB_IS_LOST}.`,
+    };
   },
 };
 
@@ -219,6 +276,7 @@ export const kubernetes: StackCheck<PodSettings> = {
       },
     ),
     drainLimit,
+    sidekiqTimeout,
   ],
   describeAssumptions,
   getNotes: ({ shutdownTimeoutMs }, { waitsForJobs }) =>

@@ -68,7 +68,7 @@ export const fixTexts = {
     name: 'Raise the grace period',
     steps: 'The deploy that raises it still stops the old workers with the old value, so let their jobs finish first.',
     price:
-      'Deploys and scale-ins take longer, and a crash still interrupts the job. Raise your framework’s own shutdown timeout too.',
+      'Deploys and scale-ins take longer, and a crash still interrupts the job. Raise your framework’s own shutdown timeout too, but keep it below what a preStop hook leaves of the grace period. Otherwise SIGKILL comes first, and the job can be lost.',
     recipe: 'graceful-shutdown',
     shows: ['terminationGracePeriodSeconds: 60'],
   },

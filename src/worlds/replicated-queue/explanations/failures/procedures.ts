@@ -30,7 +30,7 @@ export const procedures = {
     name: 'Or restore a snapshot into a new cluster',
     steps: [
       'Under Kubernetes, stop the API servers first.',
-      'If an etcd member survives, take the snapshot from it with `etcdctl snapshot save` before you stop it. If that times out, stop the member, copy its `member/snap/db`, and restore that with `--skip-hash-check`. That file can lack the newest writes.',
+      'If an etcd member survives, take the snapshot from it with `etcdctl --command-timeout=5m snapshot save backup.db` before you stop it. Allow enough time to copy the database. Without that flag, the command can wait for ever. If it fails or times out, stop the member, copy its `member/snap/db`, and restore that with `--skip-hash-check`. That file can lack the newest writes.',
       'Stop all old members, and keep their data directories.',
       'In etcd, restore every member from the same file into a new data directory, with `etcdutl snapshot restore`. Give it that member’s `--name`, `--data-dir` and `--initial-advertise-peer-urls`, and the same `--initial-cluster` and new `--initial-cluster-token` for all. Without these flags, each member becomes a cluster of its own. Under Kubernetes, add `--bump-revision 1000000000 --mark-compacted`, or the controllers go on with outdated caches.',
       'Start the members on the new directories. Vault needs the unseal keys or the key service that belong to the snapshot.',

@@ -28,9 +28,18 @@ export type ErrorText = {
   readonly text: string;
   /** The URL of the file or page that shows the text, or else where it was seen. */
   readonly source: string;
-  /** Other causes, or healthy systems, give it too. */
-  readonly isAmbiguous?: true;
-};
+} & (
+  | {
+      /** Why only this failure gives the text, in one sentence. Without it, the search is never sure of the text. */
+      readonly certainBecause: string;
+      readonly isGeneric?: undefined;
+    }
+  | {
+      readonly certainBecause?: undefined;
+      /** It is just as typical of other failures, or of healthy systems, so it ranks below other texts. */
+      readonly isGeneric?: true;
+    }
+);
 
 /** How somebody who doesn't know the cause yet recognises a failure. */
 type Recognition = {

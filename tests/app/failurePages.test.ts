@@ -94,11 +94,11 @@ describe('error texts', () => {
     expect(links.filter((link) => !/\/(issues|pull)\/\d+$|\/blob\/[0-9a-f]{7,40}\/./.test(link))).toEqual([]);
   });
 
-  test('one that several pages have is ambiguous on each', () => {
+  test('one that several pages have is generic on each', () => {
     const shared = failurePages.flatMap(({ errorTexts }) =>
       errorTexts.filter(({ text }) => findPagesWith(text).length > 1),
     );
-    expect(shared.filter(({ isAmbiguous }) => !isAmbiguous)).toEqual([]);
+    expect(shared.filter(({ isGeneric }) => !isGeneric)).toEqual([]);
   });
 
   test.each([

@@ -99,7 +99,10 @@ describe('a page', () => {
     open('#/failures/work-queue/visibility-too-short');
     const getRow = (text: string) => within(getSection('Error texts')).getByText(text).closest('li');
     expect(getRow('MaxDeliveryCountExceeded')).toHaveTextContent('Other causes give this text too.');
-    expect(getRow('MessageLockLost')).not.toHaveTextContent('Other causes');
+    expect(getRow('MessageLockLost')).toHaveTextContent('Other causes give this text too.');
+    const certain = getRow('Queue visibility timeout: … seconds is less than Function timeout');
+    expect(certain).toHaveTextContent('It comes from comparing two settings');
+    expect(certain).not.toHaveTextContent('Other causes');
   });
 
   test('without a simulation says so, and links the nearest scenario', () => {

@@ -332,13 +332,14 @@ describe('the results', () => {
     expect(findFirst('AmazonSQSException: The receipt handle has expired.')).toMatchObject({
       href: '#/failures/work-queue/visibility-too-short',
       kind: 'Work is done twice',
-      quote: { text: 'The receipt handle has expired', isAmbiguous: false },
+      quote: { text: 'The receipt handle has expired', isAmbiguous: true },
     });
     expect(findFirst('noisy tenant')).toMatchObject({
       about:
         'One tenant fills a shared queue, which delivers in order of arrival. Every other tenant’s jobs wait behind that backlog.',
       sign: 'Most of the waiting jobs belong to one tenant.',
     });
+    expect(findFirst('deadlock detected')?.quote).toEqual({ text: 'deadlock detected', isAmbiguous: false });
     expect(findFirst('read ECONNRESET')?.quote).toEqual({ text: 'ECONNRESET', isAmbiguous: true });
   });
 

@@ -164,10 +164,11 @@ describe('an exact answer', () => {
     ['a merged entry’s name', 'Slow disk causes elections', 'disk-stall-elections'],
     ['a text after an escaped line break', '{"error":"failed\\ndeadlock detected"}', 'deadlock'],
     ['a text with varying parts', 'QueuePool limit of size 30 overflow 20 reached', 'pool-exhausted'],
+    ['a text beside a generic one', 'ECONNRESET, and then deadlock detected', 'deadlock'],
     [
-      'a text that contains an ambiguous one',
-      'etcdserver: request timed out, possibly due to previous leader failure',
-      'election-gap',
+      'a text beside a longer one of its page',
+      'The timeout period elapsed prior to obtaining a connection from the pool. sorry, too many clients already',
+      'pool-exhausted',
     ],
   ])('is given for %s', (_, query, id) => {
     expect([isExact(query), searchFailures(query)[0]]).toEqual([true, id]);
@@ -178,19 +179,49 @@ describe('an exact answer', () => {
     ['the texts of two pages', 'deadlock detected, and later: The connection pool has been exhausted'],
     ['a name of two pages', 'Poison message'],
     ['an alias', 'CrashLoopBackOff'],
-    ['a text below a named page', 'import log OOMKilled'],
+    ['a text below a named page', 'import log 40P01'],
     ['a key', 'max.poll.interval.ms'],
     ['a fragment', 'request timed out after'],
     ['a text that is a fragment of another page’s', 'probe failed: context deadline exceeded'],
     ['a text that overlaps another page’s', 'Startup probe failed: context deadline exceeded'],
-    ['a part of a longer name', 'NotOOMKilled'],
+    ['a part of a longer name', 'NotBrokenCircuitException'],
     ['a class name’s words in a sentence', 'relation "users" does not exist'],
-    ['parts in the wrong order', 'with higher epoch, said the new receiver'],
-    ['parts from two log lines', 'Liveness probe failed: statuscode: 503 Readiness probe failed: connection refused'],
+    ['parts in the wrong order', 'overflow 20 reached, said QueuePool limit of size 30'],
+    ['parts from two log lines', 'Terminating pod. Readiness probe failed: 8 busy threads'],
     ['a text that a missing permission gives too', 'Failed to update lock: leases "x" is forbidden'],
-    ['parts that are far apart', `New receiver ${'qqq '.repeat(50)} with higher epoch`],
+    ['parts that are far apart', `Terminating ${'qqq '.repeat(50)} busy threads`],
   ])('is not given for %s', (_, query) => {
     expect(isExact(query)).toBe(false);
+  });
+});
+
+describe('a text with several causes', () => {
+  it.each([
+    ['etcdserver: leader changed', 'election-gap'],
+    ['etcdserver: request timed out, possibly due to previous leader failure', 'election-gap'],
+    ['Member c-1 in group shop has failed, removing it from the group', 'crash-detection'],
+    ['Preparing to rebalance group shop (reason: removing member c-1 on heartbeat expiration)', 'crash-detection'],
+    ['failed to contact quorum of nodes, stepping down', 'no-quorum'],
+    ['Election timeout reached, restarting election', 'no-quorum'],
+    ['stepped down to follower since quorum is not active', 'no-quorum'],
+    ['Task timed out after 3.00 seconds', 'job-timeout-too-short'],
+    ['Liveness probe failed: Get "/health": context deadline exceeded', 'liveness-kills-busy'],
+    ['the consumer is not part of an active group', 'max-poll-exceeded'],
+    ['Commit cannot be completed since the group has already rebalanced', 'max-poll-exceeded'],
+    ['DbUpdateConcurrencyException', 'write-conflicts'],
+    ['StaleObjectStateException', 'write-conflicts'],
+    ['Message could not be consumed after 10 delivery attempts', 'dead-lettered-poison'],
+    ['job stalled more than allowable limit', 'too-few-attempts'],
+    ['The lease ID specified did not match the lease ID for the blob', 'zombie-leader'],
+  ])('“%s” finds %s first, without certainty', (query, id) => {
+    expect([isExact(query), searchFailures(query)[0]]).toEqual([false, id]);
+  });
+
+  it('is any text that gives no reason for certainty', () => {
+    const wrong = failurePages
+      .flatMap(({ errorTexts }) => errorTexts)
+      .filter(({ text, certainBecause }) => isExact(text.replaceAll('…', '5')) !== (certainBecause !== undefined));
+    expect(wrong.map(({ text }) => text)).toEqual([]);
   });
 });
 

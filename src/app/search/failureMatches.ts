@@ -9,8 +9,8 @@ import { getContentWords, normalize } from './query.ts';
 const MIN_FRAGMENT_PARTS = 3;
 const COMPOUND_KEY = /[a-z][A-Z]|[a-z][._-]\w/;
 
-/** How much a match says about the cause. */
-const STRENGTH = { fragment: 0, ambiguous: 1, similar: 2, distinctive: 3 } as const;
+/** How a match ranks. Even a distinctive text may have other causes. */
+const STRENGTH = { fragment: 0, generic: 1, similar: 2, distinctive: 3 } as const;
 
 /** An error text or key, as the page has it. */
 export type Quote = { readonly text: string; readonly isAmbiguous: boolean };
@@ -26,9 +26,10 @@ export type Match = {
 };
 
 const ERROR_TEXTS = failurePages.flatMap((page) =>
-  page.errorTexts.map(({ text, isAmbiguous = false }) => ({
+  page.errorTexts.map(({ text, certainBecause, isGeneric }) => ({
     page,
-    quote: { text, isAmbiguous },
+    isGeneric,
+    quote: { text, isAmbiguous: certainBecause === undefined },
     phrases: new Phrases(text),
   })),
 );
@@ -45,15 +46,13 @@ export function findMatches(query: Phrases): readonly Match[] {
   return matches.map((match) => (isPartOfLongerMatch(match, matches) ? weaken(match) : match));
 }
 
-/** Whether the query identifies this page: it has a distinctive match, and no other page's match casts doubt on it. */
+/** Whether a match identifies its page: it is distinctive, has one cause, and no other page's match casts doubt on it. */
 export function isCertain(match: Match, matches: readonly Match[]): boolean {
+  if (match.strength !== STRENGTH.distinctive || match.quote?.isAmbiguous) return false;
   // Another text in the place of an ellipsis means that the parts around it come from different log lines.
   const isOwnPart = (other: Match) => isInside(other, match) && getLetters(match).includes(getLetters(other));
-  const isRival = (other: Match) =>
-    other.strength > STRENGTH.ambiguous || (overlaps(other, match) && !isOwnPart(other));
-  return (
-    match.strength === STRENGTH.distinctive && !matches.some((other) => other.page !== match.page && isRival(other))
-  );
+  const isRival = (other: Match) => other.strength > STRENGTH.generic || (overlaps(other, match) && !isOwnPart(other));
+  return !matches.some((other) => other.page !== match.page && isRival(other));
 }
 
 const getLetters = ({ quote, page }: Match): string => normalize(quote?.text ?? page.title);
@@ -61,11 +60,11 @@ const getLetters = ({ quote, page }: Match): string => normalize(quote?.text ?? 
 const getWholeSpan = ({ text }: Phrases): Span => ({ start: 0, end: text.length });
 
 function matchErrorTexts(query: Phrases): readonly Match[] {
-  return ERROR_TEXTS.flatMap(({ page, quote }) => {
+  return ERROR_TEXTS.flatMap(({ page, quote, isGeneric }) => {
     const spans = findErrorText(quote.text, query);
     if (spans.length === 0) return [];
     const bySpelling = spans.some(({ isVerbatim }) => isVerbatim) ? STRENGTH.distinctive : STRENGTH.similar;
-    const strength = quote.isAmbiguous ? STRENGTH.ambiguous : bySpelling;
+    const strength = isGeneric ? STRENGTH.generic : bySpelling;
     return { page, quote, spans, strength, length: normalize(quote.text).length };
   });
 }
@@ -96,7 +95,7 @@ function matchKeys(page: Page, query: Phrases, normalized: string): readonly Mat
     page,
     quote: { text, isAmbiguous: false },
     spans: [],
-    strength: STRENGTH.ambiguous,
+    strength: STRENGTH.generic,
     length: normalize(text).length,
   }));
 }
@@ -105,7 +104,7 @@ function matchKeys(page: Page, query: Phrases, normalized: string): readonly Mat
 const isPartOfLongerMatch = (match: Match, matches: readonly Match[]): boolean =>
   matches.some((other) => other.page !== match.page && isInside(match, other));
 
-const weaken = (match: Match): Match => ({ ...match, strength: Math.min(match.strength, STRENGTH.ambiguous) });
+const weaken = (match: Match): Match => ({ ...match, strength: Math.min(match.strength, STRENGTH.generic) });
 
 const isInside = (inner: Match, outer: Match): boolean =>
   inner.spans.length > 0 &&

@@ -9,7 +9,7 @@ export type FailureHit = { readonly page: Page; readonly quote: Quote | undefine
 
 export type FailureAnswer = {
   readonly hits: readonly FailureHit[];
-  /** The first page is the only one with a distinctive error text or name that the query contains. */
+  /** The query is the first page's name, or has an error text that only its failure gives. */
   readonly isExact: boolean;
 };
 
@@ -20,9 +20,10 @@ export function searchFailures(query: Phrases, isStackTrace = false): FailureAns
   const getScore = (page: Page) => scores.get(page) ?? 0;
   const matches = findMatches(query).toSorted((a, b) => compareMatches(a, b) || getScore(b.page) - getScore(a.page));
   const pages = new Set([...matches, ...scored.filter(({ fits }) => fits)].map(({ page }) => page));
-  const findQuote = (page: Page) => matches.find((match) => match.page === page && match.quote)?.quote;
+  const certain = matches.filter((match) => isCertain(match, matches));
+  const findQuote = (page: Page) => [...certain, ...matches].find((match) => match.page === page && match.quote)?.quote;
   return {
     hits: [...pages].slice(0, MAX_PAGES).map((page) => ({ page, quote: findQuote(page) })),
-    isExact: matches.length > 0 && isCertain(matches[0]!, matches),
+    isExact: certain.length > 0,
   };
 }

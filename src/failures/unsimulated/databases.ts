@@ -116,13 +116,26 @@ export const databases: UnsimulatedFailures = {
       'Two batch updates or transfers block each other, and the database aborts one',
     ],
     errorTexts: [
-      { text: 'deadlock detected', source: 'seen on PostgreSQL 18.6' },
-      { text: '40P01', source: 'seen on PostgreSQL 18.6' },
-      { text: 'has been chosen as the deadlock victim', source: 'SQL Server’s documentation of error 1205' },
+      {
+        text: 'deadlock detected',
+        source: 'seen on PostgreSQL 18.6',
+        certainBecause: 'The database has found transactions that wait for each other.',
+      },
+      {
+        text: '40P01',
+        source: 'seen on PostgreSQL 18.6',
+        certainBecause: 'The database has found transactions that wait for each other.',
+      },
+      {
+        text: 'has been chosen as the deadlock victim',
+        source: 'SQL Server’s documentation of error 1205',
+        certainBecause: 'The database has found transactions that wait for each other.',
+      },
       {
         text: 'Deadlock found when trying to get lock',
         source:
           'https://github.com/mysql/mysql-connector-j/blob/cf2917ea/src/main/core-api/java/com/mysql/cj/exceptions/MysqlErrorNumbers.java#L2035',
+        certainBecause: 'The database has found transactions that wait for each other.',
       },
     ],
     page: {
@@ -155,19 +168,29 @@ export const databases: UnsimulatedFailures = {
       {
         text: 'The connection pool has been exhausted',
         source: 'https://github.com/npgsql/npgsql/blob/3cb5804b7/src/Npgsql/PoolingDataSource.cs#L177',
+        certainBecause: 'The pool reports that it has reached its size limit.',
       },
       {
         text: 'Connection is not available, request timed out after',
         source:
           'https://github.com/brettwooldridge/HikariCP/blob/604d7d58/src/main/java/com/zaxxer/hikari/pool/HikariPool.java#L705',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'QueuePool limit of size … overflow … reached',
         source: 'https://github.com/sqlalchemy/sqlalchemy/blob/f35da7e2b9/lib/sqlalchemy/pool/impl.py#L166',
+        certainBecause: 'The pool reports that it has reached its size limit.',
       },
-      { text: 'sorry, too many clients already', source: 'seen on PostgreSQL 18.6' },
-      { text: 'remaining connection slots are reserved', source: 'PostgreSQL 18.6' },
+      {
+        text: 'sorry, too many clients already',
+        source: 'seen on PostgreSQL 18.6',
+        certainBecause: 'The database reports that it has reached its connection limit.',
+      },
+      {
+        text: 'remaining connection slots are reserved',
+        source: 'PostgreSQL 18.6',
+        certainBecause: 'The database reports that it has reached its connection limit.',
+      },
     ],
     page: {
       group: 'errors',

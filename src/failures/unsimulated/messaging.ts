@@ -12,17 +12,18 @@ export const messaging: UnsimulatedFailures = {
       {
         text: 'Producer terminating with … still in queue or transit',
         source: 'https://github.com/confluentinc/librdkafka/blob/4c3b017c3/src/rdkafka.c#L1188',
+        certainBecause: 'The client counts the unconfirmed messages that it abandons.',
       },
       {
         text: 'Local: Message timed out',
         source: 'https://github.com/confluentinc/librdkafka/blob/4c3b017c3/src/rdkafka.c#L444',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Expiring … record(s) for … ms has passed since batch creation',
         source:
           'https://github.com/apache/kafka/blob/1eb7644349c/clients/src/main/java/org/apache/kafka/clients/producer/internals/Sender.java#L425',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {

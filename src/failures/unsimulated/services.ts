@@ -18,15 +18,15 @@ export const services: UnsimulatedFailures = {
         text: 'The last packet successfully received from the server was',
         source:
           'https://github.com/mysql/mysql-connector-j/blob/cf2917ea/src/main/resources/com/mysql/cj/LocalizedErrorMessages.properties#L697',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Exception while reading from stream',
         source: 'https://github.com/npgsql/npgsql/blob/3cb5804b7/src/Npgsql/Internal/NpgsqlReadBuffer.cs#L185',
-        isAmbiguous: true,
+        isGeneric: true,
       },
-      { text: 'ECONNRESET', source: 'seen on Node 20', isAmbiguous: true },
-      { text: 'Connection reset by peer', source: 'the C library’s text for `ECONNRESET`', isAmbiguous: true },
+      { text: 'ECONNRESET', source: 'seen on Node 20', isGeneric: true },
+      { text: 'Connection reset by peer', source: 'the C library’s text for `ECONNRESET`', isGeneric: true },
     ],
     page: {
       group: 'errors',
@@ -63,10 +63,10 @@ export const services: UnsimulatedFailures = {
       {
         text: 'upstream prematurely closed connection',
         source: 'https://github.com/nginx/nginx/blob/3f6f7824d/src/http/ngx_http_upstream.c#L2549',
-        isAmbiguous: true,
+        isGeneric: true,
       },
-      { text: 'socket hang up', source: 'seen on Node 20', isAmbiguous: true },
-      { text: 'ECONNRESET', source: 'seen on Node 20', isAmbiguous: true },
+      { text: 'socket hang up', source: 'seen on Node 20', isGeneric: true },
+      { text: 'ECONNRESET', source: 'seen on Node 20', isGeneric: true },
     ],
     page: {
       group: 'errors',
@@ -93,16 +93,19 @@ export const services: UnsimulatedFailures = {
         text: 'The circuit is now open and is not allowing calls',
         source:
           'https://github.com/App-vNext/Polly/blob/173d6d1d/src/Polly.Core/CircuitBreaker/BrokenCircuitException.cs#L15',
+        certainBecause: 'The circuit breaker reports its own state.',
       },
       {
         text: 'BrokenCircuitException',
         source:
           'https://github.com/App-vNext/Polly/blob/173d6d1d/src/Polly.Core/CircuitBreaker/BrokenCircuitException.cs#L15',
+        certainBecause: 'The circuit breaker reports its own state.',
       },
       {
         text: 'is OPEN and does not permit further calls',
         source:
           'https://github.com/resilience4j/resilience4j/blob/1759cbd424aeace50a0cc87af883882c90045571/resilience4j-circuitbreaker/src/main/java/io/github/resilience4j/circuitbreaker/CallNotPermittedException.java',
+        certainBecause: 'The circuit breaker reports its own state.',
       },
       {
         text: 'CallNotPermittedException',
@@ -140,16 +143,17 @@ export const services: UnsimulatedFailures = {
       {
         text: 'Memory cgroup out of memory',
         source: 'https://github.com/torvalds/linux/blob/82c1388f1d80463287f6d2e4a1afbdbe4e3b536f/mm/oom_kill.c',
+        certainBecause: 'The kernel names a cgroup’s memory limit as its reason.',
       },
       {
         text: 'Worker exited prematurely: signal 9 (SIGKILL)',
         source: 'https://github.com/celery/billiard/blob/bd2f803/billiard/pool.py#L1266',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'WorkerLostError',
         source: 'https://github.com/celery/billiard/blob/bd2f803/billiard/pool.py#L1266',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {
@@ -175,13 +179,13 @@ export const services: UnsimulatedFailures = {
     ],
     errorTexts: [
       { text: 'failed startup probe, will be restarted', source: 'kubelet 1.34.3' },
-      { text: 'Startup probe failed', source: 'kubelet 1.34.3', isAmbiguous: true },
+      { text: 'Startup probe failed', source: 'kubelet 1.34.3', isGeneric: true },
       {
         text: 'Liveness probe failed: … connection refused',
         source: 'kubelet 1.34.3, and the system’s error text',
       },
-      { text: 'failed liveness probe, will be restarted', source: 'kubelet 1.34.3', isAmbiguous: true },
-      { text: 'Back-off restarting failed container', source: 'kubelet 1.34.3', isAmbiguous: true },
+      { text: 'failed liveness probe, will be restarted', source: 'kubelet 1.34.3', isGeneric: true },
+      { text: 'Back-off restarting failed container', source: 'kubelet 1.34.3', isGeneric: true },
     ],
     page: {
       group: 'restarts',

@@ -111,13 +111,13 @@ function Neighbours({ ids }: { readonly ids: readonly PageId[] }) {
   );
 }
 
-function ErrorRow({ text, source, isAmbiguous }: ErrorText) {
+function ErrorRow({ text, source, certainBecause }: ErrorText) {
   const isLink = source.startsWith('https:');
   return (
     <li>
       <div>
         <code translate="no">{text}</code>
-        {isAmbiguous && <p className={page.muted}>Other causes give this text too.</p>}
+        <p className={page.muted}>{certainBecause ?? 'Other causes give this text too.'}</p>
         {!isLink && <p className={page.muted}>Source: {renderInlineCode(source)}</p>}
       </div>
       {isLink && (

@@ -115,6 +115,7 @@ export const delays = {
       {
         text: 'the desired replica count is more than the maximum replica count',
         source: 'https://github.com/kubernetes/kubernetes/issues/79773',
+        certainBecause: 'The autoscaler names the limit that it has reached.',
       },
     ],
     page: {

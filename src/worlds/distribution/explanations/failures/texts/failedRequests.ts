@@ -16,7 +16,7 @@ export const failedRequests = {
       {
         text: 'connect() failed (111: Connection refused) while connecting to upstream',
         source: 'https://github.com/nginx/docker-nginx/issues/283',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     settings: ['preStopMs'],
@@ -110,7 +110,7 @@ export const failedRequests = {
         text: 'no live upstreams while connecting to upstream',
         source:
           'https://github.com/nginx/nginx/blob/0123ee3adfd63955819ca02fbe62bb0f42db84ef/src/http/ngx_http_upstream.c',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {
@@ -145,23 +145,23 @@ export const failedRequests = {
         text: 'Readiness probe failed',
         source:
           'https://github.com/kubernetes/kubernetes/blob/0048eae8ebd4311f66de786f24ae56ec97bc0040/pkg/kubelet/prober/prober.go',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'probe failed: … context deadline exceeded',
         source: 'https://github.com/kubernetes/kubernetes/issues/115469',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'failed_to_pick_backend',
         source: 'https://github.com/datacommonsorg/website/pull/6624',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'no live upstreams while connecting to upstream',
         source:
           'https://github.com/nginx/nginx/blob/0123ee3adfd63955819ca02fbe62bb0f42db84ef/src/http/ngx_http_upstream.c',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     settings: ['healthTimeoutMs', 'unhealthyAfter'],
@@ -186,7 +186,7 @@ export const failedRequests = {
       {
         text: 'No server is available to handle this request',
         source: 'HAProxy, its page for status 503',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: 'distribution/probe-cascade',
@@ -240,23 +240,23 @@ export const failedRequests = {
         text: 'TimeoutRejectedException',
         source:
           'https://github.com/App-vNext/Polly/blob/0454d0ba0d8e330fa63534f9bebdc4d7010b0130/src/Polly.Core/Timeout/TimeoutResilienceStrategy.cs',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'The delegate executed asynchronously through TimeoutPolicy did not complete within the timeout',
         source: 'https://github.com/dodopizza/httpclient-resilience-policies/issues/70',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: "The operation didn't complete within the allowed timeout",
         source:
           'https://github.com/App-vNext/Polly/blob/0454d0ba0d8e330fa63534f9bebdc4d7010b0130/src/Polly.Core/Timeout/TimeoutResilienceStrategy.cs',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'The request was canceled due to the configured HttpClient.Timeout',
         source: 'https://github.com/microsoft/CromwellOnAzure/issues/452',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {

@@ -20,7 +20,7 @@ export const instances = {
         text: 'FailedScheduling',
         source:
           'https://github.com/kubernetes/kubernetes/blob/003b4460edb52bc9a9fe6cf54294e5b3e4681610/pkg/scheduler/schedule_one.go',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     settings: ['nodeScoring'],
@@ -67,9 +67,9 @@ export const instances = {
         text: 'Liveness probe failed',
         source:
           'https://github.com/kubernetes/kubernetes/blob/0048eae8ebd4311f66de786f24ae56ec97bc0040/pkg/kubelet/prober/prober.go',
-        isAmbiguous: true,
+        isGeneric: true,
       },
-      { text: 'failed liveness probe, will be restarted', source: 'kubelet 1.34.3', isAmbiguous: true },
+      { text: 'failed liveness probe, will be restarted', source: 'kubelet 1.34.3', isGeneric: true },
       {
         text: 'Liveness probe failed: … context deadline exceeded',
         source: 'kubelet 1.34.3, and Go’s `context` package',
@@ -84,7 +84,7 @@ export const instances = {
       confirm: [
         'Containers that have been serving for a while restart under load, after probes that timed out.',
         '`kubectl describe pod` has the event `failed liveness probe, will be restarted`, and the probe failures before it are timeouts. The last state’s reason is not `OOMKilled`.',
-        '`kubectl logs --previous` shows normal work up to the shutdown. A probe tolerates a stall of (failureThreshold − 1) × periodSeconds + timeoutSeconds, which is 21 s by default.',
+        '`kubectl logs --previous` shows normal work up to the shutdown. If the work stopped earlier, the process may really hang, and then the probe is right. A probe tolerates a stall of (failureThreshold − 1) × periodSeconds + timeoutSeconds, which is 21 s by default.',
       ],
       confusedWith: ['distribution/slow-start-killed', 'distribution/oom-killed', 'distribution/probe-cascade'],
       fixes: ['probe-outside-queue', 'tolerant-liveness-probe', 'readiness-only'],

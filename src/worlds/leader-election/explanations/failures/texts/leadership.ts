@@ -119,7 +119,7 @@ export const leadership = {
         text: 'lock is held by … and has not yet expired',
         source:
           'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     settings: ['sessionTimeoutMs', 'lockDelayMs'],
@@ -147,13 +147,13 @@ export const leadership = {
         text: 'attempting to acquire leader lease',
         source:
           'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'There is already a lease present',
         source:
           'https://github.com/Azure/Azurite/blob/0041333d123680bf04a52647dba5dd0768ca75df/src/blob/errors/StorageErrorFactory.ts',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     settings: ['releasesOnStop'],
@@ -202,12 +202,12 @@ export const leadership = {
         text: 'error retrieving resource lock',
         source:
           'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Error retrieving lease lock',
         source: 'https://github.com/kubernetes/client-go/blob/32ce75a7d/tools/leaderelection/leaderelection.go#L473',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {

@@ -53,6 +53,7 @@ export const lostLeases = {
         text: 'leaseDuration must be greater than renewDeadline',
         source:
           'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
+        certainBecause: 'It comes from comparing two settings, whatever the load.',
       },
       {
         text: "Cannot release a lock that's no longer owned",
@@ -66,7 +67,7 @@ export const lostLeases = {
       {
         text: 'unable to achieve a quorum during its retry window',
         source: 'https://github.com/mike-marcacci/node-redlock/issues/185',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     settings: ['retryPeriodMs'],
@@ -129,13 +130,13 @@ export const lostLeases = {
         text: 'KeeperErrorCode = Session expired',
         source:
           'https://github.com/apache/zookeeper/blob/071e93f9c940c5fd8be3269f32aeac674d4e508d/zookeeper-server/src/main/java/org/apache/zookeeper/KeeperException.java',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'SessionExpiredException',
         source:
           'https://github.com/apache/zookeeper/blob/071e93f9c940c5fd8be3269f32aeac674d4e508d/zookeeper-server/src/main/java/org/apache/zookeeper/KeeperException.java',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'The lease ID specified did not match the lease ID for the blob',
@@ -178,24 +179,24 @@ export const lostLeases = {
       {
         text: 'Failed to update lease',
         source: 'https://github.com/kubernetes/client-go/blob/32ce75a7d/tools/leaderelection/leaderelection.go#L509',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Failed to update lock',
         source:
           'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Error retrieving lease lock',
         source: 'https://github.com/kubernetes/client-go/blob/32ce75a7d/tools/leaderelection/leaderelection.go#L473',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'error retrieving resource lock',
         source:
           'https://github.com/kubernetes/client-go/blob/9a8caafaa5b520682d68111828b297eab42bcab8/tools/leaderelection/leaderelection.go',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Client session timed out, have not heard from server',
@@ -206,7 +207,7 @@ export const lostLeases = {
         text: 'KeeperErrorCode = Session expired',
         source:
           'https://github.com/apache/zookeeper/blob/071e93f9c940c5fd8be3269f32aeac674d4e508d/zookeeper-server/src/main/java/org/apache/zookeeper/KeeperException.java',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     settings: ['leaseDurationMs', 'renewDeadlineMs'],

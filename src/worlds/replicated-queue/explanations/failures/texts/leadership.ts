@@ -16,12 +16,12 @@ export const leadership = {
       {
         text: 'etcdserver: no leader',
         source: 'https://github.com/etcd-io/etcd/blob/c34dc7ee0/server/etcdserver/errors/errors.go#L35',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'etcdserver: request timed out',
         source: 'https://github.com/etcd-io/etcd/blob/c34dc7ee0/server/etcdserver/errors/errors.go#L27',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'failed to contact quorum of nodes, stepping down',
@@ -35,7 +35,7 @@ export const leadership = {
         text: 'stepped down to follower since quorum is not active',
         source: 'https://github.com/etcd-io/raft/blob/00db8d312ff890ada17ac4b376fd14f60dfc37f2/raft.go',
       },
-      { text: 'No cluster leader', source: 'https://github.com/hashicorp/consul/issues/993', isAmbiguous: true },
+      { text: 'No cluster leader', source: 'https://github.com/hashicorp/consul/issues/993', isGeneric: true },
     ],
     page: {
       group: 'leader',
@@ -44,7 +44,7 @@ export const leadership = {
         'A Raft cluster needs a majority of its voting members to elect a leader and to commit a write. A member that is down still counts until it is removed, so replaced machines that were never removed can take the majority away. Without a majority the cluster refuses writes, including the removal of a member.',
       confirm: [
         'Half or more of the voting members in the member list are down or can’t reach each other.',
-        'In etcd, `etcd_server_has_leader` stays 0 on every running member, and `etcdctl endpoint status -w table` shows `etcdserver: no leader`. A member that was restarted since then may not answer at all.',
+        'Ask every member, because one that is cut off logs the same errors while the majority works. In etcd, `etcd_server_has_leader` stays 0 on every running member, and `etcdctl endpoint status -w table` shows `etcdserver: no leader`. A member that was restarted since then may not answer at all.',
         'Count the voters, not the running machines: `etcdctl member list --consistency=s`, `consul operator raft list-peers -stale`, or the last Raft configuration in Vault’s log. That flag needs etcdctl 3.6. With 3.5, the command times out while there is no quorum, so use `curl` to get `/members` from a survivor’s peer URL, with the peer certificate if it has one. etcd lists a crashed member as `started`.',
       ],
       confusedWith: [
@@ -97,8 +97,16 @@ export const leadership = {
       title: 'Writes fail during a Raft election',
       cause:
         'After the leader crashes, or stops without handing over, the followers wait for an election timeout and then elect another. Writes fail or wait meanwhile.',
-      confirm: ['There is one leader change for each restart, and the errors end within seconds.'],
-      confusedWith: ['replicated-queue/no-quorum', 'replicated-queue/disk-stall-elections'],
+      confirm: [
+        'There is one leader change for each restart, and the errors end within seconds.',
+        'Check that the old leader’s process really ended. If it kept running, a pause, a slow disk or the network caused the election, and a shorter election timeout makes that worse.',
+      ],
+      confusedWith: [
+        'replicated-queue/no-quorum',
+        'replicated-queue/disk-stall-elections',
+        'replicated-queue/pause-elections',
+        'replicated-queue/election-storm',
+      ],
       fixes: ['transfer-leadership', 'shorter-timers'],
     },
     example: 'kill-the-leader-scripted',
@@ -123,16 +131,20 @@ export const leadership = {
         source: 'https://github.com/etcd-io/etcd/issues/7312',
       },
       { text: 'server is likely overloaded', source: 'https://github.com/etcd-io/etcd/issues/7312' },
-      { text: 'slow fdatasync', source: 'https://github.com/etcd-io/etcd/issues/15247' },
+      {
+        text: 'slow fdatasync',
+        source: 'https://github.com/etcd-io/etcd/issues/15247',
+        certainBecause: 'etcd has timed the call to the disk itself.',
+      },
       {
         text: 'apply request took too long',
         source: 'https://github.com/etcd-io/etcd/issues/15247',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'etcdserver: request timed out',
         source: 'https://github.com/etcd-io/etcd/blob/c34dc7ee0/server/etcdserver/errors/errors.go#L27',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {
@@ -184,6 +196,7 @@ export const leadership = {
       {
         text: 'should be at least as 5 times as --heartbeat-interval',
         source: 'https://github.com/etcd-io/etcd/blob/00ddd0ca85c37278232f22d32954a4664ed3cfc9/server/embed/config.go',
+        certainBecause: 'It comes from comparing two settings, whatever the load.',
       },
     ],
     settings: ['electionTimeoutMinMs', 'heartbeatIntervalMs'],
@@ -211,7 +224,7 @@ export const leadership = {
       {
         text: 'Heartbeat timeout reached, starting election',
         source: 'https://github.com/hashicorp/consul/issues/993',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: 'replicated-queue/election-storm',
@@ -376,6 +389,7 @@ export const leadership = {
       {
         text: 'Was the raft log corrupted, truncated, or lost?',
         source: 'https://github.com/etcd-io/etcd/issues/10817',
+        certainBecause: 'The member lacks entries that the leader has seen it acknowledge.',
       },
     ],
     page: {

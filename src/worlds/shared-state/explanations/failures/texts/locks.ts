@@ -34,6 +34,7 @@ export const locks = {
       {
         text: 'could not serialize access due to concurrent update',
         source: 'https://github.com/lukas-krecan/ShedLock/issues/364',
+        certainBecause: 'The database has seen another transaction change the same row.',
       },
       {
         text: '40001: could not serialize access',
@@ -46,12 +47,12 @@ export const locks = {
       {
         text: 'ConditionalCheckFailedException',
         source: 'https://github.com/aws/aws-sdk-java-v2/issues/2332',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'The conditional request failed',
         source: 'https://github.com/aws/aws-sdk-java-v2/issues/2332',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Row was already updated or deleted by another transaction',
@@ -62,7 +63,10 @@ export const locks = {
       group: 'failing',
       cause:
         'Several writers read the same version of a row, and only the first may save. The others get a conflict, which protects the data but has to be handled.',
-      confirm: ['The conflicts name the same few rows, and the write succeeds after a fresh read.'],
+      confirm: [
+        'The conflicts name the same few rows, and the write succeeds after a fresh read.',
+        'Check that the row exists. EF Core and Hibernate report the same error for a deleted row, and for a new entity that is saved as an update because it already has an id. No retry helps then.',
+      ],
       confusedWith: ['shared-state/lost-update', 'shared-state/deadlock', 'shared-state/hot-row'],
       fixes: ['reread-and-retry', 'atomic-update'],
     },
@@ -139,12 +143,12 @@ export const locks = {
       {
         text: 'Lock wait timeout exceeded; try restarting transaction',
         source: 'https://github.com/beego/beego/issues/4238',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'canceling statement due to lock timeout',
         source: 'https://github.com/kitokoh/leopardo-hr/pull/7684',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     settings: ['idleTimeoutMs'],

@@ -176,23 +176,23 @@ export const wrongData = {
         text: 'DoesNotExist',
         source:
           'https://github.com/django/django/blob/002dbd16b4453fc9c89533002ab17189a8122e70/django/db/models/query.py',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'matching query does not exist',
         source:
           'https://github.com/django/django/blob/002dbd16b4453fc9c89533002ab17189a8122e70/django/db/models/query.py',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'ActiveRecord::RecordNotFound',
         source: 'https://github.com/sidekiq/sidekiq/issues/322',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'ActiveJob::DeserializationError',
         source: 'https://github.com/sidekiq/sidekiq/issues/3681',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {

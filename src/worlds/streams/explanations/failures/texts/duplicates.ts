@@ -79,37 +79,37 @@ export const duplicates = {
         text: 'Broker: Unknown member',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'UNKNOWN_MEMBER_ID',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'ILLEGAL_GENERATION',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Broker: Specified group generation id is not valid',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Local: Erroneous state',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Local: Group partition assignment lost',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {

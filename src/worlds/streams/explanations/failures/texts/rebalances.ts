@@ -40,7 +40,7 @@ export const rebalances = {
         text: 'Preparing to rebalance group',
         source:
           'https://github.com/apache/kafka/blob/01394d939a2f9caabfbad975d67c4b262d046efb/core/src/main/scala/kafka/coordinator/group/GroupCoordinator.scala',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     settings: ['staticMembers'],
@@ -67,18 +67,18 @@ export const rebalances = {
         text: 'Revoking previously assigned partitions',
         source:
           'https://github.com/apache/kafka/blob/0062cdac3a39509a4e6203a58350a662282f6408/clients/src/main/java/org/apache/kafka/clients/consumer/internals/ConsumerCoordinator.java',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'The group is rebalancing, so a rejoin is needed',
         source: 'https://github.com/weiboad/kafka-php/issues/191',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Revoke previously assigned partitions',
         source:
           'https://github.com/apache/kafka/blob/00b63173cd0a2fbd80afbca85fbc97f45d84b560/clients/src/main/java/org/apache/kafka/clients/consumer/internals/ConsumerRebalanceListenerInvoker.java',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     settings: ['assignor'],
@@ -105,7 +105,7 @@ export const rebalances = {
         text: 'Broker: Group rebalance in progress',
         source:
           'https://github.com/confluentinc/librdkafka/blob/006fc9b20f15f0468a703c72906a3d0a709c5389/src/rdkafka.c',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {
@@ -141,12 +141,12 @@ export const rebalances = {
         text: 'RebalanceInProgressException',
         source:
           'https://github.com/apache/kafka/blob/289af301b9936bee2685e1a855ed3475dfba92bf/clients/src/main/java/org/apache/kafka/common/errors/RebalanceInProgressException.java',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'consumer is undergoing a rebalance for auto partition assignment',
         source: 'https://github.com/spring-projects/spring-kafka/issues/1445',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: 'streams/slow-rebalance',

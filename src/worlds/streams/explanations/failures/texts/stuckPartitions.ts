@@ -20,7 +20,7 @@ export const stuckPartitions = {
       {
         text: 'SerializationException',
         source: 'https://github.com/spring-cloud/spring-cloud-stream/issues/2256',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Seek to current after exception',
@@ -75,7 +75,7 @@ export const stuckPartitions = {
       {
         text: 'Local: Broker transport failure',
         source: 'https://github.com/confluentinc/librdkafka/issues/3253',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {
@@ -126,7 +126,7 @@ export const stuckPartitions = {
         text: 'CommitFailedException',
         source:
           'https://github.com/apache/kafka/blob/1eb7644349c/clients/src/main/java/org/apache/kafka/clients/consumer/CommitFailedException.java',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'Commit cannot be completed since the group has already rebalanced',
@@ -149,7 +149,12 @@ export const stuckPartitions = {
         'In Java, the consumer’s metric `time-between-poll-max` shows it. Multiply `max.poll.records`, 500 by default, by your slowest record: 0.6 s each is enough to reach the limit.',
         'Run `kafka-consumer-groups.sh --describe --group …` twice, some minutes apart. In a loop, `CURRENT-OFFSET` stays the same while `CONSUMER-ID` changes.',
       ],
-      confusedWith: ['streams/session-too-short', 'streams/poison-blocks-partition', 'streams/restart-rebalances'],
+      confusedWith: [
+        'streams/session-too-short',
+        'streams/poison-blocks-partition',
+        'streams/restart-rebalances',
+        'streams/zombie-consumer',
+      ],
       fixes: ['smaller-batch', 'longer-poll-interval', 'bound-handler', 'idempotent'],
     },
     example: 'rebalance-loop',
@@ -194,8 +199,16 @@ export const stuckPartitions = {
       group: 'stuck',
       cause:
         'A consumer that is killed, or a static member that stops, doesn’t leave its group. Nobody reads its partitions until its session expires.',
-      confirm: ['The stall lasts `session.timeout.ms`, 45 s by default, and ends with a rebalance.'],
-      confusedWith: ['streams/lease-takeover', 'streams/slow-rebalance'],
+      confirm: [
+        'The stall lasts `session.timeout.ms`, 45 s by default, and ends with a rebalance.',
+        'Check that the removed consumer’s process really ended. If it kept running, its heartbeats were late, and a lower session timeout makes that worse.',
+      ],
+      confusedWith: [
+        'streams/lease-takeover',
+        'streams/slow-rebalance',
+        'streams/session-too-short',
+        'streams/zombie-consumer',
+      ],
       fixes: ['shorter-session', 'remove-static-member', 'dynamic-members'],
     },
     example: 'idempotent-consumer',

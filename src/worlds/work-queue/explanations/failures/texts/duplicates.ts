@@ -27,6 +27,7 @@ export const duplicates = {
       {
         text: 'Queue visibility timeout: … seconds is less than Function timeout',
         source: 'https://github.com/winglang/wing/issues/1507',
+        certainBecause: 'It comes from comparing two settings, whatever the load.',
       },
       {
         text: 'PRECONDITION_FAILED - delivery acknowledgement on channel … timed out',
@@ -37,7 +38,7 @@ export const duplicates = {
         text: 'MaxDeliveryCountExceeded',
         source:
           'https://github.com/MicrosoftDocs/azure-docs/blob/01e30bd33d9db828ebab1cfa5ad9ba0aa4f3ebc4/articles/service-bus-messaging/service-bus-dead-letter-queues.md',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     settings: ['visibilityTimeoutMs'],

@@ -23,6 +23,7 @@ export const failedJobs = {
         'The platform or the worker stops each job after a fixed time. A job that needs longer is stopped on every attempt.',
       confirm: [
         'The failed attempts all last exactly as long as the limit, and the job is making progress until then.',
+        'Look at what the job did last. If it waited for one call that never returned, a longer timeout doesn’t help.',
       ],
       confusedWith: ['work-queue/hung-job', 'work-queue/visibility-too-short'],
       fixes: ['longer-job-timeout'],
@@ -129,7 +130,7 @@ export const failedJobs = {
         text: 'MaxDeliveryCountExceeded',
         source:
           'https://github.com/MicrosoftDocs/azure-docs/blob/01e30bd33d9db828ebab1cfa5ad9ba0aa4f3ebc4/articles/service-bus-messaging/service-bus-dead-letter-queues.md',
-        isAmbiguous: true,
+        isGeneric: true,
       },
       {
         text: 'be consumed after … delivery attempts',
@@ -156,7 +157,7 @@ export const failedJobs = {
       'Cloud Tasks sends a burst of requests that overwhelms the target',
       'Retries make the rate limit errors worse',
     ],
-    errorTexts: [{ text: '429 Too Many Requests', source: 'RFC 6585, section 4', isAmbiguous: true }],
+    errorTexts: [{ text: '429 Too Many Requests', source: 'RFC 6585, section 4', isGeneric: true }],
     settings: ['dispatchRatePerSecond', 'dispatchBurst'],
     page: {
       group: 'failing',
@@ -182,7 +183,7 @@ export const failedJobs = {
       {
         text: 'TooManyRequestsException',
         source: 'https://github.com/alexcasalboni/aws-lambda-power-tuning/issues/133',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {
@@ -284,13 +285,22 @@ export const failedJobs = {
       'The worker begins a graceful shutdown, but gets SIGKILL and exit code 137 before it is done',
     ],
     errorTexts: [
-      { text: 'Sidekiq::Shutdown', source: 'https://github.com/sidekiq/sidekiq/issues/897' },
+      {
+        text: 'Sidekiq::Shutdown',
+        source: 'https://github.com/sidekiq/sidekiq/issues/897',
+        certainBecause: 'Sidekiq reports it only when a shutdown interrupts a running job.',
+      },
       {
         text: 'Terminating … busy worker threads',
         source:
           'https://github.com/sidekiq/sidekiq/blob/fce05c9d4b4c0411c982078a4cf3a63f20f739bc/lib/sidekiq/manager.rb',
+        certainBecause: 'Sidekiq reports it only when a shutdown interrupts a running job.',
       },
-      { text: 'Terminating … busy threads', source: 'Sidekiq, `lib/sidekiq/manager.rb`' },
+      {
+        text: 'Terminating … busy threads',
+        source: 'Sidekiq, `lib/sidekiq/manager.rb`',
+        certainBecause: 'Sidekiq reports it only when a shutdown interrupts a running job.',
+      },
     ],
     settings: ['gracePeriodMs'],
     page: {

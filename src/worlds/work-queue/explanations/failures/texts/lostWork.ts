@@ -15,6 +15,7 @@ export const lostWork = {
         text: 'TTLExpiredException',
         source:
           'https://github.com/MicrosoftDocs/azure-docs/blob/01e30bd33d9db828ebab1cfa5ad9ba0aa4f3ebc4/articles/service-bus-messaging/service-bus-dead-letter-queues.md',
+        certainBecause: 'The broker gives this reason only to a message that has outlived its time to live.',
       },
     ],
     settings: ['retentionMs'],
@@ -58,7 +59,7 @@ export const lostWork = {
         text: 'WorkerLostError',
         source:
           'https://github.com/celery/billiard/blob/08b34d38cb7f8487bef5a55bf1cb5ef8f4b695f2/billiard/exceptions.py',
-        isAmbiguous: true,
+        isGeneric: true,
       },
     ],
     page: {

@@ -50,7 +50,7 @@ function unfinished(worker: Address, { id: now }: TraceEntry, { entries }: Answe
     if (address !== 'dispatcher') continue;
     if (kind === 'crashed') open = [];
     if (kind === 'workerRegistered' && data.isReplacement) open = open.filter(([, holder]) => holder !== data.worker);
-    if (kind === 'connectionFailed') open = open.filter(([copy]) => copy !== getCopyKey(data));
+    if (kind === 'connectionFailed' || kind === 'slotFreed') open = open.filter(([copy]) => copy !== getCopyKey(data));
     if (kind !== 'messageDelivered' || heard !== 'finished') continue;
     const index = open.findLastIndex(([copy]) => copy === getCopyKey(message as TraceEntry['data']));
     if (index >= 0) open.splice(index, 1);

@@ -3,6 +3,7 @@ import { handleMailboxItem } from './dispatch.ts';
 import { skewClock, toLocalDuration, toTrueDuration } from './processClock.ts';
 import { boot, shutDown } from './processes.ts';
 import { setStatus } from './processSlot.ts';
+import { reportDisruption } from './router.ts';
 import type { KernelRun } from './run.ts';
 import { releaseDeploy } from './termination.ts';
 import { rescheduleTimers } from './timers.ts';
@@ -53,6 +54,7 @@ export function resume(run: KernelRun, address: Address, causeId: number): strin
   const waiting = slot.mailbox;
   slot.mailbox = [];
   const id = run.emit('resumed', address, causeId, { waited: waiting.length });
+  reportDisruption(run, { kind: 'resumed', address, entryId: id });
   for (const held of waiting) handleMailboxItem(run, slot, held, id);
   return undefined;
 }

@@ -1,10 +1,10 @@
 import { decideDelivery, findAwaitedRule, sampleReliableDelay } from './network.ts';
 import type { ProcessSlot } from './processSlot.ts';
 import { hashSubject } from './random.ts';
-import { getRefusalNotice, queueNotice } from './router.ts';
+import { getRefusalNotice, queueNotice, reportDisruption } from './router.ts';
 import type { KernelRun } from './run.ts';
 import { cancelDelivery } from './scheduledEvent.ts';
-import type { DropReason } from './trace.ts';
+import type { DropReason, KernelEntryData } from './trace.ts';
 import type { Address, AwaitedMessage, InFlight, Message, Micros } from './types.ts';
 
 /** Sends a message. The network drops it immediately, or schedules one or two deliveries. */
@@ -33,7 +33,7 @@ export function send(run: KernelRun, sender: ProcessSlot, to: Address, message: 
   if (awaited !== undefined && awaited.byMicros === undefined) return;
   const fate = decideDelivery(run.rules, link.conditions, from, to, run.seed, subject, counter);
   if ('dropped' in fate) {
-    run.emit('messageDropped', to, id, { from, message, messageId: id, reason: fate.dropped, rule: fate.rule });
+    recordDrop(run, to, id, { from, message, messageId: id, reason: fate.dropped, rule: fate.rule });
     return;
   }
   const { delaysMicros } = fate;
@@ -57,8 +57,14 @@ function applyAwaitedRule(
   const { id, byMicros } = rule;
   run.rules = run.rules.filter((other) => other !== rule);
   if (byMicros !== undefined) run.emit('messageDelayed', to, messageId, { messageId, byMicros, rule: id });
-  else run.emit('messageDropped', to, messageId, { from, message, messageId, reason: 'byHand', rule: id });
+  else recordDrop(run, to, messageId, { from, message, messageId, reason: 'byHand', rule: id });
   return rule;
+}
+
+function recordDrop(run: KernelRun, to: Address, causeId: number, data: KernelEntryData['messageDropped']): number {
+  const entryId = run.emit('messageDropped', to, causeId, data);
+  reportDisruption(run, { kind: 'messageDropped', address: to, entryId, message: data.message });
+  return entryId;
 }
 
 function scheduleDelivery(run: KernelRun, flight: InFlight): void {
@@ -86,7 +92,7 @@ export function dropInFlight(
   const { from, message, id } = flight;
   const data = { from, message, messageId: id, reason, rule };
   const notice = reason === 'recipientDown' || reason === 'noSuchRecipient' ? getRefusalNotice(run, flight) : undefined;
-  const dropId = run.emit('messageDropped', flight.to, causeId, notice ? { ...data, isRefused: true } : data);
+  const dropId = recordDrop(run, flight.to, causeId, notice ? { ...data, isRefused: true } : data);
   queueNotice(run, flight.to, notice, dropId);
 }
 

@@ -1,9 +1,9 @@
 import type { KernelRun } from './run.ts';
-import type { Address, InFlight, Message, PoolChange } from './types.ts';
+import type { Address, Disruption, InFlight, Message, PoolChange } from './types.ts';
 
 /*
- * What the platform tells a pool's router about planned stops. Notices don't depend on the stopping process, which may be
- * paused or gone. They are queued here, and delivered at the end of the current event.
+ * What the platform tells a pool's router about planned stops and broken connections. Notices don't depend on the pool's
+ * process, which may be paused or gone. They are queued here, and delivered at the end of the current event.
  */
 
 /** Undefined if the world has no router, or the change is of no interest to it. */
@@ -12,6 +12,18 @@ export const getNotice = (run: KernelRun, address: Address, change: PoolChange):
 
 export function queueNotice(run: KernelRun, about: Address, notice: Message | undefined, causeId: number): void {
   if (notice !== undefined) run.notices.push({ about, notice, causeId });
+}
+
+export function reportDisruption(run: KernelRun, disruption: Disruption): void {
+  if (run.world.pool?.router !== undefined) run.disruptions.push(disruption);
+}
+
+/** A paused router is skipped, because its mailbox may settle its requests. Its resume is a disruption of its own. */
+export function checkConnections(run: KernelRun, disruption: Disruption): void {
+  const router = run.world.pool!.router!;
+  if (run.getSlot(router.address).status !== 'up') return;
+  const notice = router.findLostConnections(disruption, run.view, run.decider?.rule);
+  queueNotice(run, disruption.address, notice, disruption.entryId);
 }
 
 export function announceStop(run: KernelRun, address: Address, causeId: number): void {

@@ -13,6 +13,7 @@ import type { KernelEntryData, KernelEntryKind } from './trace.ts';
 import type {
   Address,
   Decider,
+  Disruption,
   Fields,
   Fold,
   InFlight,
@@ -104,6 +105,8 @@ export class KernelRun {
   idCounters: ReadonlyMap<Address, unknown> = new Map();
   /** For the router. Empty between events. */
   readonly notices: { readonly about: Address; readonly notice: Message; readonly causeId: number }[] = [];
+  /** Likewise for the router, and empty between events. */
+  readonly disruptions: Disruption[] = [];
   eventQueue = new EventQueue<ScheduledEvent>();
   slots = new Map<Address, ProcessSlot>();
   /** The addresses of the current processes, in natural order. */

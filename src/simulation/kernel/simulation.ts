@@ -3,7 +3,7 @@ import { continueDeploy } from './deploy.ts';
 import { onMessageArrival, onSyncDue, onTimerDue } from './dispatch.ts';
 import { restart, resume, slow } from './faults.ts';
 import { assertNever, invariant } from './invariant.ts';
-import { deliverNotices, reconcileProcesses, shutDown } from './processes.ts';
+import { notifyRouter, reconcileProcesses, shutDown } from './processes.ts';
 import type { ScheduledEvent } from './processSlot.ts';
 import { KernelRun, type KernelRunOptions, type RunSnapshot } from './run.ts';
 import { peekNextEvent } from './scheduledEvent.ts';
@@ -170,14 +170,14 @@ export class Simulation {
       this.begin(scripted.atMicros);
       this.scriptIndex++;
       executeCommand(this.run, scripted.command);
-      if (this.run.notices.length > 0) deliverNotices(this.run);
+      if (this.run.notices.length + this.run.disruptions.length > 0) notifyRouter(this.run);
       return true;
     }
     if (due === undefined || due.at > micros) return false;
     this.run.eventQueue.pop();
     this.begin(due.at);
     executeEvent(this.run, due);
-    if (this.run.notices.length > 0) deliverNotices(this.run);
+    if (this.run.notices.length + this.run.disruptions.length > 0) notifyRouter(this.run);
     return true;
   }
 

@@ -221,6 +221,12 @@ export type PoolChange<M = Message> =
   | { readonly kind: 'stopping' | 'stoppedEarlier' | 'killed' | 'started' }
   | { readonly kind: 'refused'; readonly message: M };
 
+/** A trace entry after which a router may be waiting for a reply that will never come, or may find that out. */
+export type Disruption<M = Message> = { readonly entryId: number; readonly address: Address } & (
+  | { readonly kind: 'crashed' | 'restarted' | 'resumed' | 'left' | 'parameterChanged' }
+  | { readonly kind: 'messageDropped'; readonly message: M }
+);
+
 /** The process that sends work to a pool, such as a load balancer. The platform tells it about planned stops. */
 export type Router<W extends WorldTypes = WorldTypes> = {
   readonly address: Address;
@@ -228,6 +234,12 @@ export type Router<W extends WorldTypes = WorldTypes> = {
   isToldOfScaleIn(parameters: W['params']): boolean;
   /** The message that tells it, if any. For `killed`, the view still shows the process's data. */
   getNotice(address: Address, change: PoolChange<MessageOf<W>>, view: WorldView<W>): Message | undefined;
+  /** The message that tells it of broken connections, if any. Called at the end of the event, and only while it is up. */
+  findLostConnections(
+    disruption: Disruption<MessageOf<W>>,
+    view: WorldView<W>,
+    learnerRule: string | undefined,
+  ): Message | undefined;
 };
 
 /** The kernel's interface to a world. All methods are pure. */

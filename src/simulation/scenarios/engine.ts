@@ -4,7 +4,7 @@ import type { Parameters, Scenario } from './types.ts';
  * The simulation's version, incremented whenever any scenario's trace changes. Links carry it as `e`, so that a link
  * whose run may have changed opens with a notice.
  */
-export const ENGINE_VERSION = 5;
+export const ENGINE_VERSION = 6;
 
 /**
  * Describes the runs whose results changed in engine version `since`: a whole world, or only some presets or settings.
@@ -24,6 +24,8 @@ export type Correction = {
   readonly targetKind?: string;
   /** Affected if a script on either side sets this parameter. */
   readonly scriptSets?: string;
+  /** Affected if a learner's rule of this name decides in the run. */
+  readonly rule?: string;
 };
 
 const CORRECTIONS: readonly Correction[] = [
@@ -77,15 +79,27 @@ const CORRECTIONS: readonly Correction[] = [
     { since: 5, world, commands: ['wipeDisk'], targetKind: kind },
     { since: 5, world, scriptSets: `${kind}s` },
   ]),
+  // A lost job frees its slot. A job that is only held up can get lost too, if its worker is scaled in meanwhile.
+  ...[
+    { others: { openJobsLimit: 0, nodeCpus: 0 } },
+    { settings: { dispatchPolicy: ['sharedQueue'] } },
+    { rule: 'admit' },
+  ].map((limit) => ({
+    since: 6,
+    world: 'distribution',
+    commands: ['crash', 'cut', 'partition', 'drop', 'delay', 'slowLink', 'pause'],
+    ...limit,
+  })),
 ];
 
 /** Whether a scenario's run may have been different in an earlier engine version. */
 export function isCorrected(scenario: Scenario, engine: number, corrections = CORRECTIONS): boolean {
   return corrections.some(
-    ({ since, world, presets, settings, others, commands, targetKind, scriptSets }) =>
+    ({ since, world, presets, settings, others, commands, targetKind, scriptSets, rule }) =>
       engine < since &&
       world === scenario.world &&
       (presets === undefined || presets.includes(scenario.preset ?? '')) &&
+      (rule === undefined || rule === scenario.rule?.name) &&
       (commands === undefined || hasCommand(scenario, commands, targetKind)) &&
       (scriptSets === undefined ||
         getSides(scenario).some(({ script }) => script?.some(({ parameter }) => parameter === scriptSets))) &&

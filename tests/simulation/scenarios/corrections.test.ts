@@ -127,6 +127,18 @@ test.each([
   expect(opened.ok && opened.value.notice).toEqual(hasNotice ? expect.stringContaining('corrected') : undefined);
 });
 
+test.each([
+  ['s=sandbox-balancer&do=crash:worker-1@7000,set:openJobsLimit=8@24000', true],
+  ['s=full-house&do=cut:worker-1;dispatcher@3000', true],
+  ['s=one-queue-or-four&do=drop:kind=finished@3000', true],
+  ['s=pending-pod&do=crash:worker-1@3000,restart:worker-1@5000', true],
+  ['s=sandbox-balancer&do=crash:worker-1@7000', false],
+  ['s=full-house', false],
+])('whether the link %s of engine 5 shows a notice is %s', (query, hasNotice) => {
+  const opened = readLink(`#/play?${query}&e=5`, catalogue);
+  expect(opened.ok && opened.value.notice).toEqual(hasNotice ? expect.stringContaining('corrected') : undefined);
+});
+
 /* Each release's run digests, copied from `tests/laws/hashes.json`. Never edit a released file. */
 const RELEASED = join(import.meta.dirname, '../../laws/released');
 const readDigests = (file: string): { [preset: string]: string } => JSON.parse(readFileSync(file, 'utf8'));

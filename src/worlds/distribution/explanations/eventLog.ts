@@ -94,6 +94,12 @@ export function describeDistributionEntry(entry: AnyEntry, view?: WorldView): Se
         `job ${data.itemId} fails: ${name(data.worker)} ${data.isUnhealthy ? 'was restarted' : CONNECTION_FAILURES[data.reason]}`,
         data.itemId,
       );
+    case 'slotFreed':
+      return createSentence(
+        'milestone',
+        `the load balancer stops counting job ${data.itemId}: its connection to ${name(data.worker)} ${data.reason === 'reset' ? 'was reset' : 'timed out'}`,
+        data.itemId,
+      );
     case 'workerDeregistered':
       return createSentence(
         'milestone',

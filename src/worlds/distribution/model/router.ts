@@ -1,16 +1,18 @@
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address, PoolChange, Router } from '../../../simulation/kernel/types.ts';
+import { findLostConnections } from './lostConnections.ts';
 import { DISPATCHER, type DistributionMessage, getCarriedJobs, type Job } from './protocol/index.ts';
 import type { PlatformToDispatcher } from './protocol/messages.ts';
 import { getHeldJobs } from './protocol/worker.ts';
 import type { Distribution, View } from './types.ts';
 
-/** What the dispatcher is told about planned stops. */
+/** What the dispatcher is told about planned stops and lost jobs. */
 export const router: Router<Distribution> = {
   address: DISPATCHER,
   // Without these settings, the dispatcher needs to know only the number of workers.
   isToldOfScaleIn: ({ routingDelayMs, preStopMs, gracePeriodMs }) => routingDelayMs + preStopMs + gracePeriodMs > 0,
   getNotice,
+  findLostConnections,
 };
 
 function getNotice(

@@ -53,6 +53,9 @@ export function getWorkerLoads(
         queuedAt.delete(getCopyId(data));
         if (address === DISPATCHER) countedFor.delete(getCopyId(data));
         break;
+      case 'slotFreed':
+        countedFor.delete(getCopyId(data));
+        break;
       case 'workStarted':
         queuedAt.delete(getCopyId(data));
         working.set(getCopyId(data), entry);

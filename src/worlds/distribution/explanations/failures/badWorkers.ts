@@ -8,6 +8,7 @@ import type { Address } from '../../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../../utils/text.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getCopyId, getPolicy, getWorkerNumber } from '../../model/protocol/index.ts';
+import { KEEPALIVE_TIMEOUT_MS } from '../../model/protocol/keepalive.actions.ts';
 import type { Entry } from '../../model/types.ts';
 import {
   addWorkers,
@@ -190,8 +191,8 @@ export const deadBackend: DistributionFailure = {
       advice: canUseHealthChecks(run, parameters)
         ? 'Health checks protect only the jobs that come after the detection. Work that must survive its worker belongs in a durable queue.'
         : 'With jobs this long, health checks must be answered outside the work queue. Work that must survive its worker belongs in a durable queue.',
-      // Unanswered jobs can hold the limit long after the fault is over.
-      explainsMs: fillsLimit ? undefined : fault.durationMs + run.longestJobMs,
+      // Unanswered jobs can hold the limit after the fault is over, until their connections time out.
+      explainsMs: fault.durationMs + run.longestJobMs + (fillsLimit ? KEEPALIVE_TIMEOUT_MS : 0),
     };
   },
 };

@@ -40,6 +40,7 @@ function findOpen(run: DistributionHistory, atId: number, worker?: Address): rea
         ],
   );
   for (const { data } of run.all('connectionFailed', ({ id }) => id <= atId)) ended.add(getCopyId(data));
+  for (const { data } of run.all('slotFreed', ({ id }) => id <= atId)) ended.add(getCopyId(data));
   // A replacement's jobs count from zero.
   for (const registered of run.all('workerRegistered', ({ id, data }) => id <= atId && data.isReplacement === true))
     for (const { data } of run.all(

@@ -25,6 +25,7 @@ import {
   isFull,
   isUnavailable,
   prependEffects,
+  releaseSlot,
 } from './dispatching.ts';
 import { recordCheck } from './health.ts';
 import { getCopyId, type JobCopy, toCopyId } from './job.ts';
@@ -164,12 +165,7 @@ function closeJob(
   const copyId = getCopyId(copy);
   const worker = data.open.get(copyId);
   if (worker === undefined) return { next: data, effects: [] };
-  const next = {
-    ...data,
-    unfinished: addLoad(data.unfinished, worker, -1),
-    open: data.open.delete(copyId),
-    requests: data.requests.delete(copyId),
-  };
+  const next = releaseSlot(data, copyId);
   if (isDone === undefined) return { next, effects: [] };
   const failed = appendOutcome(data.failed, worker, !isDone);
   const { breakers, effects } = updateBreakers(data.breakers, worker, copyId, isDone, env.parameters);

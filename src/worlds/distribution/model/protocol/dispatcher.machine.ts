@@ -4,6 +4,7 @@ import { machineProcess } from '../../../../simulation/machines/machineProcess.t
 import { type ConfigOf, typedMachine } from '../../../../simulation/machines/typedMachine.ts';
 import * as actions from './dispatcher.actions.ts';
 import { type DispatcherData, type DispatcherSpec, NEW_DISPATCHER } from './dispatcher.ts';
+import * as keepalive from './keepalive.actions.ts';
 import * as routing from './routing.actions.ts';
 
 const { types, action, on } = typedMachine<DispatcherSpec>();
@@ -26,6 +27,8 @@ const dispatcherSetup = setup({
     endRoutingDelay: on('timer.routing').action(routing.endRoutingDelay),
     register: on('workerStarted').action(routing.register),
     failJobs: on('connectionsClosed').action(actions.failJobs),
+    handleLostConnections: on('connectionsLost').action(keepalive.handleLostConnections),
+    expireConnection: on('timer.keepalive').action(keepalive.expireConnection),
     markWorkerReady: on('ready').action(actions.markWorkerReady),
   },
 });
@@ -48,6 +51,8 @@ const config: ConfigOf<typeof dispatcherSetup> = {
         workerStopping: { actions: 'startRoutingDelay' },
         workerStarted: { actions: 'register' },
         connectionsClosed: { actions: 'failJobs' },
+        connectionsLost: { actions: 'handleLostConnections' },
+        'timer.keepalive': { actions: 'expireConnection' },
         'timer.routing': { actions: 'endRoutingDelay' },
         'timer.late': { actions: 'failHealthCheck' },
         'timer.check': { actions: 'sendHealthCheck' },

@@ -39,7 +39,7 @@ export type DispatcherSpec = {
   facts: DispatcherFact;
   commands: AssignCommand;
   /** `check` is the interval of health checks, `late` the timeout of one, `routing` the routing delay. */
-  timers: 'check' | 'late' | 'breaker' | 'scale' | 'routing';
+  timers: 'check' | 'late' | 'breaker' | 'scale' | 'routing' | 'keepalive';
   disk: never;
 };
 
@@ -58,6 +58,10 @@ export type DispatcherData = {
   readonly outside: PersistentDeque<Job>;
   /** The worker of each admitted, unfinished job, by copy id; 0 if it has none yet. A crash clears it. */
   readonly open: PersistentMap<number, number>;
+  /** When each open job was sent to its worker, by copy id. */
+  readonly sentMicros: PersistentMap<number, Micros>;
+  /** The copy ids of the open jobs whose keepalive timeout is running. */
+  readonly expiring: PersistentMap<number, true>;
   /** The worker that was chosen last. */
   readonly last: number;
   /** Workers that a user picked for jobs that have not arrived yet. */
@@ -93,6 +97,8 @@ export const NEW_DISPATCHER: DispatcherData = {
   waiting: emptyDeque(),
   outside: emptyDeque(),
   open: emptyMap(),
+  sentMicros: emptyMap(),
+  expiring: emptyMap(),
   last: 0,
   picked: [],
   breakers: emptyMap(),

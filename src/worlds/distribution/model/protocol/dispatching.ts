@@ -131,6 +131,7 @@ function send(
     ...data,
     unfinished: addLoad(data.unfinished, worker, 1),
     open: data.open.set(copyId, worker),
+    sentMicros: data.sentMicros.set(copyId, env.elapsedMicros),
     last: policy === 'connection' ? data.last : worker,
     breakers: isTest ? data.breakers.set(worker, { is: 'halfOpen', test: copyId }) : data.breakers,
   };
@@ -222,6 +223,16 @@ export const admit = (data: DispatcherData, job: Job): DispatcherData => ({
   ...data,
   waiting: data.waiting.pushBack(job),
   open: data.open.set(toCopyId(job.id, job.attempt), 0),
+});
+
+/** Stops counting a dispatched job against any limit. */
+export const releaseSlot = (data: DispatcherData, copyId: number): DispatcherData => ({
+  ...data,
+  unfinished: addLoad(data.unfinished, data.open.get(copyId)!, -1),
+  open: data.open.delete(copyId),
+  sentMicros: data.sentMicros.delete(copyId),
+  expiring: data.expiring.delete(copyId),
+  requests: data.requests.delete(copyId),
 });
 
 /** Admits held-back jobs while there is room, then dispatches. */

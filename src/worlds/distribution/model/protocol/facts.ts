@@ -32,6 +32,9 @@ export type ConnectionFailed = Readonly<
   { kind: 'connectionFailed'; worker: Address; reason: 'refusing' | 'down' | 'killed'; isUnhealthy?: true } & JobCopy
 >;
 
+/** The dispatcher no longer counts a job, because the job or its reply was lost. */
+export type SlotFreed = Readonly<{ kind: 'slotFreed'; worker: Address; reason: 'reset' | 'timeout' } & JobCopy>;
+
 export type DispatcherFact = Readonly<
   /** `had`: the worker's unfinished jobs before this one. Only `twoChoices` has `looked`. */
   | ({
@@ -61,6 +64,7 @@ export type DispatcherFact = Readonly<
   /** A deregistered worker is back. The unfinished jobs of a replacement count from zero. */
   | { kind: 'workerRegistered'; worker: Address; isReplacement?: true }
   | ConnectionFailed
+  | SlotFreed
   | { kind: 'scaled'; from: number; to: number; unfinished: number }
 >;
 

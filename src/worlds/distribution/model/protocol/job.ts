@@ -35,4 +35,9 @@ export const toCopyId = (jobId: number, attempt = 1): number => jobId + (attempt
 
 export const toJobId = (copyId: number): number => copyId % COPY_ID_STRIDE;
 
+export function toJobCopy(copyId: number): JobCopy {
+  const attempt = Math.floor(copyId / COPY_ID_STRIDE) + 1;
+  return { itemId: toJobId(copyId), ...(attempt > 1 && { attempt }) };
+}
+
 export const getCopyId = ({ itemId, attempt }: JobCopy): number => toCopyId(itemId, attempt);

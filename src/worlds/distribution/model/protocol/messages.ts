@@ -27,12 +27,14 @@ export type WorkerToDispatcher = Readonly<
   | { kind: 'ready' }
 >;
 
-/** What the platform tells the dispatcher about a worker's planned stop. These notices don't cross the network. */
+/** What the platform tells the dispatcher about planned stops and connections. These notices don't cross the network. */
 export type PlatformToDispatcher = Readonly<
   /** `isOverdue`: the dispatcher has restarted, and reads the current routing at once. */
   | { kind: 'workerStopping'; isOverdue?: true }
   | { kind: 'workerStarted'; isWarmingUp: boolean }
   | { kind: 'connectionsClosed'; reason: 'down' | 'killed'; jobs: readonly Job[] }
+  /** Both lists hold copy ids. `isEarlier`: the connections fell silent before the limit was set, or during a pause. */
+  | { kind: 'connectionsLost'; reset: readonly number[]; silent: readonly number[]; isEarlier: boolean }
 >;
 
 /** Work stealing: the thief's request, and the victim's reply. */

@@ -9,7 +9,7 @@ import type {
   DispatcherResult,
   DispatcherSpec,
 } from './dispatcher.ts';
-import { admitAndDispatch, isDeregistered, prependEffects } from './dispatching.ts';
+import { admitAndDispatch, isDeregistered, prependEffects, releaseSlot } from './dispatching.ts';
 import { parseTimerId } from './timers.ts';
 
 /*
@@ -75,11 +75,9 @@ export function replaceWorker(data: DispatcherData, worker: number, env: Dispatc
 
 /** The jobs that a crash has taken don't count against the replacement. */
 function forgetJobs(data: DispatcherData, worker: number): DispatcherData {
-  let { open, requests } = data;
-  for (const [copyId, holder] of data.open)
-    if (holder === worker) [open, requests] = [open.delete(copyId), requests.delete(copyId)];
-  const unfinished = data.unfinished.map((count, index) => (index + 1 === worker ? 0 : count));
-  return { ...data, open, requests, unfinished, replacing: data.replacing.filter((other) => other !== worker) };
+  let next = data;
+  for (const [copyId, holder] of data.open) if (holder === worker) next = releaseSlot(next, copyId);
+  return { ...next, replacing: data.replacing.filter((other) => other !== worker) };
 }
 
 /** A worker that is back within the routing delay was never deregistered. One that warms up gets jobs once it is ready. */

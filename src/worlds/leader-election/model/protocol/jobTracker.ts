@@ -16,6 +16,8 @@ type OpenJob = {
   readonly addedMicros: Micros;
   /** Whether storage has accepted an assignment for the job. */
   readonly isAssigned: boolean;
+  /** The number of its latest assignment, which indexes storage's open assignments. */
+  readonly assignmentNumber?: number | undefined;
 };
 
 type JobLoss = {
@@ -92,7 +94,7 @@ function step(tracker: JobTracker, entry: Entry, view: View): JobTracker {
     case 'jobAdded':
       return addJob(tracker, data.jobId, entry);
     case 'writeAccepted':
-      return checkJobs(markAssigned(tracker, data.jobId), [data.jobId], entry, view);
+      return checkJobs(markAssigned(tracker, data.jobId, view), [data.jobId], entry, view);
     case 'effectApplied':
     case 'duplicateRecognised':
       return checkJobs(tracker, [data.itemId], entry, view);
@@ -127,10 +129,11 @@ function addJob(tracker: JobTracker, jobId: number, { atMicros }: Entry): JobTra
   return { ...tracker, submitted: tracker.submitted + 1, open: tracker.open.set(jobId, job) };
 }
 
-function markAssigned(tracker: JobTracker, jobId: number): JobTracker {
+function markAssigned(tracker: JobTracker, jobId: number, view: View): JobTracker {
   const job = tracker.open.get(jobId);
-  if (job === undefined || job.isAssigned) return tracker;
-  return { ...tracker, open: tracker.open.set(jobId, { ...job, isAssigned: true }) };
+  if (job === undefined) return tracker;
+  const assignmentNumber = getStoredAssignments(view).findLast((assignment) => assignment.jobId === jobId)?.number;
+  return { ...tracker, open: tracker.open.set(jobId, { ...job, isAssigned: true, assignmentNumber }) };
 }
 
 /** Checks whether each of these jobs is done, still in progress, or lost. */
@@ -138,10 +141,11 @@ function checkJobs(tracker: JobTracker, jobIds: readonly number[], entry: Entry,
   let next = tracker;
   const isHeld = createHeldCheck(view, jobIds.length);
   for (const jobId of jobIds) {
-    if (!next.open.has(jobId)) continue;
+    const job = next.open.get(jobId);
+    if (job === undefined) continue;
     if (getResults(view, 'disk')?.has(jobId)) {
       next = { ...withoutJob(next, jobId), done: next.done + 1 };
-    } else if (isHeld(jobId)) {
+    } else if (hasUnfinishedAssignment(job, view) || isHeld(jobId)) {
       next = withStray(next, jobId, false);
     } else if (isListed(jobId, view)) {
       next = withStray(next, jobId, true);
@@ -184,6 +188,24 @@ function isListed(jobId: number, view: View): boolean {
       return jobs.includes(jobId) || [...(round?.assignments ?? []), ...writing].some((item) => item.jobId === jobId);
     })
   );
+}
+
+/** Sorted by number, because storage only appends. */
+const getStoredAssignments = (view: View) => getProcess(view, STORAGE)?.disk?.open ?? [];
+
+/** A binary search. Storage resends its whole backlog, so a scan for each dropped assignment would take quadratic time. */
+function hasUnfinishedAssignment({ jobId, assignmentNumber }: OpenJob, view: View): boolean {
+  if (assignmentNumber === undefined) return false;
+  const assignments = getStoredAssignments(view);
+  let low = 0;
+  let high = assignments.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (assignments[middle]!.number < assignmentNumber) low = middle + 1;
+    else high = middle;
+  }
+  const found = assignments[low];
+  return found?.jobId === jobId && !found.isFinished;
 }
 
 function getResults(view: View, where: 'data' | 'disk'): ResultStoreData['ledger'] | undefined {

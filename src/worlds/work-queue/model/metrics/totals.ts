@@ -12,8 +12,8 @@ import {
 } from '../../../../simulation/metrics/slidingWindow.ts';
 import { BROKER } from '../../../shared/model/addresses.ts';
 import {
+  countDeadLetters,
   DEAD_LETTER_QUEUE,
-  getDeadLetters,
   isTracked,
   TRACKED_KINDS,
   type WorkTracker,
@@ -284,7 +284,7 @@ function setBusy(
 
 function updateGauge(totals: WorkQueueTotals, view: WorldView<WorkQueue>): WorkQueueTotals {
   const queue = getDataOrDisk(getProcess(view, BROKER));
-  const deadLetters = getDeadLetters(getDataOrDisk(getProcess(view, DEAD_LETTER_QUEUE)), queue).length;
+  const deadLetters = countDeadLetters(getDataOrDisk(getProcess(view, DEAD_LETTER_QUEUE)), queue);
   // A wiped disk holds nothing.
   const ready = queue?.readyQueue.size ?? 0;
   const delayed = queue?.delayed ?? 0;

@@ -47,3 +47,19 @@ export const getDeadLetters = (
   (deadLetterQueue?.letters ?? []).filter(
     ({ item, redriveTries }) => redriveTries === 0 || !queue?.byItem.has(item.id),
   );
+
+const redrivingByList = new WeakMap<readonly StoredDeadLetter[], readonly StoredDeadLetter[]>();
+
+/** The length of `getDeadLetters`. The metrics ask at each of the broker's entries, so a list is scanned only once. */
+export function countDeadLetters(
+  { letters }: DeadLetterQueue = EMPTY_DEAD_LETTER_QUEUE,
+  queue: BrokerDisk | undefined,
+): number {
+  if (letters.length === 0) return 0;
+  let redriving = redrivingByList.get(letters);
+  if (redriving === undefined) {
+    redriving = letters.filter(({ redriveTries }) => redriveTries > 0);
+    redrivingByList.set(letters, redriving);
+  }
+  return letters.length - redriving.filter(({ item }) => queue?.byItem.has(item.id)).length;
+}

@@ -13,7 +13,13 @@ export { VISIBILITY_TIMEOUT_REASON } from '../../../shared/model/workItem.ts';
 export { broker, brokerMachine } from './broker.machine.ts';
 export type { BrokerCounts, BrokerData, BrokerDisk, Waiter } from './broker.ts';
 export { deadLetterQueue, deadLetterQueueMachine } from './deadLetterQueue.machine.ts';
-export { DEAD_LETTER_QUEUE, type DeadLetterQueue, getDeadLetters, type StoredDeadLetter } from './deadLetterQueue.ts';
+export {
+  countDeadLetters,
+  DEAD_LETTER_QUEUE,
+  type DeadLetterQueue,
+  getDeadLetters,
+  type StoredDeadLetter,
+} from './deadLetterQueue.ts';
 export { BATCH_FAILED_REASON, SHUTDOWN_REASON } from './handBack.ts';
 export type { LeasedJob } from './leasedJob.ts';
 export { photoStore, photoStoreMachine } from './photoStore.machine.ts';

@@ -1,0 +1,136 @@
+import { describe, expect, test } from 'vitest';
+import { viewingToMicros } from '../../src/playback/freePlay.ts';
+import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
+import { writeLink } from '../../src/simulation/scenarios/link.ts';
+import { WORLD_IDS, type WorldId } from '../../src/worlds/registry/ids.ts';
+import { catalogue } from '../../src/worlds/registry/library.ts';
+import { type DeskPlayer, openSandbox } from '../features/desk/support/deskPlayer.ts';
+import { actAtRandom, createRandom } from '../features/desk/support/randomAction.ts';
+import { freshRun } from '../support/freshRun.ts';
+
+/*
+ * Liveness: once every fault has ended and the sliders are back, a playground does every new job again. The switches stay
+ * as they were left. For a thorough run, set TEST_RUNS and TEST_SEED.
+ */
+
+const RUN_COUNT = Number(process.env.TEST_RUNS ?? 10);
+const ACTION_COUNT = 30;
+
+// In seconds of viewing. Timeouts run out, then the sample of new jobs arrives, and then it has time to finish.
+const SETTLE_SECONDS = 60;
+const SAMPLE_SECONDS = 20;
+const FINISH_SECONDS = 1_800;
+
+/** A state that outlasts its fault on purpose. With its remedy, the law holds again. */
+type Exception = {
+  readonly worldId: WorldId;
+  readonly reason: string;
+  readonly provoke: (player: DeskPlayer) => void;
+  readonly applies: (player: DeskPlayer) => boolean;
+  readonly remedy: (player: DeskPlayer) => void;
+};
+
+const EXCEPTIONS: readonly Exception[] = [
+  {
+    worldId: 'streams',
+    reason: 'a poison message stays in the log, and blocks its partition until there is a dead-letter topic',
+    provoke: (player) => player.press('poison-next'),
+    applies: (player) =>
+      !player.readSwitch('dlt') && (player.view.parameters.poisonItems as readonly number[]).length > 0,
+    remedy: (player) => player.flip('dlt'),
+  },
+  {
+    worldId: 'streams',
+    // Rule 7 in the world's README: a cooperative member sends no heartbeats while it works during a join.
+    reason: 'a backlog fills each batch, which outlasts a cooperative member’s session, so the group keeps rebalancing',
+    provoke: (player) =>
+      player.flip('cooperative').flip('commit').slide('load', 8).wait(10).press('kill-consumer').wait(10),
+    applies: (player) => player.readSwitch('cooperative') === true,
+    remedy: (player) => player.perform({ do: 'set', parameter: 'sessionTimeoutMs', value: 10_000 }),
+  },
+];
+
+function endFaults(player: DeskPlayer, worldId: WorldId): void {
+  // Acting also discards the actions that a rewind has left in the future.
+  player.perform({ do: 'heal' }).wait(0.25);
+  for (const { id } of player.view.rules()) player.perform({ do: 'heal', id });
+  for (const target of player.view.addresses()) {
+    const { status, slowFactor = 1 } = player.view.process(target) ?? {};
+    if (slowFactor !== 1) player.perform({ do: 'slow', target, factor: 1 });
+    if (status === 'paused') player.perform({ do: 'resume', target });
+    if (status === 'crashed') player.perform({ do: 'restart', target });
+  }
+  const untouched = openSandbox(worldId);
+  for (const { id } of player.desk.sliders) player.slide(id, untouched.readSlider(id)!.value);
+  expect(player.wait(0.25).view.rules().length).toBe(0);
+}
+
+/** Raft's playground has no workers. There, a job is a client's request, and is done once the cluster has confirmed it. */
+function getCreatedJobId({ kind, address, data }: TraceEntry): unknown {
+  if (kind === 'operationInvoked') return `${address}:${data.number}`;
+  return kind === 'itemCreated' ? data.itemId : undefined;
+}
+
+function getDoneJobId({ kind, address, data }: TraceEntry): unknown {
+  if (kind === 'operationReturned' && data.status === 'ok') return `${address}:${data.number}`;
+  return kind === 'effectApplied' ? data.itemId : undefined;
+}
+
+/** Runs on from the moment in view. Undefined if the playground recovers. */
+function findStall({ state: { world, scenario, viewMicros } }: DeskPlayer): string | undefined {
+  const toMicros = (seconds: number) => viewingToMicros(scenario, seconds * 1_000);
+  const sampleFromMicros = viewMicros + toMicros(SETTLE_SECONDS);
+  const sampleToMicros = sampleFromMicros + toMicros(SAMPLE_SECONDS);
+  const sample: unknown[] = [];
+  const undone = new Set<unknown>();
+  const run = freshRun(world, scenario, sampleToMicros, (entry) => {
+    undone.delete(getDoneJobId(entry));
+    const jobId = getCreatedJobId(entry);
+    if (jobId === undefined) return;
+    undone.add(jobId);
+    if (entry.atMicros >= sampleFromMicros && entry.atMicros <= sampleToMicros) sample.push(jobId);
+  });
+  const describeStall = (what: string) => `${what}: ${writeLink(scenario, {}, catalogue)}`;
+  if (sample.length === 0) return describeStall('no job arrives');
+  // A backlog may take long to drain, but it must not keep growing. The margin is for batches and jobs in flight.
+  const maxUndone = undone.size + sample.length;
+  while (sample.some((jobId) => undone.has(jobId))) {
+    if (undone.size > maxUndone) return describeStall('ever more jobs are not done');
+    if (run.nowMicros > sampleToMicros + toMicros(FINISH_SECONDS)) return describeStall('a new job is never done');
+    run.runUntil(run.nowMicros + toMicros(1));
+  }
+  return undefined;
+}
+
+describe.each(WORLD_IDS)('the playground of %s', (worldId) => {
+  test.each(Array.from({ length: RUN_COUNT }, (_, index) => index + 1))('recovers from random play %i', (number) => {
+    const random = createRandom(`recovery:${worldId}:${number}`);
+    const player = openSandbox(worldId);
+    for (let count = 0; count < ACTION_COUNT; count++) {
+      actAtRandom(player, random);
+      // Mostly quick actions, but some faults last long enough to fill a queue or a limit.
+      player.wait(10 * random() ** 4);
+    }
+    endFaults(player, worldId);
+    for (const exception of EXCEPTIONS)
+      if (exception.worldId === worldId && exception.applies(player)) exception.remedy(player);
+    expect(findStall(player)).toBeUndefined();
+  });
+});
+
+test.each(EXCEPTIONS)('$worldId still needs its exception: $reason', ({ worldId, provoke, applies, remedy }) => {
+  const player = openSandbox(worldId);
+  expect(applies(player)).toBe(false);
+  provoke(player);
+  endFaults(player, worldId);
+  expect(applies(player)).toBe(true);
+  expect(findStall(player)).toBeDefined();
+  remedy(player);
+  expect(findStall(player)).toBeUndefined();
+});
+
+test('load shedding admits jobs again after a crashed worker has lost more than its limit', () => {
+  const player = openSandbox('distribution').press('kill-worker').wait(17).flip('health').flip('limit');
+  endFaults(player, 'distribution');
+  expect(findStall(player)).toBeUndefined();
+});

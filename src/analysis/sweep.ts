@@ -1,6 +1,7 @@
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Json, Parameters } from '../simulation/kernel/types.ts';
 import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
+import { getSideScenario, withParameter } from '../simulation/scenarios/compare.ts';
 import { recheckScenario } from '../simulation/scenarios/schema.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
@@ -22,15 +23,20 @@ export type Shard = { readonly index: number; readonly of: number };
  */
 export type SweepJob = { readonly index: number; readonly seed: number; readonly vary: Parameters };
 
-/** One run's line in the sweep output. */
-export type SweepLine = {
+type SweepOutcome = {
   readonly seed: number;
-  readonly vary: Parameters;
   readonly endedAtMs: number;
   readonly events: number;
   readonly hash: string | null;
   readonly promises: readonly InvariantResult[];
   readonly measures: MetricResults;
+};
+
+/** One job's line in the sweep output. For a comparison, the top level is the base scenario, without either side's overrides. */
+export type SweepLine = SweepOutcome & {
+  readonly vary: Parameters;
+  readonly first?: SweepOutcome;
+  readonly second?: SweepOutcome;
 };
 
 export type SweepPlan = {
@@ -63,7 +69,7 @@ export function planSweep(
   if (total > MAX_RUNS) return refuse('sweep', `the sweep has ${total} runs: expected at most ${MAX_RUNS}`);
   const combinations = combine(vary);
   for (const combination of combinations) {
-    const checked = recheckScenario({ ...scenario, parameters: { ...scenario.parameters, ...combination } }, catalogue);
+    const checked = recheckScenario(withVariation(scenario, combination), catalogue);
     if (!checked.ok) return checked;
   }
   const first = Math.floor(((shard.index - 1) * total) / shard.of);
@@ -84,10 +90,19 @@ function combine(vary: readonly Variation[]): readonly Parameters[] {
   return combinations;
 }
 
+const withVariation = (scenario: Scenario, vary: Parameters): Scenario =>
+  Object.entries(vary).reduce((varied, [name, value]) => withParameter(varied, name, value), scenario);
+
 /** Runs one job of a sweep. Pure. */
 export function runSweepJob(scenario: Scenario, job: SweepJob, world: World, hash: boolean): SweepLine {
-  const varied = { ...scenario, seed: job.seed, parameters: { ...scenario.parameters, ...job.vary } };
-  const simulation = startRun(varied, world, { hash });
-  simulation.runUntil(msToMicros(varied.untilMs));
-  return { seed: job.seed, vary: job.vary, ...getRunOutcome(simulation, world, { hash }) };
+  const varied = withVariation({ ...scenario, seed: job.seed }, job.vary);
+  const run = (one: Scenario): SweepOutcome => {
+    const simulation = startRun(one, world, { hash });
+    simulation.runUntil(msToMicros(one.untilMs));
+    return { seed: one.seed, ...getRunOutcome(simulation, world, { hash }) };
+  };
+  const { seed, ...outcome } = run(varied);
+  const line = { seed, vary: job.vary, ...outcome };
+  if (varied.compare === undefined) return line;
+  return { ...line, first: run(getSideScenario(varied, 'first')), second: run(getSideScenario(varied, 'second')) };
 }

@@ -8,13 +8,14 @@ import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts'
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import { type CliCommand, type CommandContext, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
 import { formatTable, write } from './output.ts';
+import { selectSides } from './sides.ts';
 
 /** Prints the metrics and invariant results of two runs in two columns. */
 export const compareCommand: CliCommand = {
   name: 'compare',
-  usage: 'compare SCENARIO [SCENARIO] [--seed N] [--until-ms N] [--set name=value …]',
+  usage: 'compare SCENARIO [SCENARIO] [--seed N] [--until-ms N] [--set name=value …] [--side first|second]',
   description: 'two runs of one world side by side: figures and guarantees; one SCENARIO where that has two sides',
-  options: SCENARIO_OPTIONS,
+  options: [...SCENARIO_OPTIONS, '--side'],
   async run(context) {
     const loaded = await loadColumns(context);
     if (!loaded.ok) return loaded;
@@ -66,20 +67,42 @@ async function loadColumns(context: CommandContext): Promise<Checked<{ world: Wo
     description: `${label} · ${world.title} · seed ${scenario.seed} · ${scenario.untilMs / 1000} s`,
     scenario,
   });
+  const hasSideToChoose = other !== undefined && loaded.some(({ scenario }) => scenario.compare !== undefined);
+  if (context.args.values.has('--side') && !hasSideToChoose)
+    return refuse(
+      '--side',
+      '--side has no side to choose: expected two scenarios, of which at least one is a comparison',
+    );
   if (other !== undefined) {
     if (other.world !== world)
       return refuse(
         'SCENARIO',
         `the scenarios are of the worlds ${world.id} and ${other.world.id}: expected one world`,
       );
-    const [first, second] = [getSideScenario(scenario, 'first'), getSideScenario(other.scenario, 'first')];
-    const [firstLabel, secondLabel] = getLabels(first, second);
-    return accept({ world, columns: [column(firstLabel, first), column(secondLabel, second)] });
+    const first = selectOneRun(context, scenario);
+    if (!first.ok) return first;
+    const second = selectOneRun(context, other.scenario);
+    if (!second.ok) return second;
+    const [firstLabel, secondLabel] = getLabels(first.value, second.value);
+    return accept({ world, columns: [column(firstLabel, first.value), column(secondLabel, second.value)] });
   }
   const { compare } = scenario;
   if (compare === undefined)
     return refuse('SCENARIO', 'the scenario has one side only: expected a second SCENARIO to compare it with');
   return accept({ world, columns: SIDES.map((side) => column(compare[side].label, getSideScenario(scenario, side))) });
+}
+
+/** A column holds one run, so a comparison contributes the side that `--side` names, or else its first. */
+function selectOneRun(context: CommandContext, scenario: Scenario): Checked<Scenario> {
+  if (scenario.compare === undefined) return accept(scenario);
+  const sides = selectSides(context, scenario);
+  if (!sides.ok) return sides;
+  const [shown, omitted] = sides.value;
+  if (omitted !== undefined)
+    context.stderr.write(
+      `“${scenario.title}” has two sides, and its column shows “${shown!.label}”. For “${omitted.label}”, add --side ${omitted.name}.\n`,
+    );
+  return accept(shown!.scenario);
 }
 
 /** Tells two scenarios apart: by their titles, or else by the only setting that differs, or else by their order. */

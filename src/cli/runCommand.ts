@@ -1,21 +1,24 @@
 import { isBroken, type RunResult, runScenario } from '../analysis/run.ts';
-import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
 import type { Scenario, SideName } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import { type CliCommand, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
 import { formatTraceLine, LineWriter, write } from './output.ts';
+import { selectSides } from './sides.ts';
 
 /** Runs a scenario to its end and prints one JSON object; `--trace` writes the trace as NDJSON. */
 export const runCommand: CliCommand = {
   name: 'run',
-  usage: 'run SCENARIO [--seed N] [--until-ms N] [--set name=value …] [--trace FILE] [--hash] [--fail-on-broken]',
+  usage:
+    'run SCENARIO [--seed N] [--until-ms N] [--set name=value …] [--trace FILE] [--hash] [--fail-on-broken] [--side first|second]',
   description:
     'runs it to its end: guarantees, measures and where everybody ended, as JSON; both sides where it has two',
-  options: [...SCENARIO_OPTIONS, '--trace', '--hash', '--fail-on-broken'],
+  options: [...SCENARIO_OPTIONS, '--trace', '--hash', '--fail-on-broken', '--side'],
   async run(context) {
     const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
-    const { scenario, world } = loaded.value;
+    const { world } = loaded.value;
+    const sides = selectSides(context, loaded.value.scenario);
+    if (!sides.ok) return sides;
     const { values, flags } = context.args;
     const path = values.get('--trace');
     const trace = path === undefined ? undefined : openTrace(path);
@@ -28,7 +31,7 @@ export const runCommand: CliCommand = {
       });
     let results: readonly RunResult[];
     try {
-      results = scenario.compare ? SIDES.map((side) => run(getSideScenario(scenario, side), side)) : [run(scenario)];
+      results = sides.value.map(({ scenario, name }) => run(scenario, name));
     } finally {
       file?.close();
     }

@@ -1,42 +1,46 @@
 import { describeShrinkResult } from '../analysis/descriptions.ts';
 import { runScenario } from '../analysis/run.ts';
 import { shrink } from '../analysis/shrink.ts';
-import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { exportScenario } from '../simulation/scenarios/scenario.ts';
 import { accept } from '../simulation/scenarios/validation.ts';
 import { type CliCommand, loadScenarioOperand, parseInvariantOption, SCENARIO_OPTIONS } from './context.ts';
 import { parseIntegerOption } from './options.ts';
 import { write } from './output.ts';
+import { describeUntriedSide, selectSides, withSideLabel } from './sides.ts';
 
 const MAX_RUNS = 100_000;
 
 /** Shrinks a run that violates an invariant. Writes the shrunk scenario to stdout and the explanation to stderr. */
 export const shrinkCommand: CliCommand = {
   name: 'shrink',
-  usage: 'shrink SCENARIO [--guarantee ID] [--runs N] [--seed N] [--set name=value …]',
+  usage: 'shrink SCENARIO [--guarantee ID] [--runs N] [--seed N] [--set name=value …] [--side first|second]',
   description:
     'leaves out whatever a violation doesn’t need, and prints the minimal repro as JSON; 1 where every guarantee holds',
-  options: [...SCENARIO_OPTIONS, '--guarantee', '--runs'],
+  options: [...SCENARIO_OPTIONS, '--guarantee', '--runs', '--side'],
   async run(context) {
     const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
     const { world } = loaded.value;
-    const scenario = getSideScenario(loaded.value.scenario, 'first');
+    const sides = selectSides(context, loaded.value.scenario);
+    if (!sides.ok) return sides;
     const invariantOption = parseInvariantOption(context, world);
     if (!invariantOption.ok) return invariantOption;
     const requestedId = invariantOption.value;
     const runs = parseIntegerOption('--runs', context.args.values.get('--runs') ?? '300', 1, MAX_RUNS);
     if (!runs.ok) return runs;
-    const invariantId = requestedId ?? runScenario(scenario, world).promises.find(({ kept }) => kept === false)?.id;
-    const shrunk = invariantId && shrink(scenario, world, invariantId, { maxRuns: runs.value });
-    if (!shrunk) {
-      context.stderr.write(
-        requestedId === undefined ? 'This run violates no guarantee.\n' : `This run does not violate ${requestedId}.\n`,
-      );
-      return accept(1);
+    const noViolation =
+      requestedId === undefined ? 'This run violates no guarantee.' : `This run does not violate ${requestedId}.`;
+    for (const side of sides.value) {
+      const { scenario } = side;
+      const invariantId = requestedId ?? runScenario(scenario, world).promises.find(({ kept }) => kept === false)?.id;
+      const shrunk = invariantId && shrink(scenario, world, invariantId, { maxRuns: runs.value });
+      const summary = shrunk ? describeShrinkResult(shrunk, world).join(' ') : noViolation;
+      context.stderr.write(withSideLabel(side, `${summary}\n`));
+      if (!shrunk) continue;
+      context.stderr.write(describeUntriedSide(sides.value, side));
+      await write(context.stdout, exportScenario(shrunk.scenario, world));
+      return accept(0);
     }
-    context.stderr.write(`${describeShrinkResult(shrunk, world).join(' ')}\n`);
-    await write(context.stdout, exportScenario(shrunk.scenario, world));
-    return accept(0);
+    return accept(1);
   },
 };

@@ -1,11 +1,11 @@
 import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
-import type { Checked, Scenario } from '../simulation/scenarios/types.ts';
+import type { Checked, Scenario, SideName } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 import type { CommandContext } from './context.ts';
 import { indent } from './output.ts';
 
-/** One run that a command answers for. Only a side of a comparison has a label. */
-export type SelectedSide = { readonly scenario: Scenario; readonly label: string | undefined };
+/** One run that a command answers for. Only a side of a comparison has a name and a label. */
+export type SelectedSide = { readonly scenario: Scenario; readonly name?: SideName; readonly label?: string };
 
 /** Both sides of a comparison, or the one that `--side` names. Any other scenario has one side. */
 export function selectSides({ args }: CommandContext, scenario: Scenario): Checked<readonly SelectedSide[]> {
@@ -15,10 +15,25 @@ export function selectSides({ args }: CommandContext, scenario: Scenario): Check
     return refuse('--side', `--side is ${describeValue(wanted)}: expected ${formatAlternatives(SIDES)}`);
   const { compare } = scenario;
   if (compare !== undefined)
-    return accept(sides.map((side) => ({ scenario: getSideScenario(scenario, side), label: compare[side].label })));
+    return accept(
+      sides.map((side) => ({ scenario: getSideScenario(scenario, side), name: side, label: compare[side].label })),
+    );
   return sides.includes('first')
-    ? accept([{ scenario, label: undefined }])
+    ? accept([{ scenario }])
     : refuse('--side', '--side is "second", but the scenario has one side only: expected a comparison');
+}
+
+/** The one selected side as a scenario of its own, or else the whole comparison. */
+export const narrowToSides = (scenario: Scenario, sides: readonly SelectedSide[]): Scenario =>
+  sides.length === 1 ? sides[0]!.scenario : scenario;
+
+export const withSideLabel = ({ label }: SelectedSide, text: string): string =>
+  label === undefined ? text : `${label}: ${text}`;
+
+/** The notice of a command that stops at its first result. Empty if no side follows `stoppedAt`. */
+export function describeUntriedSide(sides: readonly SelectedSide[], stoppedAt: SelectedSide): string {
+  const next = sides[sides.indexOf(stoppedAt) + 1];
+  return next === undefined ? '' : `The side “${next.label}” was not tried. To try it, add --side ${next.name}.\n`;
 }
 
 /** A side's lines, below its label if it has one. A blank line separates it from the side before it. */

@@ -2,26 +2,35 @@ import { availableParallelism } from 'node:os';
 import { runSweep } from '../analysis/pool.ts';
 import { isBroken } from '../analysis/run.ts';
 import { planSweep } from '../analysis/sweep.ts';
+import { withSeed } from '../simulation/scenarios/compare.ts';
 import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
-import type { World } from '../simulation/scenarios/types.ts';
+import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept } from '../simulation/scenarios/validation.ts';
 import { type CliCommand, type CommandContext, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
 import { parseRangeOption, parseShardOption } from './options.ts';
 import { showProgress, write } from './output.ts';
 import { parseVaryOption } from './settingOptions.ts';
+import { narrowToSides, selectSides } from './sides.ts';
+
+const COMPARISON_NOTICE =
+  'The sides of this comparison are in the fields "first" and "second". The other fields describe the scenario without the changes of either side.\n';
 
 /** Runs a scenario with many seeds and values over worker threads: one JSON line a run, in order of the seeds. */
 export const sweepCommand: CliCommand = {
   name: 'sweep',
   usage:
-    'sweep SCENARIO --seeds 1..1000 [--set …] [--vary name=a,b,c …] [--shard 1/4] [--hash] [--verdicts] [--fail-on-broken]',
+    'sweep SCENARIO --seeds 1..1000 [--set …] [--vary name=a,b,c …] [--shard 1/4] [--hash] [--verdicts] [--fail-on-broken] [--side first|second]',
   description: 'many runs: one JSON line each, in order of the seeds',
-  options: [...SCENARIO_OPTIONS, '--seeds', '--vary', '--shard', '--hash', '--verdicts', '--fail-on-broken'],
+  options: [...SCENARIO_OPTIONS, '--seeds', '--vary', '--shard', '--hash', '--verdicts', '--fail-on-broken', '--side'],
   async run(context) {
     const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
-    const plan = parsePlan(context, loaded.value);
+    const sides = selectSides(context, loaded.value.scenario);
+    if (!sides.ok) return sides;
+    const scenario = narrowToSides(loaded.value.scenario, sides.value);
+    const plan = parsePlan(context, scenario, loaded.value.world);
     if (!plan.ok) return plan;
+    if (scenario.compare !== undefined) context.stderr.write(COMPARISON_NOTICE);
     const total = plan.value.jobs.length;
     let done = 0;
     let broken = 0;
@@ -30,7 +39,8 @@ export const sweepCommand: CliCommand = {
       workerCount: availableParallelism(),
       async onLine(line) {
         done += 1;
-        if (isBroken(line)) broken += 1;
+        const runs = line.first && line.second ? [line.first, line.second] : [line];
+        if (runs.some(isBroken)) broken += 1;
         showProgress(context.stderr, done, total);
         await write(context.stdout, `${JSON.stringify(line)}\n`);
       },
@@ -39,10 +49,7 @@ export const sweepCommand: CliCommand = {
   },
 };
 
-function parsePlan(
-  context: CommandContext,
-  { scenario, world }: { scenario: Parameters<typeof planSweep>[0]; world: World },
-) {
+function parsePlan(context: CommandContext, scenario: Scenario, world: World) {
   const { values, flags } = context.args;
   const seedsText = values.get('--seeds');
   const seeds =
@@ -56,7 +63,9 @@ function parsePlan(
   if (!shard.ok) return shard;
   const vary = parseVaryOption(context.args, world);
   if (!vary.ok) return vary;
-  return planSweep(scenario, context.catalogue, {
+  // Like `--seed`, `--seeds` overrides the seed that a side has of its own.
+  const seeded = seedsText === undefined ? scenario : withSeed(scenario, seeds.value.first);
+  return planSweep(seeded, context.catalogue, {
     seeds: seeds.value,
     vary: vary.value,
     shard: shard.value,

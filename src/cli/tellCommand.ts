@@ -4,13 +4,13 @@ import { describeCheckers } from '../simulation/invariants/checker.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Parameters } from '../simulation/kernel/types.ts';
 import type { MetricValue } from '../simulation/metrics/metric.ts';
-import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { World } from '../simulation/scenarios/types.ts';
 import { accept } from '../simulation/scenarios/validation.ts';
 import { findOutage } from '../worlds/registry/outages.ts';
 import { type CliCommand, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
-import { formatTimeColumn, write } from './output.ts';
+import { formatTimeColumn, type Sink, write } from './output.ts';
+import { narrowToSides, type SelectedSide, selectSides } from './sides.ts';
 
 /** Simulated time between two writes, so that a long run's output streams. */
 const SLICE_MICROS = 1_000_000;
@@ -18,47 +18,58 @@ const SLICE_MICROS = 1_000_000;
 /** Prints the run's event log with timestamps, followed by its counts and invariant results. */
 export const tellCommand: CliCommand = {
   name: 'tell',
-  usage: 'tell SCENARIO [--short] [--seed N] [--until-ms N] [--set name=value …]',
+  usage: 'tell SCENARIO [--short] [--seed N] [--until-ms N] [--set name=value …] [--side first|second]',
   description: 'the run as sentences, with counts at the end; --short: only the captions that the stage shows',
-  options: [...SCENARIO_OPTIONS, '--short'],
+  options: [...SCENARIO_OPTIONS, '--short', '--side'],
   async run(context) {
     const loaded = await loadScenarioOperand(context);
     if (!loaded.ok) return loaded;
-    const { world } = loaded.value;
-    const scenario = getSideScenario(loaded.value.scenario, 'first');
+    const { scenario, world } = loaded.value;
+    const sides = selectSides(context, scenario);
+    if (!sides.ok) return sides;
     if (context.args.flags.has('--short')) {
-      const captions = narrate(loaded.value.scenario, world).captions.filter(({ text }) => text !== scenario.watch);
+      const captions = narrate(narrowToSides(scenario, sides.value), world).captions.filter(
+        ({ text }) => text !== scenario.watch,
+      );
       await write(
         context.stdout,
         captions.map(({ atMs, text }) => `${formatTimeColumn(atMs * 1_000)}  ${text}\n`).join(''),
       );
       return accept(0);
     }
-    let lines = '';
-    const simulation = startRun(scenario, world, {
-      onEntry(entry, view) {
-        const sentence = world.describeEntry(entry, view);
-        if (sentence !== undefined) lines += `${formatTimeColumn(entry.atMicros)}  ${sentence.text}\n`;
-      },
-    });
-    const untilMicros = msToMicros(scenario.untilMs);
-    await write(context.stdout, `${scenario.title} · ${world.title} · seed ${scenario.seed}\n\n`);
-    while (simulation.nowMicros < untilMicros) {
-      simulation.runUntil(Math.min(untilMicros, simulation.nowMicros + SLICE_MICROS));
-      const chunk = lines;
-      lines = '';
-      if (chunk !== '') await write(context.stdout, chunk);
+    for (const [index, side] of sides.value.entries()) {
+      if (index > 0) await write(context.stdout, '\n');
+      await writeEventLog(context.stdout, side, world);
     }
-    const { promises } = getRunResult(simulation, scenario, world, {});
-    const ending = `${formatTimeColumn(untilMicros)}  The run ends.\n`;
-    await write(
-      context.stdout,
-      `${ending}\n${formatCounts(getMetricValues(simulation, world))}\n${formatVerdicts(promises, world, scenario.parameters)}`,
-    );
     await write(context.stdout, formatOutageNote(scenario.preset));
     return accept(0);
   },
 };
+
+async function writeEventLog(stdout: Sink, { scenario, label }: SelectedSide, world: World): Promise<void> {
+  let lines = '';
+  const simulation = startRun(scenario, world, {
+    onEntry(entry, view) {
+      const sentence = world.describeEntry(entry, view);
+      if (sentence !== undefined) lines += `${formatTimeColumn(entry.atMicros)}  ${sentence.text}\n`;
+    },
+  });
+  const untilMicros = msToMicros(scenario.untilMs);
+  const title = label === undefined ? scenario.title : `${scenario.title} · ${label}`;
+  await write(stdout, `${title} · ${world.title} · seed ${scenario.seed}\n\n`);
+  while (simulation.nowMicros < untilMicros) {
+    simulation.runUntil(Math.min(untilMicros, simulation.nowMicros + SLICE_MICROS));
+    const chunk = lines;
+    lines = '';
+    if (chunk !== '') await write(stdout, chunk);
+  }
+  const { promises } = getRunResult(simulation, scenario, world, {});
+  const ending = `${formatTimeColumn(untilMicros)}  The run ends.\n`;
+  await write(
+    stdout,
+    `${ending}\n${formatCounts(getMetricValues(simulation, world))}\n${formatVerdicts(promises, world, scenario.parameters)}`,
+  );
+}
 
 /** If the preset models a real outage, describes how reality differed and cites the incident report. */
 function formatOutageNote(preset: string | undefined): string {

@@ -4,6 +4,7 @@ import type { Answer, WhySubject } from '../narration/why.ts';
 import { plainText } from '../narration/wording.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
+import { isAddress } from '../simulation/scenarios/addresses.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
 import { type CliCommand, loadScenarioOperand, SCENARIO_OPTIONS } from './context.ts';
@@ -46,15 +47,18 @@ export const whyCommand: CliCommand = {
     const subjects = getCandidateSubjects(aboutOption, atOption !== undefined, world);
     const answers = sides.value.map((side) => findAnswer(subjects, atMicros, side.scenario, world));
     const noHarm = `Nothing went wrong in ${atOption === undefined ? 'this run' : `the first ${formatDuration(atMicros)}`}.`;
-    if (answers.every((answer) => answer === undefined))
-      return refuse('--about', aboutOption === undefined ? noHarm : describeNothingFound(aboutOption, at.value, world));
-    if (context.args.flags.has('--json')) {
+    const isAnswered = answers.some((answer) => answer !== undefined);
+    const isJson = context.args.flags.has('--json');
+    // An empty answer about a misspelled name would look like a healthy run.
+    const isKnownSubject = subjects.every((subject) => subject.kind !== 'address' || isAddress(world, subject.id));
+    if (isJson && (isAnswered || isKnownSubject))
       await writeSidesJson(
         context.stdout,
         answers.map((answer) => toJson(answer, output.value)),
       );
-      return accept(0);
-    }
+    if (!isAnswered)
+      return refuse('--about', aboutOption === undefined ? noHarm : describeNothingFound(aboutOption, at.value, world));
+    if (isJson) return accept(0);
     const noAnswer = aboutOption === undefined ? noHarm : `There is nothing to explain about ${aboutOption}.`;
     for (const [index, answer] of answers.entries())
       await write(
@@ -111,7 +115,7 @@ const getAnswerLines = (
   ),
 ];
 
-/** One side of a comparison may have no answer. */
+/** A healthy run has no answer. */
 const toJson = (answer: Answer | undefined, options: OutputOptions) => ({
   question: answer?.question ?? null,
   steps: (answer?.steps ?? []).map(({ text }) => plainText(text)),

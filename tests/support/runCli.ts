@@ -1,5 +1,7 @@
 import { Readable } from 'node:stream';
+import { createLocalWorker } from '../../src/analysis/localWorker.ts';
 import { main } from '../../src/cli/main.ts';
+import { getWorld } from '../../src/worlds/registry/worlds.ts';
 
 /** Runs the CLI in-process, and returns its exit status and output. */
 export async function runCli(args: readonly string[], stdin = '') {
@@ -12,6 +14,7 @@ export async function runCli(args: readonly string[], stdin = '') {
     once: () => {},
   });
   const status = await main(args, {
+    createWorker: () => createLocalWorker(getWorld),
     stdin: Readable.from([Buffer.from(stdin)]),
     stdout: sink('stdout'),
     stderr: sink('stderr'),

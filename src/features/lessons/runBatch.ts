@@ -28,7 +28,7 @@ function createFallbackWorker(): AnalysisWorker {
   };
 }
 
-/** Runs the scenario once per variation in workers, and reports the results in order. */
+/** Runs the scenario once per variation in workers, and reports the results in order. Of a comparison, only the base scenario runs. */
 export function runBatch(
   scenario: Scenario,
   variations: readonly RunVariation[],
@@ -39,7 +39,7 @@ export function runBatch(
   const jobs = variations.map((variation, jobIndex) => ({ index: jobIndex, ...variation }));
   const createWorker = typeof Worker === 'undefined' ? createFallbackWorker : createAnalysisWebWorker;
   return runSweep(
-    { scenario, hash: false, jobs },
+    { scenario: { ...scenario, compare: undefined }, hash: false, jobs },
     { createWorker, workerCount: getAnalysisWorkerCount(), isCancelled, onLine: (line) => onLine(line, index++) },
   ).catch(async (error: unknown) => {
     const isOutdated = error instanceof Error && error.message === WORKER_LOAD_FAILURE && (await checkForNewVersion());

@@ -1,7 +1,7 @@
 /*
  * Bets and choices are stored as indexes, which only mean something beside the options that the user saw. A question whose meaning
  * changes therefore gets a new revision, and with it a new key. Answers under its earlier keys stay in storage, and are never read.
- * `tests/released/questions` pins the text behind each released key.
+ * `tests/released/questions.json` pins the text behind each released key.
  */
 
 type QuestionKind = 'bet' | 'choice';

@@ -2,6 +2,7 @@ import { act, render, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import axe from 'axe-core';
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import { App } from '../../src/app/App.tsx';
 import { parseRoute } from '../../src/state/route.ts';
 import { saveWorkshopPlace } from '../../src/state/workshopProgress.ts';
@@ -10,7 +11,6 @@ import { lessons } from '../../src/worlds/registry/lessons.ts';
 import { outages } from '../../src/worlds/registry/outages.ts';
 import { scenarioBands } from '../../src/worlds/registry/scenarios/scenarioBands.prepared.ts';
 import { isListed, worldIndex } from '../../src/worlds/registry/worldIndex.ts';
-import { readReleases } from '../support/releasedNames.ts';
 
 // Preload the lazy modules once, so that no test waits for their transform.
 beforeAll(() => preloadModules());
@@ -270,7 +270,7 @@ describe('navigation', () => {
     expect(await getAxeViolations()).toEqual([]);
   });
 
-  const released = readReleases<{ addresses: readonly string[] }>('released').flatMap(([, { addresses }]) => addresses);
+  const released = readPins<{ addresses: readonly string[] }>('surface').flatMap(([, { addresses }]) => addresses);
   // The player's routes have their own tests, and `releasedFailures.slow.test.tsx` opens the failures.
   it.each(
     [...new Set(released)].filter((address) => !/^#\/(play|learn|lesson|notes|failures\/|concepts\/)/.test(address)),

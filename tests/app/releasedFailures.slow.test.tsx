@@ -1,5 +1,6 @@
 import { render, screen, waitFor } from '@testing-library/react';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import { App } from '../../src/app/App.tsx';
 import { failurePages, failureRedirects } from '../../src/app/failurePages.prepared.ts';
 import TroubleshootPage from '../../src/app/pages/troubleshoot/TroubleshootPage.tsx';
@@ -12,7 +13,6 @@ import { failureNames } from '../../src/worlds/registry/failureNames.prepared.ts
 import { failureTextsByWorld } from '../../src/worlds/registry/failureTexts.ts';
 import { getForWorld } from '../../src/worlds/registry/ids.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
-import { readReleases } from '../support/releasedNames.ts';
 
 /* Released addresses under `#/failures`. They may redirect, and a failure may get another name or page. */
 
@@ -59,8 +59,8 @@ async function expectLinksTo(paths: readonly string[]): Promise<void> {
 beforeAll(() => preloadModules());
 afterAll(() => history.replaceState(null, '', '#/'));
 
-const releases = readReleases<Released>('released').flatMap(([file, { failures }]) =>
-  failures ? [[file, failures] as const] : [],
+const releases = readPins<Released>('surface').flatMap(([version, { failures }]) =>
+  failures ? [[version, failures] as const] : [],
 );
 
 describe.each(releases)('%s', (_, { list, worlds, entries, groups = {}, pages }) => {

@@ -1,4 +1,5 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import { getOptions } from '../../src/curriculum/choice.ts';
 import { isPlayed } from '../../src/curriculum/step.ts';
 import { getChoicePoll, getGoalPoll } from '../../src/features/lessons/polls.ts';
@@ -8,12 +9,12 @@ import { getLoadedPreset, loadCatalogue } from '../../src/state/catalogues.ts';
 import { readChoice } from '../../src/state/choices.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { workshops } from '../curriculum/support/workshops.ts';
-import { REWORDINGS } from '../released/questions/rewordings.ts';
-import { findMissingNames, readReleases } from '../support/releasedNames.ts';
+import { REWORDINGS } from '../released/rewordings.ts';
+import { findMissingNames } from '../support/releasedNames.ts';
 
 /*
  * Bets and choices are stored as indexes, so the question and the options behind a released storage key must keep their meaning. If a
- * test here fails, list the new words in `tests/released/questions/rewordings.ts`, or give a new meaning a new revision in
+ * test here fails, list the new words in `tests/released/rewordings.ts`, or give a new meaning a new revision in
  * `src/state/answerKeys.ts`.
  */
 
@@ -59,9 +60,9 @@ function reword(key: string, { question, options, right }: Question): Question {
   return { question: rewordText(question), options: options.map(rewordText), right };
 }
 
-const releases = readReleases<{ readonly [storageKey: string]: Question }>('released/questions');
-const released = releases.flatMap(([file, questions]) =>
-  Object.entries(questions).map(([key, question]) => ({ file, key, question })),
+const releases = readPins<{ readonly [storageKey: string]: Question }>('questions');
+const released = releases.flatMap(([version, questions]) =>
+  Object.entries(questions).map(([key, question]) => ({ version, key, question })),
 );
 const releasedKeys = [...new Set(released.map(({ key }) => key))];
 
@@ -115,7 +116,7 @@ describe('in a live session', () => {
   // A room stores a bet under the text of its question. No later release reads what a room of 1.0.0 stored.
   test('a bet with a new meaning has a new question, not only new options', () => {
     const withSameQuestion = released
-      .filter(({ file, key }) => file !== '1.0.0.json' && parseKey(key).kind === 'bet' && isRetired(key))
+      .filter(({ version, key }) => version !== '1.0.0' && parseKey(key).kind === 'bet' && isRetired(key))
       .filter(({ key, question }) => current.get(getCurrentKey(key))?.question === question.question);
     expect(withSameQuestion.map(({ key }) => current.get(getCurrentKey(key)))).toEqual(
       withSameQuestion.map(({ key, question }) => reword(key, question)),
@@ -132,7 +133,7 @@ describe('in a live session', () => {
     return kind === 'choice' && isRetired(`lockstep.choice.${questionId}`);
   }
 
-  test.each(readReleases<{ readonly polls?: readonly string[] }>('released').filter(([, { polls }]) => polls))(
+  test.each(readPins<{ readonly polls?: readonly string[] }>('surface').filter(([, { polls }]) => polls))(
     'the goals and choices of %s keep their keys, unless a choice has a new meaning',
     (_, { polls = [] }) => {
       expect(findMissingNames(pollKeys, polls)).toEqual(polls.filter(isRetiredChoice));

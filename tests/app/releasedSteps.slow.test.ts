@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import { getLessonPath, type PlacedStep } from '../../src/curriculum/lessonPath.ts';
 import { getStepIds } from '../../src/curriculum/step.ts';
 import { findLinkedStep } from '../../src/features/playground/lesson/findStep.ts';
@@ -9,7 +10,6 @@ import { parseRoute } from '../../src/state/route.ts';
 import { lessons } from '../../src/worlds/registry/lessons.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getLoaders } from '../../src/worlds/registry/loaders.ts';
-import { readReleases } from '../support/releasedNames.ts';
 
 /* Released links to a workshop's stages and steps. A step may get other text, another run or another place. */
 
@@ -31,8 +31,8 @@ async function openLink(link: string): Promise<PlacedStep> {
   return findLinkedStep(getLessonPath((await getLoaders(world).workshop()).workshop), opened);
 }
 
-const workshops = readReleases<Released>('released').flatMap(([file, release]) =>
-  Object.entries(release.workshops ?? {}).map(([lesson, links]) => [lesson, file, links] as const),
+const workshops = readPins<Released>('surface').flatMap(([version, release]) =>
+  Object.entries(release.workshops ?? {}).map(([lesson, links]) => [lesson, version, links] as const),
 );
 
 describe.each(workshops)('%s of %s', (lesson, _, { stages, steps, attempts = {} }) => {

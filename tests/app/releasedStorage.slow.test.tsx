@@ -1,5 +1,6 @@
 import { render, renderHook } from '@testing-library/react';
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import type { Challenge } from '../../src/curriculum/challenge.ts';
 import { getAuthorName } from '../../src/features/authoring/authorName.ts';
 import { useSavedRule } from '../../src/features/exercises/savedRule.ts';
@@ -32,7 +33,6 @@ import { exercises } from '../../src/worlds/registry/exercises.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { workshops } from '../../src/worlds/registry/workshops/workshops.prepared.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { readReleases } from '../support/releasedNames.ts';
 
 /* What each release wrote to localStorage and sessionStorage must still load, with nothing lost. */
 
@@ -181,7 +181,7 @@ afterEach(() => {
   sessionStorage.clear();
 });
 
-const releases = readReleases<Released>('released');
+const releases = readPins<Released>('surface');
 
 describe.each(releases)('localStorage of %s', (_, { stored }) => {
   const entries = Object.entries(stored).filter((entry) => !isLiveEntry(entry) && !isRetiredAnswer(entry));
@@ -202,7 +202,7 @@ describe.each(releases)('localStorage of %s', (_, { stored }) => {
 });
 
 test('the record of a live session of 1.4.0 still counts its bets, met goals and votes', () => {
-  const [, { stored }] = releases.find(([file]) => file === '1.4.0.json')!;
+  const [, { stored }] = releases.find(([version]) => version === '1.4.0')!;
   for (const [key, text] of Object.entries(stored)) localStorage.setItem(key, text);
   const { record } = listRecords()[0]!;
   // A room's bet is stored under the text of its question, so this one can be dated.
@@ -214,7 +214,7 @@ test('the record of a live session of 1.4.0 still counts its bets, met goals and
 });
 
 test('the record of a live session of 1.5.0 still counts its bets, met goals and votes', () => {
-  const [, { stored }] = releases.find(([file]) => file === '1.5.0.json')!;
+  const [, { stored }] = releases.find(([version]) => version === '1.5.0')!;
   for (const [key, text] of Object.entries(stored)) localStorage.setItem(key, text);
   const { record } = listRecords()[0]!;
   expect(getRecordedRuns(record)[0]).toMatchObject({
@@ -251,8 +251,8 @@ describe.each(releases.filter(([, { stored }]) => Object.entries(stored).some(is
 );
 
 test.each(
-  releases.flatMap(([file, release]) =>
-    Object.entries(release.sessionStorage ?? {}).map(([key, text]) => [file, key, text, release] as const),
+  releases.flatMap(([version, release]) =>
+    Object.entries(release.sessionStorage ?? {}).map(([key, text]) => [version, key, text, release] as const),
   ),
 )('sessionStorage of %s: %s is restored', async (_, key, text, release) => {
   sessionStorage.setItem(key, text);

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import { deriveNotesKey, deriveSessionName } from '../../src/cli/live/guards.ts';
 import { main as live } from '../../src/cli/live/main.ts';
 import { main as servePage } from '../../src/cli/live/page.ts';
@@ -9,7 +10,7 @@ import { getSecretPath, readSecret } from '../../src/cli/live/secretFile.ts';
 import { main as watch } from '../../src/cli/live/watch.ts';
 import { type CommandOutcome, runCommandLine } from '../support/commandLine.ts';
 import { getQuestionFields } from '../support/exerciseQuestions.ts';
-import { findMissingNames, readReleases } from '../support/releasedNames.ts';
+import { findMissingNames } from '../support/releasedNames.ts';
 
 /*
  * Released command lines, as scripts may use them: every option must still have an effect, and exit statuses and field
@@ -40,7 +41,7 @@ const AFTER_CORRECTIONS: { readonly [line: string]: string } = {
   'open #/play?s=replay&r=9&e=2': 'open #/play?s=replay&r=9&do=terminate:consumer-1@1000&e=2',
 };
 
-describe.each(readReleases<Released>('released'))('%s', (_, { terminal, servers = [], exercises = {}, secretFile }) => {
+describe.each(readPins<Released>('surface'))('%s', (_, { terminal, servers = [], exercises = {}, secretFile }) => {
   test.each(secretFile ? [secretFile] : [])('$path resumes the same session', ({ port, path, text, ...session }) => {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-state-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));

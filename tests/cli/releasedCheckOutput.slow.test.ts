@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import { checkSubject } from '../../src/config-check/checkSubject.ts';
 import { readLinkedFinding } from '../../src/config-check/linkedFinding.ts';
 import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { listFields } from '../support/jsonFields.ts';
-import { findMissingNames, readReleases } from '../support/releasedNames.ts';
+import { findMissingNames } from '../support/releasedNames.ts';
 import { runCli } from '../support/runCli.ts';
 
 /*
@@ -51,14 +52,16 @@ function checkLinkedFinding(link: string) {
   return { id: linked.id, settings, isFound: findings.some(({ id }) => id === linked.id) };
 }
 
-const releases = readReleases<readonly Released[]>('released/check-output');
+const releases = readPins<{ readonly [name: string]: Released }>('check-output').map(
+  ([version, cases]) => [version, Object.values(cases)] as const,
+);
 
-describe.each(releases)('%s', (file, cases) => {
+describe.each(releases)('%s', (version, cases) => {
   test.each(cases.map((released) => [released.line, released] as const))('%s keeps its result', async (_, released) => {
     const { status, output } = await check(released);
     const { settings } = released.output;
     const refusals = released.output.refusals.filter(({ reason }) => reason !== 'lookalike');
-    expect(status).toBe(file === '1.3.0.json' ? getCorrectedStatus(released) : released.status);
+    expect(status).toBe(version === '1.3.0' ? getCorrectedStatus(released) : released.status);
     expect(findMissingNames(Object.keys(output), Object.keys(released.output))).toEqual([]);
     expect(findMissingNames(getFindingIds(output), getFindingIds(released.output))).toEqual([]);
     expect(output).toMatchObject({ settings, refusals: refusals.map(({ reason, lines }) => ({ reason, lines })) });
@@ -84,9 +87,9 @@ describe.each(releases)('%s', (file, cases) => {
   });
 });
 
-const WITHOUT_LINKED_FINDINGS = ['1.3.0.json', '1.4.0.json'];
+const WITHOUT_LINKED_FINDINGS = ['1.3.0', '1.4.0'];
 
-test.each(releases.filter(([file]) => !WITHOUT_LINKED_FINDINGS.includes(file)))(
+test.each(releases.filter(([version]) => !WITHOUT_LINKED_FINDINGS.includes(version)))(
   'every replay link of %s leads back to its finding, with the same settings',
   (_, cases) => {
     for (const { output } of cases)

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { listFields } from '../support/jsonFields.ts';
-import { findMissingNames, readReleases } from '../support/releasedNames.ts';
+import { findMissingNames } from '../support/releasedNames.ts';
 import { runCli } from '../support/runCli.ts';
 
 /*
@@ -34,7 +35,9 @@ const getLinks = ({ failures, actions = [] }: Output): readonly string[] => [
   ...[...failures.flatMap(({ fixes }) => fixes), ...actions].flatMap(({ link }) => link ?? []),
 ];
 
-describe.each(readReleases<readonly Outcome[]>('released/diagnosis-output'))('%s', (_, outcomes) => {
+describe.each(readPins<{ readonly [name: string]: Outcome }>('diagnosis-output'))('%s', (_, cases) => {
+  const outcomes = Object.values(cases);
+
   // Compared over all of a command's lines, because a better diagnosis may no longer need an optional field.
   test.each(['why', 'saved'])('%s keeps its statuses, and the name and type of every field', async (command) => {
     const released = outcomes.filter(({ line }) => line.startsWith(`${command} `));

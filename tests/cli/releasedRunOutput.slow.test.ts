@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import type { RunResult } from '../../src/analysis/run.ts';
-import { findMissingNames, readReleases } from '../support/releasedNames.ts';
+import { findMissingNames } from '../support/releasedNames.ts';
 import { collectProcessFields, FieldCollector, type FieldsByGroup, runWithTrace } from '../support/runOutputFields.ts';
 
 /*
  * Scripts read the JSON of `run` and its trace, so released field names, state names, entry kinds, message kinds and timer names
- * stay. New ones may be added. For each world, a release's file lists the names, and a few scenarios that together reach all of them.
+ * stay. New ones may be added. For each world, a release's snapshot lists the names, and a few scenarios that together reach all of them.
  */
 
 type Released = {
@@ -35,7 +36,7 @@ const AFTER_CORRECTIONS: { readonly [world: string]: readonly object[] } = {
   ],
 };
 
-describe.each(readReleases<Released>('released/run-output'))('%s', (_, worlds) => {
+describe.each(readPins<Released>('run-output'))('%s', (_, worlds) => {
   test.each(Object.entries(worlds))(
     '%s keeps every name in its output and trace',
     async (world, { fields, scenarios }) => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import { isPlayed } from '../../src/curriculum/step.ts';
 import { getSections } from '../../src/curriculum/stepSections.ts';
 import { lessonDefaults } from '../../src/worlds/registry/workshops/lessonDefaults.prepared.ts';
 import { textFields } from '../../src/worlds/registry/workshops/textFields.prepared.ts';
-import { readReleases } from '../support/releasedNames.ts';
 import { workshops } from './support/workshops.ts';
 
 type ReleasedWorkshop = {
@@ -15,8 +15,8 @@ type ReleasedWorkshop = {
   readonly fields: { readonly [field: string]: string };
 };
 
-const released = readReleases<{ readonly [lesson: string]: ReleasedWorkshop }>('released/workshops').flatMap(
-  ([file, release]) => Object.entries(release).map(([lesson, workshop]) => [lesson, file, workshop] as const),
+const released = readPins<{ readonly [lesson: string]: ReleasedWorkshop }>('workshops').flatMap(([version, release]) =>
+  Object.entries(release).map(([lesson, workshop]) => [lesson, version, workshop] as const),
 );
 
 describe.each(released)('%s of %s', (id, _, { openings, sections, fields }) => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
 import { stageIds } from '../../src/curriculum/lesson.ts';
 import { concepts } from '../../src/curriculum/reference/concepts.ts';
@@ -15,7 +16,6 @@ import { exercises } from '../../src/worlds/registry/exercises.ts';
 import { library } from '../../src/worlds/registry/library.ts';
 import { isListed } from '../../src/worlds/registry/worldIndex.ts';
 import { CORE_IDEAS } from '../support/coreIdeas.ts';
-import { readReleases } from '../support/releasedNames.ts';
 import { getPreset, presetIds } from './support/library.ts';
 import { findPreset, playToVerdict } from './support/playToVerdict.ts';
 import {
@@ -41,7 +41,7 @@ const countWords = (text: string): number => text.split(/[ \n]+/).filter(Boolean
 const getSource = (step: Step) => ({ scenario: getPreset(step.preset), getPreset: findPreset });
 
 type Release = { names: { lessons?: { [id: string]: { pieces: string[]; guesses: string[] } } } };
-const releases = readReleases<Release>('released');
+const releases = readPins<Release>('surface');
 
 describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, steps }) => {
   const mainSteps = main.map(({ step }) => step);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { readPins } from '../../../scripts/pins/store.ts';
 import { findStep, getLessonPath } from '../../../src/curriculum/lessonPath.ts';
 import { getReplacedRuns } from '../../../src/curriculum/step.ts';
 import { getSections, listSections } from '../../../src/curriculum/stepSections.ts';
@@ -9,7 +10,6 @@ import { loadStepScenario } from '../../../src/features/lessons/stepRun.ts';
 import { type CustomLesson, checkLesson } from '../../../src/simulation/scenarios/customLesson.ts';
 import { lessons } from '../../../src/worlds/registry/lessons.ts';
 import { reusableSections } from '../../../src/worlds/registry/workshops/reusableSections.prepared.ts';
-import { readReleases } from '../../support/releasedNames.ts';
 
 type Release = { readonly names: { readonly lessons?: { readonly [id: string]: { readonly pieces: string[] } } } };
 
@@ -19,7 +19,7 @@ const loadIds = async (...cards: CustomLesson['cards']) => (await load(...cards)
 
 describe.each(lessons)('the sections of $title', (lesson) => {
   const released = new Set(
-    readReleases<Release>('released').flatMap(([, { names }]) => names.lessons?.[lesson.id]?.pieces ?? []),
+    readPins<Release>('surface').flatMap(([, { names }]) => names.lessons?.[lesson.id]?.pieces ?? []),
   );
 
   it('include every released one, and each of their steps opens', async () => {

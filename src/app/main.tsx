@@ -4,6 +4,7 @@ import '../ui/tokens.css';
 import '../ui/base.css';
 import { type ReactNode, StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { restoreHistoryEntry } from '../state/historyEntries.ts';
 import { lazyComponent, trackPageUse } from '../ui/index.ts';
 import { App } from './App.tsx';
 
@@ -17,6 +18,7 @@ const RELOAD_DELAY_MS = 1_000;
 const root = document.getElementById('root');
 const render = (page: ReactNode) => root && createRoot(root).render(<StrictMode>{page}</StrictMode>);
 
+restoreHistoryEntry();
 trackPageUse();
 
 // Only a live server sets `data-live`.

@@ -1,12 +1,36 @@
+import { isObject } from '../utils/values.ts';
+import { readTabValue, writeTabValue } from './tabStorage.ts';
+
 /*
  * Gives each browser history entry an ID, so that a delayed write never lands in the wrong entry. A write for an entry
  * that the user has left is held until they return to it.
  */
 
 /** The playback time goes into `history.state`, not the URL, so that a copied URL stays a link to the whole run. */
-type EntryUpdate = { readonly viewMs: number; readonly fragment?: string | undefined };
+type EntryUpdate = { readonly viewMs: number; readonly isPaused: boolean; readonly fragment?: string | undefined };
+
+const BACKUP_KEY = 'lockstep.unload';
+
+const isBackup = (value: unknown): value is EntryUpdate & { readonly entry: string } =>
+  isObject(value) && typeof value.entry === 'string' && typeof value.fragment === 'string';
 
 const pendingUpdates = new Map<string, EntryUpdate>();
+
+/** A reload ignores history updates that are made while the page unloads, so the next page applies them again. */
+export function backUpHistoryEntry(entry: string): void {
+  if (!isCurrentEntry(entry)) return;
+  const { viewMs, isPaused, fragment = location.hash } = pendingUpdates.get(entry) ?? history.state;
+  writeTabValue(BACKUP_KEY, { entry, viewMs, isPaused, fragment });
+}
+
+/** Call it before the page reads its URL, and when it returns from the back/forward cache. */
+export function restoreHistoryEntry(): void {
+  const backup = readTabValue(BACKUP_KEY, isBackup);
+  writeTabValue(BACKUP_KEY, undefined);
+  if (backup !== undefined) updateHistoryEntry(backup.entry, backup);
+}
+
+export const isCurrentEntry = (entry: string): boolean => entry === history.state?.entry;
 
 /** Returns the current entry's ID, assigning one if needed, and applies any pending write. */
 export function getHistoryEntryId(): string {
@@ -17,21 +41,33 @@ export function getHistoryEntryId(): string {
     return entry;
   }
   const pending = pendingUpdates.get(currentId);
-  pendingUpdates.delete(currentId);
   if (pending !== undefined) updateHistoryEntry(currentId, pending);
   return currentId;
 }
 
-/**
- * Saves the playback time, and optionally a new URL, to an entry. Uses one `replaceState` call, because some browsers
- * allow only 100 in 30 seconds.
- */
-export function updateHistoryEntry(entry: string, { viewMs, fragment }: EntryUpdate): void {
-  if (entry !== history.state?.entry)
-    pendingUpdates.set(entry, { fragment: fragment ?? pendingUpdates.get(entry)?.fragment, viewMs });
-  else if (fragment !== undefined || viewMs !== getSavedViewMs())
-    history.replaceState({ ...history.state, viewMs }, '', fragment);
+/** Holds an update until the entry is next written or visited. */
+export function deferEntryUpdate(entry: string, update: EntryUpdate): void {
+  pendingUpdates.set(entry, { ...update, fragment: update.fragment ?? pendingUpdates.get(entry)?.fragment });
 }
+
+export const hasPendingUpdate = (entry: string): boolean => pendingUpdates.has(entry);
+
+/** Saves the playback state, and optionally a new URL, to an entry, with at most one `replaceState` call. */
+export function updateHistoryEntry(entry: string, update: EntryUpdate): void {
+  deferEntryUpdate(entry, update);
+  if (!isCurrentEntry(entry)) return;
+  const { viewMs, isPaused, fragment = location.hash } = pendingUpdates.get(entry)!;
+  const isChanged = fragment !== location.hash || viewMs !== getSavedViewMs() || isPaused !== wasLeftPaused();
+  try {
+    if (isChanged) history.replaceState({ ...history.state, viewMs, isPaused }, '', fragment || undefined);
+    pendingUpdates.delete(entry);
+  } catch {
+    // Safari throws above its rate limit. The update stays pending.
+  }
+}
+
+/** Whether the current entry's playground was paused before a reload or Back. */
+export const wasLeftPaused = (): boolean => history.state?.isPaused === true;
 
 /** Returns the playback time saved in the current entry, which reload and Back restore. Undefined if there is none. */
 export function getSavedViewMs(): number | undefined {

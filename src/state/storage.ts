@@ -36,18 +36,39 @@ export function readStored<T>(key: string, isValid: (value: unknown) => value is
   }
 }
 
-/** `undefined` removes the key. Returns whether the browser saved the value. */
-export function writeStored(key: string, value: unknown): boolean {
-  const unsaved = new Map(useStorageStore.getState().unsaved);
+/** Lists the keys that start with `prefix`. */
+export function listStoredKeys(prefix: string): readonly string[] {
+  try {
+    return Object.keys(localStorage).filter((key) => key.startsWith(prefix));
+  } catch {
+    return [];
+  }
+}
+
+function writeValue(key: string, value: unknown): boolean {
   try {
     if (value === undefined) localStorage.removeItem(key);
     else localStorage.setItem(key, JSON.stringify(value));
-    unsaved.delete(key);
+    return true;
   } catch {
-    unsaved.set(key, value);
+    return false;
   }
+}
+
+/** `undefined` removes the key. Returns whether the browser saved the value. If not, this tab keeps it in memory. */
+export function writeStored(key: string, value: unknown): boolean {
+  const unsaved = new Map(useStorageStore.getState().unsaved);
+  if (writeValue(key, value)) unsaved.delete(key);
+  else unsaved.set(key, value);
   useStorageStore.setState({ unsaved });
   return !unsaved.has(key);
+}
+
+/** Like `writeStored`, but drops a refused value, so that it never looks saved or hides another tab's write. */
+export function tryWriteStored(key: string, value: unknown): boolean {
+  const isSaved = writeValue(key, value);
+  if (isSaved) useStorageStore.setState({});
+  return isSaved;
 }
 
 /** A background tab gets `storage` events late, so it also reads again when the user returns to it. */

@@ -3,6 +3,7 @@ import type { UndoStep } from '../playback/undoStack.ts';
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import { checkChange } from '../simulation/scenarios/scriptValidation.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import { writeTabValue } from './tabStorage.ts';
 
 /*
  * Persists the undo history in `sessionStorage`, so that it survives a reload of this tab. Links and drafts don't
@@ -52,11 +53,7 @@ export function saveUndoHistory(session: Session): void {
   const { undone, redone } = session.steps();
   const steps = { undone: encodeSteps(undone), redone: encodeSteps(redone) };
   const saved: SavedHistory = { scenario: session.getState().scenario, steps };
-  try {
-    sessionStorage.setItem(STORAGE_KEY, JSON.stringify(saved));
-  } catch {
-    // Storage is unavailable, so the undo history won't survive a reload.
-  }
+  writeTabValue(STORAGE_KEY, saved);
 }
 
 /** Returns the saved undo history if it belongs to this scenario and is still valid. */

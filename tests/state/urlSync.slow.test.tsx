@@ -1,7 +1,8 @@
+import { fireEvent } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
 import { readDrafts } from '../../src/state/drafts.ts';
-import { getHistoryEntryId, getSavedViewMs } from '../../src/state/historyEntries.ts';
+import { getHistoryEntryId, getSavedViewMs, restoreHistoryEntry } from '../../src/state/historyEntries.ts';
 import { loadUndoHistory } from '../../src/state/undoStorage.ts';
 import { SAVE_FAILED_NOTICE, startUrlSync } from '../../src/state/urlSync.ts';
 import { createTestSession, preset } from '../features/panels/testSession.tsx';
@@ -109,7 +110,61 @@ describe('an action during playback', () => {
   });
 });
 
+describe('the rate of history updates', () => {
+  async function repeatFor30Seconds(action: (count: number) => void): Promise<void> {
+    for (let count = 1; count <= 600; count++) {
+      action(count);
+      await vi.advanceTimersByTimeAsync(50);
+    }
+  }
+
+  it('lets each action through at once, also after long playback', async () => {
+    const { advance, perform, undo, redo, setStageView } = startSync().getState();
+    await repeatFor30Seconds(() => advance(1));
+    for (const action of [() => perform(CRASH), undo, redo, () => setStageView('states')]) {
+      const before = location.hash;
+      action();
+      await Promise.resolve();
+      expect(location.hash).not.toBe(before);
+    }
+  });
+
+  it.each([
+    ['a drag', () => fireEvent.pointerMove(window, { buttons: 1 }), () => fireEvent.pointerUp(window)],
+    ['key repeat', () => fireEvent.keyDown(window, { repeat: true }), () => fireEvent.keyUp(window)],
+    ['rapid clicks', () => {}, () => vi.advanceTimersByTime(600)],
+  ])('stays under Safari’s limit during %s, and the last state arrives', async (_, begin, end) => {
+    const { pause, seek } = startSync().getState();
+    const replaceState = vi.spyOn(history, 'replaceState');
+    pause();
+    begin();
+    await repeatFor30Seconds((count) => seek(count * 1_000));
+    end();
+    expect(replaceState.mock.calls.length).toBeLessThan(100);
+    expect(getSavedViewMs()).toBe(600);
+  });
+});
+
 describe('a URL update', () => {
+  it('is retried if the browser refuses it', async () => {
+    const session = startSync();
+    vi.spyOn(history, 'replaceState').mockImplementationOnce(() => {
+      throw new DOMException('too many', 'SecurityError');
+    });
+    session.getState().perform(CRASH);
+    await vi.advanceTimersByTimeAsync(500);
+    expect(location.hash).toBe(LINK);
+  });
+
+  it('that a reload has ignored is applied by the next page', () => {
+    startSync().getState().perform(CRASH);
+    const before = history.state;
+    window.dispatchEvent(new Event('pagehide'));
+    history.replaceState(before, '', '#/play?s=naive');
+    restoreHistoryEntry();
+    expect(location.hash).toBe(LINK);
+  });
+
   it('is deferred until its history entry is current again, if the user navigated first', () => {
     const session = startSync();
     const own = history.state;

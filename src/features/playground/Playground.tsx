@@ -22,7 +22,7 @@ import { accept } from '../../simulation/scenarios/validation.ts';
 import { autoplayRequest } from '../../state/autoplayRequest.ts';
 import { isUnanswered } from '../../state/bets.ts';
 import { getLoadedPreset, getLoadedWorld } from '../../state/catalogues.ts';
-import { getHistoryEntryId, getSavedViewMs } from '../../state/historyEntries.ts';
+import { getHistoryEntryId, getSavedViewMs, wasLeftPaused } from '../../state/historyEntries.ts';
 import { getLessonState } from '../../state/lessonPosition.ts';
 import { type OpenLesson, parseLessonQuery, validateLessonQuery } from '../../state/lessonQuery.ts';
 import { toLessonLink } from '../../state/links.ts';
@@ -263,9 +263,9 @@ function opensDesk(opened: Checked<OpenedLink>, lesson: OpenLesson | undefined):
   return (isSandbox(scenario) || view.panel === DESK_PANEL_ID) && canHaveDesk(scenario);
 }
 
-/** A playground is already running, unless its link names a moment or the user prefers reduced motion. */
+/** A playground is already running, unless its link names a moment, or the user paused it or prefers reduced motion. */
 const playsOnOpening = ({ viewMs }: OpenedLink['view']): boolean =>
-  viewMs === undefined && !window.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
+  viewMs === undefined && !wasLeftPaused() && !window.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
 
 const withPendingLongRun = (opened: Checked<OpenedLink>): Checked<OpenedLink> =>
   opened.ok ? accept({ ...opened.value, scenario: longRuns.getPending() ?? opened.value.scenario }) : opened;

@@ -1,5 +1,14 @@
 import { useState } from 'react';
-import { createDraftKey, deleteDraft, readDrafts, saveDraft } from '../../state/drafts.ts';
+import {
+  createRunKey,
+  deleteSavedRun,
+  isDraft,
+  MAX_DRAFTS,
+  readSavedRuns,
+  type SavedRun,
+  saveCopy,
+} from '../../state/drafts.ts';
+import { useStored } from '../../state/storage.ts';
 import { Button, IconButton, StatusLine, TrashIcon } from '../../ui/index.ts';
 import styles from './ShareDialog.module.css';
 
@@ -13,49 +22,48 @@ export function SavedRuns({
   readonly link: string;
   readonly onOpen: () => void;
 }) {
-  const [drafts, setDrafts] = useState(readDrafts);
+  // Compared as JSON, because each read builds a new list.
+  const runs: readonly SavedRun[] = JSON.parse(useStored(() => JSON.stringify(readSavedRuns())));
   const [status, setStatus] = useState('');
-  const saveCopy = () => {
-    const isSaved = saveDraft({ key: createDraftKey(), title, link, savedAtMs: Date.now() });
-    setDrafts(readDrafts());
+  const save = () => {
+    const isSaved = saveCopy({ key: createRunKey(), title, link, savedAtMs: Date.now() });
     setStatus(
       isSaved
         ? 'A copy is saved in this browser.'
-        : 'This browser can’t save anything. Is this a private window? Download the file instead.',
+        : 'The copy was not saved, because this browser’s storage is full or switched off. Download the file instead.',
     );
-  };
-  const remove = (key: string) => {
-    deleteDraft(key);
-    setDrafts(readDrafts());
   };
   return (
     <section className={styles.part}>
       <div className={styles.row}>
         <h3 className={styles.label}>Saved in this browser</h3>
-        <Button onClick={saveCopy}>Save a copy</Button>
+        <Button onClick={save}>Save a copy</Button>
         <StatusLine>{status}</StatusLine>
       </div>
-      {drafts.length > 0 && (
+      {runs.length > 0 && (
         <ul className={styles.drafts}>
-          {drafts.map((draft) => (
-            <li key={draft.key}>
-              <a href={draft.link} onClick={onOpen}>
-                {draft.title}
+          {runs.map((run) => (
+            <li key={run.key}>
+              <a href={run.link} onClick={onOpen}>
+                {run.title}
               </a>
-              <span className={styles.savedAt}>{new Date(draft.savedAtMs).toLocaleString()}</span>
+              <span className={styles.savedAt}>
+                {isDraft(run) && 'Draft, '}
+                {new Date(run.savedAtMs).toLocaleString()}
+              </span>
               <IconButton
                 size="small"
-                label={`Delete ${draft.title}`}
+                label={`Delete ${run.title}`}
                 icon={<TrashIcon />}
-                onClick={() => remove(draft.key)}
+                onClick={() => deleteSavedRun(run.key)}
               />
             </li>
           ))}
         </ul>
       )}
       <p className={styles.about}>
-        The last 20 runs that you changed are saved here automatically. Your browser may delete them if you don’t visit
-        for some days. To be safe, keep a link or a file.
+        A copy stays until you delete it. The last {MAX_DRAFTS} runs that you changed are saved automatically, as
+        drafts. Your browser may clear both if you don’t visit for some days. To be safe, keep a link or a file.
       </p>
     </section>
   );

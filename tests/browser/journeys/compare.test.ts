@@ -105,7 +105,7 @@ test('a window shows both sides from 1,760 px, until the user chooses', async ({
   await expect.poll(() => getStageRegion(page).count()).toBe(1);
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.getByRole('button', { name: 'Both', pressed: true }).click();
-  await expect.poll(() => page.url()).toContain('both=off');
   await page.reload();
+  expect(page.url()).toContain('both=off');
   await page.getByRole('button', { name: 'Both', pressed: false }).waitFor();
 });

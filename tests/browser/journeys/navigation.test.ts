@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { button, expect, freezeClock, menuItem, readDrawer, test } from '../../support/journey.ts';
+import { button, expect, freezeClock, menuItem, readDrawer, test, waitForSeek } from '../../support/journey.ts';
 
 const scrubBar = (page: Page) => page.getByRole('slider', { name: 'Moment of the run' });
 const isPlaying = (page: Page) => button(page, 'Pause$').isVisible();
@@ -9,11 +9,7 @@ async function ready(page: Page): Promise<void> {
   await scrubBar(page).waitFor();
 }
 
-/** Seeks, and waits until the time is saved in the history state. */
-async function seekTo(page: Page, ms: number): Promise<void> {
-  await scrubBar(page).fill(String(ms * 1_000));
-  await expect.poll(() => page.evaluate(() => history.state?.viewMs)).toBe(ms);
-}
+const seekTo = (page: Page, ms: number) => scrubBar(page).fill(String(ms * 1_000));
 
 /** The time at which worker 2 crashed, found by clicking its row in the log. */
 async function getCrashMicros(page: Page): Promise<string> {
@@ -79,6 +75,33 @@ test('a reload, Back and a draft restore the playback position', async ({ open }
     .click();
   await page.getByRole('heading', { level: 1, name: /^Where is wedding-1.jpg/ }).waitFor();
   expect(await scrubBar(page).inputValue()).toBe('6000000');
+});
+
+test('an immediate reload keeps a kill, a pause and the end of a key repeat', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-raft');
+  const reload = async () => {
+    await page.reload();
+    await scrubBar(page).waitFor();
+    await waitForSeek(page);
+  };
+  await button(page, 'Pause$').waitFor();
+  await waitForSeek(page);
+  await button(page, 'Kill the leader').click();
+  await reload();
+  expect(page.url()).toContain('do=crash:');
+
+  await button(page, 'Pause$').click();
+  await reload();
+  expect(await isPlaying(page)).toBe(false);
+
+  const pausedAt = await scrubBar(page).inputValue();
+  await scrubBar(page).focus();
+  for (let repeat = 0; repeat < 3; repeat++) await page.keyboard.down('ArrowRight');
+  await waitForSeek(page);
+  const movedTo = await scrubBar(page).inputValue();
+  expect(movedTo).not.toBe(pausedAt);
+  await reload();
+  expect(await scrubBar(page).inputValue()).toBe(movedTo);
 });
 
 test('a tab opened before a deployment announces the new version, and loads it', async ({ open }) => {

@@ -344,8 +344,8 @@ test('Keep playing opens the desk on a verdict’s run, also after a reload, and
   await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(verdictMicros);
   expect(await page.getByRole('heading', { level: 1 }).innerText()).toBe(title);
   await node(page, 'worker-1').click();
-  await expect.poll(() => page.url()).toMatch(/crash:worker-1.*p=desk/);
   await page.reload();
+  expect(page.url()).toMatch(/crash:worker-1.*p=desk/);
   await node(page, 'worker-1', CRASHED_LABEL).waitFor();
   await slider(page, 'Failure rate').waitFor();
   await page.goBack();

@@ -29,7 +29,7 @@ async function killServer(page: Page, server: number): Promise<void> {
     .boundingBox())!;
   await page.mouse.click(x + width / 2, y + height / 2);
   await crashed(page, server).waitFor();
-  await expect.poll(() => page.url()).toContain(`crash:server-${server}`);
+  expect(await page.evaluate(() => location.hash)).toContain(`crash:server-${server}`);
 }
 
 test.for([

@@ -100,8 +100,8 @@ test('“Show its states” opens the chart of that process, and so do its link,
   const link = await getShareLink(page);
   expect(link).toMatch(/sel=producer-1&view=states/);
 
-  await expect.poll(() => page.url()).toContain('view=states');
   await page.reload();
+  expect(page.url()).toContain('view=states');
   await token(page, /^Producer 1:/).waitFor();
 
   const { page: phone } = await open(`#/play?s=naive&${link.slice(link.indexOf('t=600'))}`, PHONE);

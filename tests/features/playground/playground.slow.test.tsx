@@ -123,11 +123,11 @@ describe('a link', () => {
     expect(location.hash).toBe('');
   });
 
-  it('is updated after an edit, debounced, and a draft is saved', async () => {
+  it('is updated at once after an edit, and a draft is saved', async () => {
     open('s=naive');
     fireEvent.change(await findSetting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
-    expect(location.hash).toBe('');
-    await waitFor(() => expect(location.hash).toContain('set=retryStrategy:requeue'));
+    await Promise.resolve();
+    expect(location.hash).toContain('set=retryStrategy:requeue');
     expect(JSON.parse(localStorage.getItem('lockstep.drafts') ?? '[]')).toHaveLength(1);
     expect(isChanged()).toBe(true);
   });

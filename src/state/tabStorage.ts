@@ -1,0 +1,21 @@
+/* JSON values in `sessionStorage`, which survive a reload of this tab. */
+
+/** Returns undefined if the value is missing or invalid. */
+export function readTabValue<T>(key: string, isValid: (value: unknown) => value is T): T | undefined {
+  try {
+    const value: unknown = JSON.parse(sessionStorage.getItem(key) ?? 'null');
+    return isValid(value) ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** `undefined` removes the key. */
+export function writeTabValue(key: string, value: unknown): void {
+  try {
+    if (value === undefined) sessionStorage.removeItem(key);
+    else sessionStorage.setItem(key, JSON.stringify(value));
+  } catch {
+    // Storage is unavailable, so the value won't survive a reload.
+  }
+}

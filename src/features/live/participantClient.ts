@@ -25,6 +25,7 @@ import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getLoadedPreset, getLoadedWorld } from '../../state/catalogues.ts';
+import { isRound } from '../../state/gameRound.ts';
 import {
   getLessonPosition,
   getLessonState,
@@ -150,6 +151,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   let fragment: string | undefined;
   /** While the participant has stepped aside: the presenter's step at that time. */
   let leftStep: string | undefined;
+  /** The link of a game that the participant began before the presenter had named its step. */
+  let earlyGame: string | undefined;
   /** The participant has stepped aside to try the presenter's goal, and returns when that closes. */
   let isTryingGoal = false;
   let attached: { readonly session: Session; readonly show: (run: EditableScenario) => void } | undefined;
@@ -326,6 +329,9 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       attached?.session.setState({ notice: undefined });
     if (update.place !== undefined)
       store.setState({ openPoll: getOpenPoll(update.place), isWallAtSandbox: update.place.step === SANDBOX_STEP_ID });
+    // The presenter sends a run before its lesson has loaded. The step that follows is the game's own, not the next.
+    if (earlyGame !== undefined && earlyGame === run?.opened) leftStep = getPresentedStep();
+    if (presenterLocation?.phase !== undefined) earlyGame = undefined;
     // Without a phase, the presenter's panel is loading, as after a reload.
     const hasGoalClosed = isTryingGoal && presenterLocation?.phase !== undefined && !isGoalOpen();
     if (hasGoalClosed || (leftStep !== undefined && leftStep !== getPresentedStep())) startFollowing();
@@ -342,6 +348,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
 
   function startFollowing(): void {
     leftStep = undefined;
+    earlyGame = undefined;
     isTryingGoal = false;
     fragment = undefined;
     appliedView = undefined;
@@ -353,6 +360,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
 
   function stepAside(): void {
     leftStep = getPresentedStep();
+    const isGame = attached !== undefined && isRound(attached.session.getState().opened);
+    earlyGame = isGame && presenterLocation?.phase === undefined ? run?.opened : undefined;
     isTryingGoal = isGoalOpen();
     stopFollowing();
   }

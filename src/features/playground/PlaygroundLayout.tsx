@@ -103,7 +103,9 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
   const paneAddress = drawer === undefined ? selectedAddress : undefined;
   const whyQuery = useWhyQuery();
   const isSheetOpen = isPhone && drawer !== undefined;
-  const { mode, dismiss, resume } = useMode(isSheetOpen);
+  const custom = usePlayedCustomLesson();
+  const isInLesson = lesson !== undefined || custom !== undefined;
+  const { mode, dismiss, resume, deferGame } = useMode(isSheetOpen, isInLesson);
   const isGame = mode === 'game';
   const analysis = useRunAnalysisQuery();
   // *Why?* and a drawer cover the fixes, which return when they close.
@@ -118,8 +120,6 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
   const showsRun = !isPhone || (hasRunLayout && !isCovered && !hasDesk);
   const isPage = usePanelStore(({ layout }) => layout === 'page') && !isCovered && !isSheetOpen;
   const panelHasActions = usePanelHasActions();
-  const custom = usePlayedCustomLesson();
-  const isInLesson = lesson !== undefined || custom !== undefined;
   const stepId = useStepState()?.id ?? lesson?.step;
   const isDeskStep = hasDesk && lesson !== undefined && stepId === SANDBOX_STEP_ID;
   const hasLessonBar = isPhone && isInLesson;
@@ -148,10 +148,10 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
 
   const toggleDrawerFocus = useFocusManagement(root);
   const commands = useCommands({ session, mode, root, shareDialog, nextView: view.selectNext, toggleDrawerFocus });
-  const navigate = useNavigation(session, link, lesson, urlContext);
+  const navigate = useNavigation(session, link, lesson, urlContext, resume);
   const navigation = useMemo(
-    () => ({ ...navigate, dismissGame: dismiss, resumeGame: resume, isGameShown: isGame }),
-    [navigate, dismiss, resume, isGame],
+    () => ({ ...navigate, deferGame, resumeGame: resume, isGameShown: isGame }),
+    [navigate, deferGame, resume, isGame],
   );
   const { openScenario } = navigate;
   const canRevealAnswers = useCallback(() => isOutcomeKnown(session.getState()), [session]);

@@ -2,8 +2,8 @@ import { createContext, use } from 'react';
 import type { useNavigation } from './useNavigation.ts';
 
 export type Navigation = ReturnType<typeof useNavigation> & {
-  /** Leaves a game's own screens for the panel, and returns to them. */
-  readonly dismissGame: () => void;
+  /** Shows a lesson's panel instead of a game's own screens, until `resumeGame`. */
+  readonly deferGame: () => void;
   readonly resumeGame: () => void;
   readonly isGameShown: boolean;
 };

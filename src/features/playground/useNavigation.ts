@@ -8,6 +8,7 @@ import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { isUnanswered } from '../../state/bets.ts';
+import { isRound } from '../../state/gameRound.ts';
 import { getHistoryEntryId } from '../../state/historyEntries.ts';
 import {
   getLessonState,
@@ -42,6 +43,7 @@ export function useNavigation(
   link: OpenedLink,
   lesson: OpenLesson | undefined,
   urlContext: RefObject<UrlContext>,
+  showGame: () => void,
 ) {
   const live = useLiveSession();
   const isProjected = useIsProjected();
@@ -66,6 +68,7 @@ export function useNavigation(
       const stepId = step?.id ?? lesson?.step;
       const hasDesk = isSandbox(scenario) && (!isInLesson() || isDeskStep(stepId));
       session.getState().open(scenario, { viewMicros, ...choice, hasDesk });
+      if (isRound(scenario)) showGame();
       if (viewMicros !== undefined || !isUnanswered(scenario, live)) session.getState().play();
       pushEntry(toLessonLink(fragment, lesson?.id, lesson?.stage, stepId), {
         lesson: custom,
@@ -116,5 +119,5 @@ export function useNavigation(
     }
 
     return { openScenario, openStep, keepPlaying, openSandbox, openLesson };
-  }, [session, lesson, theme, live, isProjected, urlContext]);
+  }, [session, lesson, theme, live, isProjected, urlContext, showGame]);
 }

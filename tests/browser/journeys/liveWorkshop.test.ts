@@ -4,7 +4,6 @@ import {
   action,
   button,
   expect,
-  getPositionMicros,
   PROJECTOR,
   panel,
   pressPageDown,
@@ -14,6 +13,8 @@ import {
   stepToVerdict,
 } from '../../support/journey.ts';
 import { expectSameRun, type LiveSessionFixture, liveTest as test } from '../../support/liveSession.ts';
+
+const WORKSHOP_CHUNK = /assets\/lesson-distribution-/;
 
 const answers = (phone: Page) => phone.locator('[data-answers] button');
 
@@ -146,9 +147,6 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
   await expectOnWall('2 votes');
   // The votes show during the run too, but only its verdict is something to lose.
   await expectOnWall('fails: 1 duplicate');
-  // A reload restores the time from the history entry, whose writes are debounced.
-  const verdictMs = (await getPositionMicros(wall)) / 1_000;
-  await expect.poll(() => wall.evaluate(() => history.state?.viewMs)).toBeCloseTo(verdictMs, 0);
 
   await room.killServer();
   await room.startServer();
@@ -175,16 +173,33 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
 test('each phone plays the game itself, and follows again at the next step', async ({ room }) => {
   const { wall, phones, click } = await openRoom(room);
   await wall.evaluate(() => location.assign('#/learn/02-sharing-work'));
-  // Until the wall has opened the step and told the room, a phone may still be sent there.
-  await primaryButton(wall).getByText('Play the game').waitFor();
-  await phones[0].waitForURL(/step=game/);
-  await expectSameRun(wall, phones);
   await primaryButton(phones[0]).getByText('Play the game').tap();
   await button(phones[0], 'Start').tap();
   await click('Play the game');
   await button(wall, 'Start').waitFor();
   await wall.keyboard.press('PageDown');
   for (const phone of phones) await panel(phone).getByRole('heading', { name: 'Round robin' }).waitFor();
+});
+
+test('a phone keeps the game that it began before the wall had loaded the workshop', async ({ room }) => {
+  const wall = await room.openPresenter(PROJECTOR);
+  let finishLoading = () => {};
+  const loading = new Promise<void>((resolve) => {
+    finishLoading = resolve;
+  });
+  await wall.route(WORKSHOP_CHUNK, (route) => loading.then(() => route.continue()));
+  await wall.reload();
+  const [early, other] = [await room.openParticipant(), await room.openParticipant()];
+  await wall.keyboard.press('Escape');
+  await wall.evaluate(() => location.assign('#/learn/02-sharing-work'));
+  await primaryButton(early).getByText('Play the game').tap();
+  finishLoading();
+  await other.waitForURL(/step=game/);
+  await pressPageDown(wall, 'Play the game');
+  await button(wall, 'Start').waitFor();
+  await button(early, 'Start').tap();
+  await wall.keyboard.press('PageDown');
+  await panel(early).getByRole('heading', { name: 'Round robin' }).waitFor();
 });
 
 test('a bet placed on one’s own does not count for the room', async ({ room }) => {

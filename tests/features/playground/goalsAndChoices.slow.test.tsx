@@ -15,6 +15,7 @@ import { preset } from '../panels/testSession.tsx';
 import {
   betAndRun,
   expectPrimary,
+  follow,
   getPanel,
   getPrimary,
   getRun,
@@ -196,6 +197,30 @@ describe('a tuned goal', () => {
     await skipToResult();
     await panel().findByText('Goal met');
     await heading('The timeout trade-off');
+  });
+
+  it('keeps its attempts across a reload, which counts as none, until another step opens', async () => {
+    const expectTried = (...values: string[]) =>
+      waitFor(() => expect(getAttempts().map(([tried]) => tried)).toEqual(values));
+    async function reloadToVerdict(): Promise<void> {
+      reload();
+      await findGoal(tuneTheTimeout.say);
+      await waitFor(() => expect(getPanel()).toHaveTextContent('Not yet.'));
+    }
+    await openTuned();
+    await tryValue(1.5);
+    await expectTried('1.5 s');
+    await reloadToVerdict();
+    expect(getPanel()).not.toHaveTextContent('Hint:');
+    await tryValue(4);
+    await expectTried('1.5 s', '4 s');
+    await reloadToVerdict();
+    await expectTried('1.5 s', '4 s');
+    expect(getPanel()).toHaveTextContent(tuneTheTimeout.hint);
+
+    await follow('lesson=03-leader-election&step=recap');
+    await openTuned();
+    expect(getPanel()).not.toHaveTextContent(/Hint:|Missed:/);
   });
 
   it('keeps its values after a miss, lists the last two attempts, and helps after the second', async () => {

@@ -129,6 +129,13 @@ describe('the primary button', () => {
     expect(getPanel().textContent).toBe(question);
   });
 
+  it('stays in the game if a link to its step arrives after the tap', async () => {
+    open('lesson=02-sharing-work');
+    await pressPrimary('Play the game');
+    await follow('lesson=02-sharing-work&step=game');
+    await expectPrimary('Start');
+  });
+
   it('starts the game after its text', async () => {
     open('lesson=02-sharing-work');
     await expectPrimary('Play the game');

@@ -359,7 +359,7 @@ describe('the way on', () => {
     keepPlaying: ignore,
     openSandbox: ignore,
     openLesson: ignore,
-    dismissGame: ignore,
+    deferGame: ignore,
     resumeGame: ignore,
     isGameShown: false,
   };

@@ -14,7 +14,7 @@ import { InlineMarkup } from '../../lessons/parts/LessonMarkup.tsx';
 import { GOAL_MET, getGoalPoll } from '../../lessons/polls.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/sidebarStore.ts';
 import { getGoalScenario } from '../../lessons/stepRun.ts';
-import { getDistinctAttempts, judgeAttempt, type TunedAttempt } from '../../lessons/tunedAttempt.ts';
+import { judgeAttempt, type TunedAttempt } from '../../lessons/tunedAttempt.ts';
 import { useStepEvidence } from '../../panels/evidenceStore.ts';
 import { useIsPlaying, useSession } from '../../panels/useSession.ts';
 import { PanelLink } from '../sidebar/PanelLink.tsx';
@@ -33,6 +33,7 @@ import { OtherRun } from './OtherRun.tsx';
 import { PlayedStep } from './PlayedStep.tsx';
 import { getPlainRun } from './stepOpening.ts';
 import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
+import { useGoalProgress } from './useGoalProgress.ts';
 import { useStandstill } from './useStandstill.ts';
 import { useTuning } from './useTuning.ts';
 
@@ -43,9 +44,6 @@ const OFF_GOAL = {
   text: 'You changed more than the goal’s controls do, so this run doesn’t count for the goal.',
 };
 
-/** A tuned goal gives its hint after this many failed attempts. */
-const MISSES_BEFORE_HINT = 2;
-
 /** A step in which the learner causes the fault. The open run decides what it shows: an attempt, or the preset. */
 export function GoalStep(props: GoalStepProps) {
   const { step, goal, scenario: preset, moves, onPhase } = props;
@@ -55,27 +53,13 @@ export function GoalStep(props: GoalStepProps) {
   const { isSolution, isReturn } = useStepState() ?? {};
   const { isFollowing } = useFollowing();
   const key = useRunKey();
-  // A hint stays for further attempts.
-  const [hasHint, setHasHint] = useState(false);
-  const [misses, setMisses] = useState<ReadonlyMap<number, TunedAttempt>>(new Map());
+  const progress = useGoalProgress(step.id);
   const returnCount = useReturnCount();
   const skipsBet = isSolution || isReturn;
   const poll = useMemo(() => getGoalPoll(step, goal), [step, goal]);
   useShownPoll(isAttempt || skipsBet ? poll : undefined);
 
-  if (isAttempt)
-    return (
-      <Attempt
-        key={`${key} ${returnCount}`}
-        {...props}
-        start={start}
-        poll={poll}
-        hasHint={hasHint || misses.size >= MISSES_BEFORE_HINT}
-        onHint={() => setHasHint(true)}
-        misses={getDistinctAttempts([...misses.values()])}
-        onMiss={(attempt) => setMisses((earlier) => new Map(earlier).set(key, attempt))}
-      />
-    );
+  if (isAttempt) return <Attempt key={`${key} ${returnCount}`} {...props} start={start} poll={poll} {...progress} />;
   if (run.preset === preset.preset && run.question === undefined)
     return <OtherRun key={key} intro={OFF_GOAL} onLeave={moves.restart.onPress} onPhase={onPhase} />;
   return (

@@ -6,7 +6,6 @@ import { getReplacedRuns, isPlayed, type Phase } from '../../../curriculum/step.
 import { getStepPicture, type WorkshopContent } from '../../../curriculum/workshop.ts';
 import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
-import { isRound } from '../../../state/gameRound.ts';
 import { getSavedViewMs } from '../../../state/historyEntries.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
@@ -29,6 +28,7 @@ import { ReplacedStep } from './ReplacedStep.tsx';
 import { StepMenu } from './StepMenu.tsx';
 import { StillStep } from './StillStep.tsx';
 import { getFirstRun } from './stepOpening.ts';
+import { forgetOtherGoal } from './useGoalProgress.ts';
 import { useStepMoves } from './useStepMoves.tsx';
 
 export type LessonPlayerProps = {
@@ -47,7 +47,7 @@ export type LessonPlayerProps = {
 /** Shows one step of a lesson in the panel: to a learner alone, on the wall, and on the phones that follow it. */
 export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLink, menuSlot }: LessonPlayerProps) {
   const session = useSessionStore();
-  const { openScenario, dismissGame } = useNavigationContext();
+  const { openScenario, deferGame } = useNavigationContext();
   const { isFollowing } = useFollowing();
   const hasDesk = useSession((state) => state.hasDesk);
   const openPreset = useSession((state) => state.opened.preset);
@@ -71,12 +71,15 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
       if (!isOpen) state.open({ ...first.scenario }, { viewMicros, stageView, hasDesk: false, isUrlNavigation: true });
       else if (viewMicros !== undefined) state.seek(viewMicros);
     }
-    // The step's text comes before the game's start screen.
-    if (isRound(session.getState().opened)) dismissGame();
   });
   // Not a layout effect: the playground opens the link's default run in one.
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each step and each link to it, when its run has loaded.
   useEffect(() => scenario && enterStep(scenario), [step, scenario, lastBareLink]);
+
+  // The step's text comes before the game's start screen. A layout effect, so that no tap can precede it.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each step.
+  useLayoutEffect(deferGame, [step.id]);
+  useEffect(() => forgetOtherGoal(step.id), [step.id]);
 
   const picture = interlude ? undefined : getStepPicture(content, step);
   useLayoutEffect(() => {

@@ -67,11 +67,11 @@ test('a change to the projector theme and back keeps the run', async ({ open }) 
 
   await setTheme('projector');
   await button(page, 'Play on the wall').waitFor();
-  expect(await crashed(page, 2).count()).toBe(1);
+  await crashed(page, 2).waitFor();
 
   await setTheme('light');
   await controls(page).waitFor();
-  expect(await crashed(page, 2).count()).toBe(1);
+  await crashed(page, 2).waitFor();
   expect(page.url()).toContain('crash:server-2');
 });
 

@@ -322,6 +322,7 @@ describe('the scenario’s name', () => {
   });
 
   it('opens a menu that leads to the outages of other worlds', async () => {
+    await loadCatalogue('leader-election');
     open('s=github-2018');
     await openMenu();
     await userEvent.click(await screen.findByRole('menuitemradio', { name: /^Cloudflare 2020/ }));

@@ -50,7 +50,8 @@ describe('a work queue', () => {
 
 describe('load balancing', () => {
   test('blames rejections on the jobs whose reports a one-way link failure dropped', () => {
-    const text = ask('distribution', job(40), { workers: 3, openJobsLimit: 6 }, cut(1_000, 'worker-1', 'dispatcher'));
+    // Job 1 holds the only slot for 5 s after its report is dropped, and job 10 arrives in that time.
+    const text = ask('distribution', job(10), { workers: 3, openJobsLimit: 1 }, cut(1_000, 'worker-1', 'dispatcher'));
     expect(text).toMatch(/kept counting jobs .* The link from worker 1 to the load balancer broke at 1 s/);
   });
 

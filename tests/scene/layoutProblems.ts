@@ -108,8 +108,10 @@ export function findLayoutProblems(
   });
   problems.push(...findEdgeCrossings(scene, plan, view));
   const { partitionGroups } = plan;
-  const { width, height } = [...drawn, ...partitionGroups].map(({ box }) => box).reduce(union);
-  if (Math.max(width / free.width, height / free.height) < 0.75) problems.push('the stage is not filled');
+  const picture = drawn.filter(({ key }) => key !== 'legend');
+  const { width, height } = [...picture, ...partitionGroups].map(({ box }) => box).reduce(union);
+  const pictureHeight = free.height - (plan.legendBox?.height ?? 0);
+  if (Math.max(width / free.width, height / pictureHeight) < 0.75) problems.push('the stage is not filled');
   const discs = scene.nodes.filter(({ address }) => address.startsWith('server-')).map(({ body }) => body.width);
   // Discs may be smaller with more than five servers, or more than three in one partition group.
   const least = discPx * (discs.length > 5 || partitionGroups.some(({ members }) => members.length > 3) ? 0.7 : 1);

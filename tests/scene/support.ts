@@ -1,6 +1,6 @@
 import { startRun } from '../../src/analysis/run.ts';
 import { buildScene, layoutScene, type SceneDescription, type SceneOptions } from '../../src/scene/buildScene.ts';
-import type { Mark, Viewport } from '../../src/scene/scene.ts';
+import type { Mark, Scene, Viewport } from '../../src/scene/scene.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
@@ -40,6 +40,9 @@ export function runTo(scenario: Scenario, atMs: number, stage: SceneDescription 
 
 export const getTexts = (marks: readonly Mark[]): string[] =>
   marks.flatMap(({ text, marks: inner = [] }) => text ?? getTexts(inner));
+
+export const getLegendTexts = ({ staticObjects }: Pick<Scene, 'staticObjects'>): string[] =>
+  getTexts(staticObjects.find(({ key }) => key === 'legend')?.marks ?? []);
 
 const WALL_UNIT = 19.5552 / 16;
 

@@ -24,8 +24,10 @@ it.each(catalogue.worlds.map(({ id }) => id))('cuts off nothing of %s on phones 
           : whole;
         const { scene, layout } = draw(viewport, isCompared);
         const objects = [...scene.nodes, ...scene.staticObjects];
-        const outside = objects.filter(({ box, cards }) =>
-          [box, ...cards.map((card) => card.box)].some((part) => !contains(layout.bounds, part, 1)),
+        const outside = objects.filter(({ key, box, cards }) =>
+          [box, ...cards.map((card) => card.box)].some(
+            (part) => !contains(key === 'legend' ? { ...viewport.size, x: 0, y: 0 } : layout.bounds, part, 1),
+          ),
         );
         const covered = scene.staticObjects.filter(({ cards }) =>
           cards.some(({ box }) => scene.nodes.some(({ body }) => overlap(box, body))),

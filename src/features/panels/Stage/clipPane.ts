@@ -23,11 +23,8 @@ export function createClipPane(
   resolve: StyleResolver,
   clock: () => number,
 ): ClipPane {
-  const controller = createSceneController(session, stage, {
-    size,
-    unit: 1,
-    insets: { top: TOP_INSET_PX, bottom: 0 },
-  });
+  const viewport = { size, unit: 1, insets: { top: TOP_INSET_PX, bottom: 0 } };
+  const controller = createSceneController(session, stage, viewport, undefined, clock);
   const spriteCanvas = document.createElement('canvas');
   const client = createRendererClient({ send: createCanvasRenderer(spriteCanvas, { clock }) }, resolve, () => ratio);
   let sentScene: unknown;

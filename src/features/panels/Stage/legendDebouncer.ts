@@ -4,7 +4,7 @@ import type { LegendEntry } from '../../../scene/scene.ts';
 const LINGER_MS = 6_000;
 
 /** Adds entries at once, and debounces their removal. So a mark that comes and goes doesn't make the legend flicker. */
-export function createLegendDebouncer(clock = () => performance.now()) {
+export function createLegendDebouncer(clock: () => number) {
   const recent = new Map<string, { readonly entry: LegendEntry; goneAtMs?: number }>();
   return {
     /** Takes the entries of the current scene, and returns those to show. */

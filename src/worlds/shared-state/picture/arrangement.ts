@@ -16,7 +16,7 @@ import type { SharedState, View } from '../model/types.ts';
 import { getAppProps, getSnapshot } from './appProps.ts';
 import { type Context, PRODUCER } from './context.ts';
 import { getDatabaseProps, getTableNames } from './databaseProps.ts';
-import { type FloorPlan, getFloorPlan, isTooSmall } from './floorPlan.ts';
+import { type FloorPlan, getFloorPlan, hidesLines, isTooSmall } from './floorPlan.ts';
 import { getAlbumListProps, getAlbumProps, getQueueProps } from './jobProps.ts';
 
 type Link = readonly [Address, Address];
@@ -78,6 +78,8 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
     links,
     routes: links.map(([from, to]) => ({ from, to, curves: getRoute([from, to], bodies, plan.kind, unit) })),
     isTight: plan.kind !== 'rows',
+    // A scenario's text is about its lines of SQL. A playground keeps its legend, however many apps it gets.
+    needsAllHeight: !context.hasDesk && hidesLines(plan, needs),
     overflows: isTooSmall(plan, needs),
   };
 }

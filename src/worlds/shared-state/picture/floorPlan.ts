@@ -38,6 +38,12 @@ export const isTooSmall = ({ apps, stores }: FloorPlan, needs: Needs): boolean =
   apps.some(({ width, height }) => width < 290 || height < HEADING_HEIGHT - 1) ||
   stores[0]!.height < getMinDatabaseHeight(needs);
 
+const getPhoneAppHeight = (lines: number): number => PHONE.heading + PHONE.line * lines;
+
+/** Whether a phone shows only a part of some program. */
+export const hidesLines = ({ kind, apps }: FloorPlan, { programs }: Needs): boolean =>
+  kind === 'stack' && apps.some(({ height }, i) => height < getPhoneAppHeight(programs[i]!));
+
 /** SQL needs width, so apps stand side by side only where each gets enough. */
 export function getFloorPlan(area: Box, needs: Needs): FloorPlan {
   const { width, height, appWidth } = ROWS_NEED;
@@ -108,13 +114,12 @@ function shareLines({ programs, subject }: Needs, budget: number): number[] {
 
 function getAppHeights(available: number, wantedByStores: number, needs: Needs): number[] {
   const { programs } = needs;
-  const getHeight = (lines: number) => PHONE.heading + PHONE.line * lines;
-  const spare = (available - wantedByStores - sum(programs.map(getHeight))) / programs.length;
-  if (spare >= 0) return programs.map((lines) => Math.min(getHeight(lines) + spare, 30 + 22 * lines));
+  const spare = (available - wantedByStores - sum(programs.map(getPhoneAppHeight))) / programs.length;
+  if (spare >= 0) return programs.map((lines) => Math.min(getPhoneAppHeight(lines) + spare, 30 + 22 * lines));
   // An app gets whole lines, and the stores the rest.
   const minStores = needs.sideStores === 1 ? getMinDatabaseHeight(needs) : PHONE.minStores;
   const budget = Math.floor((available - minStores - programs.length * PHONE.heading) / PHONE.line);
-  return shareLines(needs, budget).map(getHeight);
+  return shareLines(needs, budget).map(getPhoneAppHeight);
 }
 
 /** A phone: every app has the full width, and the stores lie before the last one. */

@@ -11,6 +11,7 @@ import type { Kind, SharedState, View } from '../model/types.ts';
 import { arrange, getLinks } from './arrangement.ts';
 import { getAppHue } from './context.ts';
 import { describeNode } from './descriptions.ts';
+import { getLegend } from './legend.ts';
 
 const VISIT_KINDS: readonly Kind[] = [
   'itemCreated',
@@ -29,6 +30,7 @@ export const stage: SceneDescription<SharedState> = {
   arrange,
   links: getLinks,
   describeNode,
+  getLegend,
   getMessageAppearance,
   read: formatSharedStateMessage,
 

@@ -46,6 +46,7 @@ export function drawFaults(
     drawBadge(kind, getCentre(badge), painter);
     return badge;
   });
+  if (!painter.hasRoomForTags) return;
   const readable = [
     ...keepClear,
     ...badges,

@@ -15,6 +15,8 @@ export type PartitionGroup = {
   readonly divider?: readonly [Point, Point];
   /** There is space for a label below the members. */
   readonly hasLabel?: boolean;
+  /** Where the label is centred, if links cross its usual place. */
+  readonly labelBox?: Box;
 };
 
 export type Sides = readonly (readonly Address[])[];

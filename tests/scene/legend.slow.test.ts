@@ -82,6 +82,6 @@ it('names only the forms of message that shared state draws', () => {
     getLegendTexts(runTo(getPreset(preset), 0).draw(viewport, false, { hasDesk: true }).scene);
   expect(getLine('sandbox-database', DESK_SCREENS.laptop)).toContain('write');
   expect(getLine('sandbox-database', DESK_SCREENS.laptop)).not.toContain('commit');
-  expect(getLine('outbox', DESK_SCREENS.laptop)).toContain('commit');
+  expect(getLine('lose-a-like', DESK_SCREENS.laptop)).toContain('commit');
   expect(getLine('sandbox-database', DESK_SCREENS.phone)).not.toContain('write');
 });

@@ -12,7 +12,7 @@ const toMessageEntry = (label: string, rank: number, appearance: MessageAppearan
 });
 
 const LINE_MARKERS: readonly LegendEntry[] = [
-  { label: 'runs now', symbol: { kind: 'path', d: 'M-3 -4L4 0L-3 4ZM-1 -2V2L1 0Z', colour: INK }, rank: 0 },
+  { label: 'current line', symbol: { kind: 'path', d: 'M-3 -4L4 0L-3 4ZM-1 -2V2L1 0Z', colour: INK }, rank: 0 },
   { label: 'has run', symbol: { kind: 'path', d: 'M-5 0L-1.5 3.5L5 -4', colour: INK }, rank: 0.5 },
 ];
 const REQUEST = toMessageEntry('request', 1, { form: 'dot' });

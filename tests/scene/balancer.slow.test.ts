@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { getDrawnLinks } from '../../src/scene/cuts.ts';
+import { pointOnEdge } from '../../src/scene/edges.ts';
 import { distanceToBox } from '../../src/scene/parts/box.ts';
 import type { Scene } from '../../src/scene/scene.ts';
+import { findToolTarget } from '../../src/scene/toolTargets.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
@@ -94,6 +97,14 @@ it.each([
   expect(bars).toHaveLength(cards.length - 1);
   expect(getLegendTexts(scene)).toContain(label);
   expect(getLegendTexts(scene).includes('its client gave up')).toBe(clientTimeoutMs > 0);
+});
+
+it('lets a finger hit each link on a phone', () => {
+  const { scene, layout } = runTo(createSandbox({}), 0).draw(PHONE, false, { hasDesk: true });
+  const links = getDrawnLinks(layout, []);
+  expect(links).toHaveLength(5);
+  for (const link of links)
+    expect(findToolTarget(scene.nodes, links, pointOnEdge(link.edge, 0.6), 'touch')).toEqual({ kind: 'link', link });
 });
 
 it('keeps the labels of a crashed worker inside its lane on a phone', () => {

@@ -2,7 +2,7 @@ import { distributionScenario } from './define.ts';
 
 export const stickyConnections = distributionScenario('sticky-connections', {
   title: 'Connections that stay open',
-  watch: 'Watch workers 3 and 4. Each blue dot is a connection.',
+  watch: 'Watch workers 3 and 4. A blue dot at a queue is a connection.',
   untilMs: 30_000,
   parameters: { workers: 2, connections: 4, arrivalRatePerSecond: 3 },
   script: [{ atMs: 4_000, do: 'set', parameter: 'workers', value: 4 }],

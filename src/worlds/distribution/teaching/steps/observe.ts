@@ -171,7 +171,7 @@ const healthChecks: RunStep = {
   id: 'health-checks',
   title: 'One worker crashes',
   preset: 'dead-worker',
-  say: 'A crashed worker doesn’t even send errors. So the load balancer on the second side asks: the small dots are [health checks](health-checks) and their answers. Both sides use round robin.',
+  say: 'A crashed worker doesn’t even send errors. So the load balancer on the second side asks: the grey dots are [health checks](health-checks) and their answers. Both sides use round robin.',
   minutes: 2.5,
   sections: ['breaker'],
   notes:
@@ -231,7 +231,7 @@ const failures: readonly Step[] = [
     minutes: 6,
     goal: tuneTheChecks,
     notes:
-      'Everyone tries it on their own phone. The small dots are the checks and their answers. Run the lowest values on the wall: each busy worker that is taken out overloads the rest, which is a cascading failure.\n\nSuch checks missed the worker that failed every job, and a breaker misses one that is silent. That is why you need both. An Application Load Balancer checks every 30 seconds by default, and 2 failures count.',
+      'Everyone tries it on their own phone. The grey dots are the checks and their answers. Run the lowest values on the wall: each busy worker that is taken out overloads the rest, which is a cascading failure.\n\nSuch checks missed the worker that failed every job, and a breaker misses one that is silent. That is why you need both. An Application Load Balancer checks every 30 seconds by default, and 2 failures count.',
     slack: 'Show the solution after two attempts.',
     replaces: [healthChecks, strictChecks],
     more: [
@@ -362,7 +362,7 @@ const overload: readonly Step[] = [
             id: 'sticky-connections',
             title: 'Connections that stay open',
             preset: 'sticky-connections',
-            say: 'So far, the load balancer has picked a worker for each job. A Kubernetes Service picks one for each connection. Here {connections} connections, the blue dots, carry all jobs, and one side renews them.',
+            say: 'So far, the load balancer has picked a worker for each job. A Kubernetes Service picks one for each connection. Here {connections} connections, the blue dots at the queues, carry all jobs, and one side renews them.',
             minutes: 3,
           },
         ],

@@ -96,11 +96,13 @@ describe('a lease', () => {
 
   it.each(['service', 'standby'])('is held until the microsecond it expires, if the %s judges', (expiryJudgedBy) => {
     const { run, draw } = runTo({ ...scenario, parameters: { ...scenario.parameters, expiryJudgedBy } }, 3_500);
-    const { expiresAtMicros } = draw(LAPTOP).scene;
+    const expiresAtMicros = draw(LAPTOP).scene.nodes.find(({ address }) => address === 'lock-service')!.gauges[0]!
+      .endMicros;
     expect(expiresAtMicros).toBeLessThan(msToMicros(7_500));
     run.runUntil(expiresAtMicros - 1);
-    expect(getState(draw(LAPTOP).scene, 'lock-service')).toBe('C1 holds token 33');
-    expect(getState(draw(LAPTOP).scene, 'coordinator-1')).not.toMatch(/expired/);
+    expect(draw(LAPTOP).scene.expiresAtMicros).toBe(expiresAtMicros);
+    expect(getState(draw(LAPTOP).scene, 'lock-service')).toBe('C1 holds the lease, not renewed');
+    expect(getState(draw(LAPTOP).scene, 'coordinator-1')).not.toMatch(/thinks/);
     run.runUntil(expiresAtMicros);
     expect(getState(draw(LAPTOP).scene, 'lock-service')).toMatch(/expired|nobody/);
     // The paused leader can't know.

@@ -36,9 +36,10 @@ const flatten = (marks: readonly Mark[]): readonly Mark[] =>
 function getClaims(headline: string, { nodes }: Scene): readonly { said: string; shown: readonly unknown[] }[] {
   const album = nodes.find(({ address }) => address === 'result-store' || address === 'results');
   const done = /(\d+(?: of \d+)?) done/.exec(headline)?.[1];
-  // The headline knows that a leader has been replaced, but the leader's own label does not.
+  // The headline says "thinks it leads" after a newer leader's write, and a label as soon as the lease is gone.
   const [, kind, number, role] = /(\w+) (\d+) (?:thinks it )?(leads)/.exec(headline) ?? [];
-  const getRoles = (some: readonly SceneNode[]) => some.map(({ state }) => state.split(',')[0]);
+  const getRoles = (some: readonly SceneNode[]) =>
+    some.map(({ state }) => state.split(',')[0]!.replace('thinks it ', ''));
   // The first text is the album's title. A tally has both in one text: "album: 5".
   const albumTexts = flatten(album?.marks ?? []).flatMap(({ text }) => (text ? text.split(': ') : []));
   return [

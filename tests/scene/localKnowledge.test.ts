@@ -6,20 +6,22 @@ import { getPreset } from './support.ts';
 
 /*
  * A process learns of others only by messages and timeouts. A Raft follower stays one until its election timeout
- * (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", §5.2).
+ * (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", §5.2). So its role, which decides its
+ * pulse, is only what it knows. A label may add what it can't know.
  */
 
 function start(id: string, changes: object = {}) {
   const scenario = { ...getPreset(id), ...changes };
   const run = startRun(scenario, getWorld(scenario.world)!);
   const fold = <State>(name: string) => run.foldState<State>(name);
-  const getLabels = (atMs: number): string[] => {
+  const describeAt = (atMs: number) => {
     run.runUntil(atMs * 1_000);
     const { view } = run;
     const members = view.addresses().filter((address) => /^(server|coordinator)-/.test(address));
-    return members.map((address) => stages[scenario.world]!.describeNode(address, { view, fold }).state.split(',')[0]!);
+    return members.map((address) => stages[scenario.world]!.describeNode(address, { view, fold }));
   };
-  return { getLabels, untilMs: scenario.untilMs };
+  const getLabels = (atMs: number) => describeAt(atMs).map(({ state }) => state.split(',')[0]!);
+  return { describeAt, getLabels, untilMs: scenario.untilMs };
 }
 
 test('followers still follow a leader that has just crashed', () => {
@@ -29,8 +31,12 @@ test('followers still follow a leader that has just crashed', () => {
   expect(getLabels(950)).toEqual(before.map((label) => (label === 'leads' ? 'crashed' : label)));
 });
 
-test.each(['partition-3-2', 'two-leaders'])('in %s, a replaced leader has the same label as the new one', (id) => {
-  const { getLabels, untilMs } = start(id);
-  const moments = Array.from({ length: 100 }, (_, step) => getLabels((untilMs * step) / 100));
-  expect(moments.some((labels) => labels.filter((label) => label === 'leads').length === 2)).toBe(true);
+test.each(['partition-3-2', 'two-leaders'])('in %s, a replaced leader keeps its role beside the new one', (id) => {
+  const { describeAt, untilMs } = start(id);
+  const moments = Array.from({ length: 100 }, (_, step) => describeAt((untilMs * step) / 100));
+  const leaders = moments.map((nodes) => nodes.filter(({ role }) => role?.startsWith('lead')));
+  const takeover = leaders.findIndex(({ length }) => length === 2);
+  expect(takeover).toBeGreaterThan(0);
+  const { name, role } = leaders.find(({ length }) => length === 1)![0]!;
+  expect(leaders[takeover]).toContainEqual(expect.objectContaining({ name, role }));
 });

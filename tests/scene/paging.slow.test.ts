@@ -15,7 +15,6 @@ const LISTS: readonly (readonly [id: string, key: string, Scenario['parameters']
   ['sandbox-queue', 'result-store', { failureProbability: 0.3, maxAttempts: 5 }, true],
   ['sandbox-queue', 'floor', ALL_FAIL, true],
   ['sandbox-queue', 'dead-letter-queue', { ...ALL_FAIL, maxReceiveCount: 1, maxAttempts: 5 }, true],
-  ['sandbox-leader', 'result-store', {}, false],
   ['sandbox-stream', 'result-store', {}, true],
   ['sandbox-stream', 'dead-letters', { onFailure: 'deadLetter', poisonItems: POISON_ITEMS }, false],
   ['sandbox-database', 'result-store', { arrivalRatePerSecond: 1, apps: 2 }, true],

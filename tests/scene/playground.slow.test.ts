@@ -27,7 +27,7 @@ describe.each(CASES)('%s', (_, cases) => {
 });
 
 /** The processes that are not external and are still left out. The dead-letter queue appears with its switch. */
-const LEFT_OUT = ['sandbox-queue: dead-letter-queue', 'sandbox-leader: broker on the phone'];
+const LEFT_OUT = ['sandbox-queue: dead-letter-queue'];
 
 it('draws every process that a click can kill, and marks it when it is crashed, paused or slow', async () => {
   const leftOut: string[] = [];

@@ -18,11 +18,11 @@ it('the longest program gets the most height, and shows all its statements', () 
   expect(getTexts(worker!.marks)).toEqual(expect.arrayContaining(['take a job from the queue', 'COMMIT']));
 });
 
-it('without a leader, the job list shows its backlog job by job', () => {
+it('without a leader, the job list counts its backlog', () => {
   const list = getNode(draw('no-standby', 8_000).scene, 'broker');
   const waiting = Number.parseInt(list.state, 10);
   expect(waiting).toBeGreaterThan(4);
-  expect(list.cards).toHaveLength(waiting);
+  expect(getTexts(list.marks).slice(0, 2)).toEqual(['to assign', String(waiting)]);
 });
 
 it('the album of a run with one job is less than half as high as the stage', () => {

@@ -110,22 +110,20 @@ describe('a partitioned pipeline', () => {
   const isInItsPartitionGroup = ({ partitionGroups, placements: places }: SceneLayout): boolean =>
     partitionGroups.every(({ members, box }) => members.every((one) => contains(box, places.get(one)!.body)));
 
-  it('moves each side to its own partition group, in both pipeline worlds', () => {
-    for (const [preset, stage, away] of [
-      ['naive', workQueueStage, ['worker-1', 'worker-2']],
-      ['kill-the-coordinator', leaderElectionStage, ['coordinator-1']],
-    ] as const) {
-      const { to, planned } = setUpRun(preset, stage, [{ atMs: 3_000, do: 'partition', sides: [away, ['rest']] }]);
-      to(3_000);
-      const plan = planned();
-      expect(plan.partitionGroups.map(({ members }) => members)).toContainEqual(away);
-      const everybody = [...plan.placements.keys()].filter((one) => one !== 'floor');
-      expect(plan.partitionGroups.flatMap(({ members }) => members).toSorted()).toEqual(everybody.toSorted());
-      expect(isInItsPartitionGroup(plan)).toBe(true);
-    }
+  it('moves each side to its own partition group', () => {
+    const away = ['worker-1', 'worker-2'];
+    const { to, planned } = setUpRun('naive', workQueueStage, [
+      { atMs: 3_000, do: 'partition', sides: [away, ['rest']] },
+    ]);
+    to(3_000);
+    const plan = planned();
+    expect(plan.partitionGroups.map(({ members }) => members)).toContainEqual(away);
+    const everybody = [...plan.placements.keys()].filter((one) => one !== 'floor');
+    expect(plan.partitionGroups.flatMap(({ members }) => members).toSorted()).toEqual(everybody.toSorted());
+    expect(isInItsPartitionGroup(plan)).toBe(true);
   });
 
-  it('splits a band when the other processes reach both sides', () => {
+  it('splits the coordinators when the other processes reach both sides', () => {
     const { to, planned } = setUpRun('bully', leaderElectionStage);
     to(9_000);
     const plan = planned();

@@ -162,9 +162,9 @@ describe('coordinators', () => {
   const countCards = (coordinators: number) =>
     drawAt('herd-of-watchers', 9_000, { parameters: { coordinators } }).nodes.flatMap(({ cards }) => cards).length;
 
-  it('turn storage, workers and album into tallies from six on', () => {
+  it('leave the jobs in the picture, however many they are', () => {
     expect(countCards(5)).toBeGreaterThan(0);
-    expect(countCards(6)).toBe(0);
+    expect(countCards(9)).toBeGreaterThan(0);
   });
 
   it('leave every process but the producer in the picture', () => {

@@ -18,11 +18,12 @@ it('stops showing a lease as held in the frame in which it expires, without an e
     now: () => 0,
   });
   const controller = createSceneController(session, stage, LAPTOP);
-  const { expiresAtMicros } = controller.picture();
-  const getLockState = () => controller.picture().nodes.find(({ address }) => address === 'lock-service')!.state;
+  const getLock = () => controller.picture().nodes.find(({ address }) => address === 'lock-service')!;
+  const expiresAtMicros = getLock().gauges[0]!.endMicros;
+  const getLockState = () => getLock().state;
   session.getState().play();
   for (let frame = 0; frame < 1_000 && session.getState().viewMicros < expiresAtMicros; frame++) {
-    expect(getLockState()).toBe('C1 holds token 33');
+    expect(getLockState()).toMatch(/^C1 holds the lease/);
     session.getState().advance(16);
     controller.renew();
   }

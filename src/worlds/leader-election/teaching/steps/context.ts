@@ -39,7 +39,7 @@ The circles are **coordinators**. The one with the crown is the **leader**: it a
             preset: 'different-views',
             minutes: 2,
             sections: ['different-views'],
-            say: 'Now two coordinators both assign jobs. Each keeps its own list of the unassigned ones. Nobody crashes, and no job gets lost. Watch the writes in storage.',
+            say: 'Now two coordinators both assign jobs. Each keeps its own list of the unassigned ones. Nobody crashes, and no job gets lost. Watch both lists.',
           },
           whyALeader,
         ],
@@ -85,6 +85,6 @@ The circles are **coordinators**. The one with the crown is the **leader**: it a
       },
     ],
     notes:
-      'In all three runs the leader loses its links to the standbys, and to the lock service if there is one. The lock service is one more process, small and careful. If the leader disappears, its lease simply expires: nobody has to detect a crash first. Press *Tools*, switch to the picture, and point at the rings: each runs on its owner’s clock.',
+      'In all three runs the leader loses its links to the standbys, and to the lock service if there is one. The lock service is one more process, small and careful. If the leader disappears, its lease simply expires: nobody has to detect a crash first. Press *Tools*, switch to the picture, and point at the lease’s bar, and at the rings: each ring runs on its owner’s clock.',
   },
 ];

@@ -1,0 +1,30 @@
+import { getCentre } from '../parts/box.ts';
+import type { Shape } from '../sceneDescription.ts';
+import { type TallyProps, tally } from './tally.ts';
+import { drawProgressBorder, type WorkerProps } from './worker.ts';
+
+/** A chip is too small for a fault's tag, so a tally that names the fault replaces it. */
+export type WorkerChipProps = WorkerProps & { readonly fault: TallyProps | undefined };
+
+const CARD_SCALE = 0.6;
+const PADDING = 9;
+const MAX_QUEUE_LENGTH = 99;
+
+/** A worker in one line: its name, its job, and the length of its queue. */
+export const workerChip: Shape<WorkerChipProps> = {
+  hasBorderGauge: true,
+  sizes: [{ name: 'chip', width: [114, 114], height: [32, 32] }],
+  draw({ shortName, label, tone, job, work, queueLength = 0, fault }, placement, painter) {
+    if (fault !== undefined) return tally.draw(fault, placement, painter);
+    const { body } = placement;
+    const { x, y } = getCentre(body);
+    const padding = PADDING * painter.unit;
+    drawProgressBorder(body, job && tone, work, painter);
+    painter.text({ x: body.x + padding, y }, shortName, { tone: 'soft' });
+    if (job === undefined) return painter.text({ x, y }, label, { tone, anchor: 'middle' });
+    painter.card(job, { x: x - 2 * painter.unit, y }, { scale: CARD_SCALE });
+    if (queueLength === 0) return;
+    const queue = queueLength > MAX_QUEUE_LENGTH ? `>${MAX_QUEUE_LENGTH}` : `+${queueLength}`;
+    painter.text({ x: body.x + body.width - padding, y }, queue, { tone, isStrong: true, anchor: 'end' });
+  },
+};

@@ -1,0 +1,23 @@
+import type { Audience, SceneContext } from '../../../scene/sceneDescription.ts';
+import { parseAddress } from '../../../simulation/kernel/addresses.ts';
+import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+import { STORAGE } from '../model/protocol/addresses.ts';
+import { ACCEPT } from '../model/protocol/rules.ts';
+import type { LeaderElection, View } from '../model/types.ts';
+
+export type Context = SceneContext<LeaderElection>;
+
+/** Tokens appear under the desk, once the scenario's text has introduced them, or once storage has used them. */
+export function showsTokens(view: View, { hasDesk, isIntroduced, ruleName }: Audience = {}): boolean {
+  if (hasDesk || ruleName === ACCEPT.name) return true;
+  if (isIntroduced === undefined || isIntroduced('fencing') || isIntroduced('token')) return true;
+  return (getDataOrDisk(getProcess(view, STORAGE))?.refused ?? 0) > 0;
+}
+
+/** The leaders' own job lists appear in a scenario that is about them. */
+export const showsLists = ({ isIntroduced }: Audience = {}): boolean => isIntroduced?.('lists') ?? false;
+
+export const getShortName = (address: Address): string => `C${parseAddress(address).number}`;
+
+export const getGrantName = ({ parameters }: View) => (parameters.strategy === 'lease' ? 'lease' : 'lock');

@@ -1,0 +1,131 @@
+import { getTermHue } from '../../../scene/parts/hue.ts';
+import type { Tone } from '../../../scene/scene.ts';
+import type { NodeDescription } from '../../../scene/sceneDescription.ts';
+import type { CoordinatorProps } from '../../../scene/shapes/coordinator.ts';
+import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
+import type { Address, ProcessOf } from '../../../simulation/kernel/types.ts';
+import { formatJobIds, getTimerProgress } from '../../shared/picture/sceneHelpers.ts';
+import { hasLockService } from '../model/protocol/addresses.ts';
+import { isJudgedByService } from '../model/protocol/timing.ts';
+import type { LeaderElection, View } from '../model/types.ts';
+import { type Context, getGrantName, getShortName, showsLists, showsTokens } from './context.ts';
+import { findHeldToken } from './lockProps.ts';
+
+const ROLE_LABELS = {
+  standingBy: ['standby'],
+  campaigning: ['candidate', 'applies'],
+  leading: ['leads'],
+  steppedDown: ['stepped down', 'standby'],
+} as const;
+
+type CoordinatorProcess = ProcessOf<LeaderElection, 'coordinator'>;
+
+/** The coordinators that think that they lead, paused or not. */
+export const listBelievers = (view: View) =>
+  getProcesses(view, 'coordinator').filter(({ data }) => data?.role === 'leading');
+
+export function getCoordinatorProps(address: Address, context: Context): CoordinatorProps {
+  const { view } = context;
+  const process = getProcess(view, 'coordinator', address)!;
+  const { status, data } = process;
+  const isLeader = data?.role === 'leading';
+  const token = getToken(process);
+  const heldToken = findHeldToken(address, view);
+  const conflict = findConflict(process, context);
+  const preparing = data?.round?.checking === undefined ? data?.round?.assignments[0] : undefined;
+  const hasList = isLeader && showsLists(context) && !context.isBetOpen;
+  return {
+    name: getShortName(address),
+    isLeader,
+    isMistaken: conflict !== undefined,
+    isDead: status === 'crashed',
+    hue: isLeader && token !== undefined ? getTermHue(token) : undefined,
+    leaseHue: heldToken === undefined ? undefined : getTermHue(heldToken),
+    tone: status === 'paused' ? 'suspect' : undefined,
+    ring: getRing(process, view),
+    ...(conflict ? getConflictLabels(process, conflict) : getLabels(process, heldToken !== undefined, view)),
+    job: preparing && { id: preparing.jobId },
+    token: showsTokens(view, context) ? token : undefined,
+    list: hasList ? data.jobs : undefined,
+  };
+}
+
+export function describeCoordinator(process: CoordinatorProcess, context: Context): Omit<NodeDescription, 'name'> {
+  const token = getToken(process);
+  const withToken = (text: string) => (token === undefined ? text : `${text}, fencing token ${token}`);
+  // The node pulses when its role changes, so the role is only what the coordinator knows.
+  const role = withToken(getOwnLabel(process)[0]!);
+  const holds = showsLists(context) && !context.isBetOpen ? formatJobIds(process.data?.jobs ?? []) : '';
+  const conflict = findConflict(process, context);
+  if (conflict === undefined) return { state: role, role, holds };
+  const { label, note } = getConflictLabels(process, conflict);
+  return { state: withToken(`${label[0]}, ${note[0]}`), role, holds };
+}
+
+/** A coordinator that led until it went down has crashed. Any other may have been shut down cleanly. */
+export const mayBeShutDown = ({ status, state }: CoordinatorProcess): boolean =>
+  status === 'crashed' && state !== 'leading';
+
+const getToken = ({ data }: CoordinatorProcess) =>
+  data?.role === 'leading' || data?.role === 'steppedDown' ? data.token : undefined;
+
+/** What contradicts a coordinator's crown, in words from longest to shortest. The coordinator itself can't know this. */
+function findConflict({ address, data }: CoordinatorProcess, { view, isBetOpen }: Context): Texts | undefined {
+  if (data?.role !== 'leading' || isBetOpen) return undefined;
+  if (hasLockService(view.parameters.strategy)) {
+    const grant = getGrantName(view);
+    return findHeldToken(address, view) === undefined ? [`but has no ${grant}`, `no ${grant}`] : undefined;
+  }
+  // A paused leader is no rival until it resumes.
+  const rival = listBelievers(view).find((other) => other.address !== address && other.status === 'up');
+  return rival && [`so does ${getShortName(rival.address)}`];
+}
+
+type Texts = readonly string[];
+type Labels = Pick<CoordinatorProps, 'label' | 'labelTone' | 'note'>;
+
+function getOwnLabel(process: CoordinatorProcess): Texts {
+  const { status, data } = process;
+  if (mayBeShutDown(process)) return ['down'];
+  return data === undefined || status !== 'up' ? [status] : ROLE_LABELS[data.role];
+}
+
+function getConflictLabels({ status }: CoordinatorProcess, conflict: Texts): Labels {
+  return status === 'paused'
+    ? {
+        label: [status],
+        labelTone: 'suspect',
+        note: ['still thinks it leads', 'thinks it leads', ...conflict.slice(1)],
+      }
+    : { label: ['thinks it leads', 'leads?'], labelTone: 'failed', note: conflict };
+}
+
+function getLabels(process: CoordinatorProcess, isHolder: boolean, view: View): Labels {
+  const { address, data } = process;
+  const labels = { label: getOwnLabel(process), labelTone: getLabelTone(process) };
+  const grant = getGrantName(view);
+  if (isHolder) return { ...labels, note: [`holds the ${grant}`, `has ${grant}`] };
+  const leader = data?.role === 'standingBy' && data.leader !== address ? data.leader : undefined;
+  return { ...labels, note: leader === undefined ? [] : [`thinks ${getShortName(leader)} leads`] };
+}
+
+function getLabelTone(process: CoordinatorProcess): Tone {
+  if (process.status === 'paused') return 'suspect';
+  if (process.status === 'crashed') return mayBeShutDown(process) ? 'soft' : 'failed';
+  return process.data?.role === 'leading' ? 'neutral' : 'soft';
+}
+
+/** The timers after which a coordinator tries to take over. */
+const TAKEOVER_TIMERS: readonly string[] = ['observed', 'suspicion', 'answer'];
+
+function getRing(process: CoordinatorProcess, { parameters }: View): CoordinatorProps['ring'] {
+  const { data, timers } = process;
+  if (data === undefined) return undefined;
+  const isLeader = data.role === 'leading';
+  const names = isLeader ? [`deadline:${data.renewedBy}`] : TAKEOVER_TIMERS;
+  const timer = timers.find(({ name }) => names.includes(name));
+  // Where the lock service ends a lease, a standby's own timer decides nothing.
+  if (timer?.name === 'observed' && isJudgedByService(parameters)) return undefined;
+  const span = getTimerProgress(process, timer);
+  return span && { ...span, tone: isLeader ? 'active' : 'suspect' };
+}

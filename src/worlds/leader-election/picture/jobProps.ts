@@ -1,0 +1,108 @@
+import { formatCounted } from '../../../format/format.ts';
+import { getCutOffFaults, type TallyItem } from '../../../scene/arranging.ts';
+import { getFaults } from '../../../scene/faults.ts';
+import { FAULT_TONES } from '../../../scene/painter.ts';
+import type { PileProps } from '../../../scene/shapes/pile.ts';
+import type { TallyProps } from '../../../scene/shapes/tally.ts';
+import type { WorkerProps } from '../../../scene/shapes/worker.ts';
+import type { WorkerChipProps } from '../../../scene/shapes/workerChip.ts';
+import { parseAddress } from '../../../simulation/kernel/addresses.ts';
+import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
+import type { Address, ProcessOf } from '../../../simulation/kernel/types.ts';
+import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
+import { getStoreName } from '../../shared/model/plainJobs.ts';
+import { getAddressesOfKind, getAlbumContents, getTimerProgress } from '../../shared/picture/sceneHelpers.ts';
+import type { LeaderElection, View } from '../model/types.ts';
+import type { Context } from './context.ts';
+
+/** More than a leader leaves between two rounds. */
+const MIN_BACKLOG = 6;
+
+export const listWaitingJobs = (view: View) => getDataOrDisk(getProcess(view, BROKER))?.waiting ?? [];
+
+export function getBoardProps(view: View, hasCard = false): PileProps {
+  const waiting = listWaitingJobs(view);
+  const [id] = waiting;
+  return {
+    title: 'to assign',
+    count: waiting.length,
+    top: id === undefined || !hasCard ? undefined : { id },
+    tone: waiting.length >= MIN_BACKLOG ? 'suspect' : undefined,
+  };
+}
+
+export function getAlbumProps({ view }: Context): PileProps {
+  const { jobs, count } = getAlbumContents({ view, hasDesk: true });
+  const { effects = 0 } = getDataOrDisk(getProcess(view, RESULT_STORE)) ?? {};
+  return { title: getStoreName(view), count, top: jobs.at(-1), duplicates: effects - count };
+}
+
+const WORKER_LABELS: { readonly [state: string]: string } = { idle: 'idle', processing: 'works', storing: 'saves' };
+
+export function getWorkerProps(process: ProcessOf<LeaderElection, 'worker'>): WorkerProps {
+  const { address, status, state, data, timers } = process;
+  const work = timers.find((timer) => timer.work);
+  return {
+    name: `worker ${parseAddress(address).number}`,
+    shortName: `W${parseAddress(address).number}`,
+    label: status === 'up' ? (WORKER_LABELS[state] ?? state) : status,
+    tone: status === 'crashed' ? 'failed' : status === 'paused' ? 'suspect' : data?.task ? 'working' : 'soft',
+    job: data?.task && { id: data.task.jobId },
+    work: data?.task && getTimerProgress(process, work),
+    queueLength: data?.line.length ?? 0,
+  };
+}
+
+export function getWorkerChipProps(address: Address, { view }: Context): WorkerChipProps {
+  const props = getWorkerProps(getProcess(view, 'worker', address)!);
+  return { ...props, fault: findFaultTally(address, props.shortName, view) };
+}
+
+/** A tally that names a process's most severe fault, if it has one. */
+function findFaultTally(address: Address, name: string, view: View): TallyProps | undefined {
+  const [fault] = getFaults(view.process(address)!, view.nowMicros, getCutOffFaults(address, view));
+  if (fault === undefined) return undefined;
+  const labels = [...fault.labels.map((label) => `${name} ${label}`.trim()), name];
+  return { labels, tone: FAULT_TONES[fault.kind], namesFault: true };
+}
+
+export function getBoardTally({ view }: Context): TallyProps {
+  const { count, tone = 'waiting' } = getBoardProps(view);
+  // Its place says what it is, and it has room for one word.
+  return findFaultTally(BROKER, '', view) ?? { labels: [`${count} to assign`, `${count} wait`, `${count}`], tone };
+}
+
+function getAlbumTally(context: Context): TallyProps {
+  const { title, count, duplicates = 0 } = getAlbumProps(context);
+  const fault = findFaultTally(RESULT_STORE, title, context.view);
+  if (fault !== undefined) return fault;
+  if (duplicates === 0) return { labels: [`${title}: ${count}`, title], tone: 'waiting' };
+  const repeats = formatCounted(duplicates, 'duplicate');
+  return { labels: [`${title}: ${repeats}`, repeats, title], tone: 'duplicate' };
+}
+
+function getWorkerTally(address: Address, context: Context): TallyProps {
+  const { name, shortName, label, tone, queueLength = 0, fault } = getWorkerChipProps(address, context);
+  const queue = queueLength > 0 ? ` +${queueLength}` : '';
+  const labels = [`${name}: ${label}${queue}`, `${shortName} ${label}${queue}`, `${shortName}${queue}`, shortName];
+  return fault ?? { labels, tone: tone === 'soft' ? 'waiting' : tone };
+}
+
+/** In layout units. Spare width is shared in the same proportions. */
+const TALLY_WIDTH = { worker: 64, oneOfMany: 42, album: 82, cutOff: 126 } as const;
+const MAX_WIDE_TALLIES = 3;
+
+/** The workers, and then the album. */
+export function listTallies(view: View): readonly TallyItem<LeaderElection>[] {
+  const workers = getAddressesOfKind(view, 'worker');
+  const workerWidth = workers.length <= MAX_WIDE_TALLIES ? TALLY_WIDTH.worker : TALLY_WIDTH.oneOfMany;
+  const toItem = (address: Address, width: number, getTally: (context: Context) => TallyProps) => ({
+    address,
+    minWidth: getCutOffFaults(address, view).length > 0 ? TALLY_WIDTH.cutOff : width,
+    getTally,
+  });
+  return [
+    ...workers.map((address) => toItem(address, workerWidth, (context) => getWorkerTally(address, context))),
+    toItem(RESULT_STORE, TALLY_WIDTH.album, getAlbumTally),
+  ];
+}

@@ -1,0 +1,190 @@
+import { describe, expect, it } from 'vitest';
+import { getLayoutKey } from '../../src/scene/buildScene.ts';
+import { connects, getDrawnLinks } from '../../src/scene/cuts.ts';
+import { pointOnEdge } from '../../src/scene/edges.ts';
+import { getCentre } from '../../src/scene/parts/box.ts';
+import type { Scene } from '../../src/scene/scene.ts';
+import { findToolTarget } from '../../src/scene/toolTargets.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { catalogue } from '../../src/worlds/registry/library.ts';
+import { stages } from '../support/stages.ts';
+import { DESK_SCREENS } from './deskCases.ts';
+import { findCutOffText, findLayoutProblems } from './layoutProblems.ts';
+import { getLegendTexts, getPreset, getTexts, runTo, SCREENS } from './support.ts';
+
+const { laptop, phone } = DESK_SCREENS;
+const DESK = { hasDesk: true };
+
+const getNode = ({ nodes }: Scene, address: string) => nodes.find((node) => node.address === address)!;
+const read = (scene: Scene, address: string) => getTexts(getNode(scene, address).marks).join('|');
+
+function getSandbox(script: Scenario['script'] = [], parameters: Scenario['parameters'] = {}): Scenario {
+  const sandbox = getPreset('sandbox-leader');
+  return { ...sandbox, script, parameters: { ...sandbox.parameters, ...parameters } };
+}
+
+const CUT_LOCK_LINK = [{ atMs: 3_000, do: 'cut', from: 'coordinator-1', to: 'lock-service', bothWays: true }];
+const isolate = (...side: string[]) => [{ atMs: 3_000, do: 'partition', sides: [side, ['rest']] }];
+
+describe('a leader whose link to the lock service is cut', () => {
+  const drawAt = (atMs: number, parameters = {}) =>
+    runTo(getSandbox(CUT_LOCK_LINK, parameters), atMs).draw(laptop, false, DESK).scene;
+
+  it('holds a lease that counts down', () => {
+    expect(read(drawAt(2_900), 'lock-service')).toBe('lock service|C1 holds the lease|3 s lease');
+    expect(read(drawAt(4_500), 'lock-service')).toBe('lock service|C1 holds the lease, not renewed|2 s left');
+  });
+
+  it('then only thinks that it leads, with no change of role', () => {
+    const scene = drawAt(12_000);
+    const { state, role } = getNode(scene, 'coordinator-1');
+    expect(read(scene, 'coordinator-1')).toContain('thinks it leads|but has no lease');
+    expect(state).toBe('thinks it leads, but has no lease, fencing token 33');
+    expect(role).toBe(getNode(drawAt(2_900), 'coordinator-1').role);
+  });
+
+  it('has its writes marked as stale, or as refused with fencing', () => {
+    expect(read(drawAt(12_000), 'storage')).toMatch(/accepts any write.*stale.*33 < 34/);
+    expect(read(drawAt(11_000, { storageChecksTokens: true }), 'storage')).toMatch(
+      /^refused.*refuses fencing tokens below/,
+    );
+  });
+});
+
+it.each(['mouse', 'touch'] as const)('a %s hits each lock link and each process, on every screen', (pointer) => {
+  const { draw } = runTo(getSandbox(), 6_000);
+  for (const screen of Object.values(DESK_SCREENS)) {
+    const { scene, layout } = draw(screen, false, DESK);
+    const links = getDrawnLinks(layout, []);
+    const lockLinks = links.filter(({ to }) => to === 'lock-service');
+    expect(lockLinks).toHaveLength(3);
+    for (const link of lockLinks)
+      for (const fraction of [0.2, 0.5, 0.8])
+        expect(findToolTarget(scene.nodes, links, pointOnEdge(link.edge, fraction, 6), pointer)).toEqual({
+          kind: 'link',
+          link,
+        });
+    for (const { address, body } of scene.nodes)
+      expect(findToolTarget(scene.nodes, links, getCentre(body), pointer)).toEqual({ kind: 'process', address });
+  }
+});
+
+it('links the job board to each crowned coordinator, and moves no node for it', () => {
+  const [before, after] = [4_000, 12_000].map((atMs) => {
+    const { run, draw } = runTo(getSandbox(CUT_LOCK_LINK), atMs);
+    const { scene, layout } = draw(laptop, false, DESK);
+    const links = getDrawnLinks(layout, run.view.rules());
+    const crowned = scene.nodes.filter(({ marks }) => marks.some(({ key }) => key === 'crown'));
+    expect(scene.nodes.filter(({ address }) => links.some((link) => connects(link, 'broker', address)))).toEqual(
+      crowned,
+    );
+    const key = getLayoutKey(stages['leader-election']!, run.view, laptop);
+    return { key, crowns: crowned.length, boxes: scene.nodes.map(({ box }) => box) };
+  });
+  expect([before!.crowns, after!.crowns]).toEqual([1, 2]);
+  expect(after!.key).not.toBe(before!.key);
+  expect(after!.boxes).toEqual(before!.boxes);
+});
+
+it('draws the two lists of different-views, which differ', () => {
+  const { draw } = runTo(getPreset('different-views'), 6_300);
+  for (const { single } of Object.values(SCREENS)) {
+    const { scene } = draw(single);
+    for (const address of ['coordinator-1', 'coordinator-2']) {
+      const ids = getNode(scene, address).holds.match(/\d+/g)!;
+      expect(read(scene, address).split('list|')[1]).toBe(ids.join('|'));
+    }
+    expect(getNode(scene, 'coordinator-1').holds).not.toBe(getNode(scene, 'coordinator-2').holds);
+  }
+});
+
+it('gives no answer away while a bet is open', () => {
+  for (const scenario of catalogue.presets.filter(({ world, answers }) => world === 'leader-election' && answers)) {
+    const { scene } = runTo(scenario, scenario.opensAtMs ?? 0).draw(laptop, false, { isBetOpen: true });
+    const texts = [...scene.staticObjects, ...scene.nodes].flatMap(({ marks }) => getTexts(marks));
+    expect(texts.join('|'), scenario.preset).not.toMatch(
+      /\d s\b|\blist\b|has no|so does|refuses|accepts|takes over|only/,
+    );
+  }
+});
+
+it('names a learner’s storage rule before the first write', () => {
+  const { draw } = runTo(getPreset('paused-zombie'), 0);
+  expect(read(draw(laptop, false, { ruleName: 'accept' }).scene, 'storage')).toContain('asks your rule');
+  expect(read(draw(laptop, false, { ruleName: 'mayStillAct' }).scene, 'storage')).not.toContain('your rule');
+});
+
+it('keeps the legend’s entries during a failover', () => {
+  const { run, draw } = runTo(getSandbox([{ atMs: 3_000, do: 'crash', target: 'leader' }]), 0);
+  for (const atMs of [2_000, 4_000, 6_200, 9_000]) {
+    run.runUntil(msToMicros(atMs));
+    expect(getLegendTexts(draw(laptop, false, DESK).scene)).toEqual([
+      'takeover timer',
+      'renewal',
+      'renew deadline',
+      'thinks it leads',
+      'holds the lease',
+    ]);
+  }
+});
+
+describe.each(Object.entries({ laptop, phone }))('on a %s', (_, screen) => {
+  it('each island says what it can do, and a worker that is cut off says so itself', () => {
+    const { scene } = runTo(getSandbox(isolate('coordinator-1', 'worker-1')), 9_000).draw(screen, false, DESK);
+    expect(getTexts(scene.background)).toEqual([expect.stringContaining('can’t assign'), '2 of 3: can assign jobs']);
+    expect(read(scene, 'worker-1')).toMatch(/^W1 (no network|network partition)$/);
+  });
+
+  it('a worker shows the length of its queue', () => {
+    const { run, draw } = runTo(getSandbox([], { processingMs: 10_000 }), 9_000);
+    const { line } = run.view.process('worker-1')!.data as { line: readonly unknown[] };
+    expect(read(draw(screen, false, DESK).scene, 'worker-1')).toContain(`+${line.length}`);
+  });
+});
+
+describe('a small picture', () => {
+  it('has discs of 64 px at 390 × 300', () => {
+    const { scene } = runTo(getSandbox(), 6_000).draw({ ...phone, size: { width: 390, height: 300 } }, false, DESK);
+    expect(getNode(scene, 'coordinator-1').body.width).toBeGreaterThanOrEqual(64);
+  });
+
+  it('shows the token of a write on its way', () => {
+    const { sprites } = runTo(getPreset('paused-zombie-fenced'), 13_950).draw(phone).scene;
+    expect(sprites.map(({ appearance }) => appearance)).toContainEqual(
+      expect.objectContaining({ label: '33', isRefused: true }),
+    );
+  });
+
+  it('keeps the jobs, the workers and its text size in a phone’s comparison', () => {
+    const { layout } = runTo(getPreset('paused-zombie-fenced'), 13_950).draw(SCREENS.phone.compared, true);
+    expect([...layout.placements.keys()]).toEqual(expect.arrayContaining(['broker', 'worker-3', 'result-store']));
+    expect(layout.minFontPx).toBe(12);
+  });
+});
+
+it.each(['lease', 'session', 'bully', 'static'])(
+  'labels one to nine coordinators with %s, without layout problems',
+  (strategy) => {
+    const compared = Object.values(SCREENS).map((screen) => ({ ...screen.compared, leastPx: 8, discPx: 0 }));
+    const problems = [1, 2, 3, 4, 5, 6, 9].flatMap((coordinators) => {
+      const script = [...isolate('coordinator-1'), { atMs: 4_000, do: 'crash', target: 'worker-2' }];
+      const { run, draw } = runTo(getSandbox(script, { strategy, coordinators, workers: coordinators }), 0);
+      return [2_900, 9_000].flatMap((atMs) => {
+        run.runUntil(msToMicros(atMs));
+        return [...Object.values(DESK_SCREENS), ...compared].flatMap((screen) => {
+          const { scene, layout } = draw(screen, false, DESK);
+          const unlabelled = scene.nodes.filter(
+            ({ isRound, address }) => isRound && !/[a-z]/.test(read(scene, address)),
+          );
+          return [
+            ...findLayoutProblems(scene, layout, run.view, screen),
+            ...findCutOffText(scene, layout),
+            ...unlabelled.map(({ name }) => `${name} has no label`),
+          ].map((problem) => `${coordinators} at ${atMs} ms, ${screen.size.width} × ${screen.size.height}: ${problem}`);
+        });
+      });
+    });
+    expect(problems).toEqual([]);
+  },
+);

@@ -26,7 +26,7 @@ describe.each(Object.entries(SCREENS))('on the %s', (_, { single, compared }) =>
     expect(getCardIds(scene, 'dead-letter-queue')).toContain(9);
   });
 
-  it('a full album shows the job that a caption names', () => {
+  it('the album shows the job that a caption names', () => {
     const mentions = findMentions('Job 20 is done.', getWorld('work-queue')!);
     const { scene } = runTo(getPreset('exponential'), 25_000).draw(single, false, { mentions });
     expect(getCardIds(scene, 'result-store')).toContain(20);

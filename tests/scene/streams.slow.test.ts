@@ -101,18 +101,18 @@ describe('the stage', () => {
     expect(texts).toEqual(
       expect.arrayContaining(['records of Ada and Dev', 'only consumer 1 reads it', 'offset', 'Ada']),
     );
-    expect(texts.filter((text) => text.startsWith('committed'))).toHaveLength(3);
+    expect(texts.filter((text) => /^(committed|at \d)/.test(text))).toHaveLength(3);
     expect(texts.filter((text) => text.startsWith('lag'))).toHaveLength(3);
   });
 
   it('marks the records that will be processed twice, in the partitions and in the album', () => {
     const { texts, scene } = readStage(crash, 9_500);
     expect(texts('broker')).toEqual(expect.arrayContaining(['will repeat', 'consumer 1 crashed, but still owns it']));
-    expect(texts('result-store')).toContain('4 will repeat');
+    expect(texts('result-store').slice(-2)).toEqual(['will repeat', '4']);
     expect(getNode(scene, 'result-store').state).toMatch(/records \d+, \d+, \d+, \d+ will be processed again/);
     const phone = readStage(crash, 9_500, PHONE);
     expect(phone.texts('broker').join()).toMatch(/will be a duplicate|will repeat/);
-    expect(phone.texts('result-store')).toContain('4 will repeat');
+    expect(phone.texts('result-store').join()).toContain('4 will repeat');
   });
 
   it('says that an idempotent album will ignore them', () => {

@@ -98,7 +98,7 @@ describe('rate limits', () => {
   it('has one tally for the album and the floor', () => {
     const scene = drawSide(unlimited, 30_000);
     expect(getLabels(scene, 'result-store')).toContain('12 lost');
-    expect(scene.staticObjects).toEqual([]);
+    expect(scene.staticObjects.map(({ key }) => key)).toEqual(['legend']);
   });
 
   it('counts refused calls in the headline', () => {

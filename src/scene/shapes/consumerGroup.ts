@@ -73,6 +73,7 @@ export type ConsumerProps = {
   readonly work: GaugeSpan | undefined;
   /** The time until the group gives up on it. */
   readonly session: GaugeSpan | undefined;
+  readonly sessionName: string;
   /** Shown below it if there is space: in two lines, or else in one. */
   readonly note: { readonly lines: readonly [string, string]; readonly short: string; readonly tone: Tone } | undefined;
 };
@@ -92,11 +93,9 @@ export const consumer: Shape<ConsumerProps> = {
     drawProgressBorder(body, tone, work, painter);
     if (session !== undefined) {
       const border = centredBox(getCentre(body), body.width - 4 * unit, body.height - 4 * unit);
-      painter.gauge(border, 12 * unit, session, {
-        widthPx: 4 * unit,
-        colour: `var(--state-${tone ?? 'suspect'})`,
-        shows: 'left',
-      });
+      const colour = `var(--state-${tone ?? 'suspect'})`;
+      painter.gauge(border, 12 * unit, session, { widthPx: 4 * unit, colour, shows: 'left' });
+      painter.explain({ label: props.sessionName, symbol: { kind: 'ring', colour }, rank: 4 });
     }
     const { x, y } = getCentre(body);
     const nameStyle = { px: 15 * unit, hue, isStrong: true };

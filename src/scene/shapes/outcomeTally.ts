@@ -4,14 +4,19 @@ import type { Tone } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
 
 /** `lost` is absent where no job can be lost. */
-type OutcomeTallyProps = { readonly title: string; readonly done: number; readonly lost: number | undefined };
+type OutcomeTallyProps = {
+  readonly title: string;
+  readonly done: number;
+  readonly duplicates: number;
+  readonly lost: number | undefined;
+};
 
 type Part = { readonly text: string; readonly tone?: Tone; readonly isStrong: boolean };
 
-/** An album and a floor without their cards: how many jobs are done, and how many are lost. */
+/** An album and a floor without their cards: how many jobs are done, lost and duplicated. */
 export const outcomeTally: Shape<OutcomeTallyProps> = {
   sizes: [{ name: 'box', width: [72, 92], height: [66, 66] }],
-  draw({ title, done, lost }, { box }, painter) {
+  draw({ title, done, duplicates, lost }, { box }, painter) {
     const { unit } = painter;
     painter.box(
       box,
@@ -20,13 +25,14 @@ export const outcomeTally: Shape<OutcomeTallyProps> = {
     const counts: Part[] = [{ text: `${done} done`, isStrong: true }];
     if (lost !== undefined)
       counts.push({ text: `${lost} lost`, tone: lost > 0 ? 'failed' : 'soft', isStrong: lost > 0 });
+    if (duplicates > 0) counts.push({ text: `${duplicates} dup.`, tone: 'duplicate', isStrong: true });
     const named: Part[] = [{ text: title, tone: 'soft', isStrong: false }, ...counts];
     const centre = getCentre(box);
     if (box.width > ROW_RATIO * box.height) {
       const padding = 8 * unit;
       const fits = (parts: readonly Part[]) =>
         sumBy(parts, ({ text }) => painter.measureTightly(text) + padding) + padding <= box.width;
-      const parts = fits(named) ? named : counts;
+      const parts = [named, counts].find(fits) ?? counts.slice(-2);
       const gap = (box.width - sumBy(parts, ({ text }) => painter.measureTightly(text))) / (parts.length + 1);
       let x = box.x + gap;
       for (const { text, ...style } of parts) {
@@ -36,7 +42,7 @@ export const outcomeTally: Shape<OutcomeTallyProps> = {
       return;
     }
     const lineHeight = 1.3 * painter.fontSize();
-    const parts = named.length * lineHeight <= box.height ? named : counts;
+    const parts = named.slice(-Math.floor(box.height / lineHeight));
     parts.forEach(({ text, ...style }, i) => {
       const label = painter.findFitting([text], box.width - 4 * unit) ?? text.split(' ')[0]!;
       painter.text({ x: centre.x, y: centre.y + (i - (parts.length - 1) / 2) * lineHeight }, label, {

@@ -7,6 +7,9 @@ import { drawTornPhoto } from './floor.ts';
 /** A text with its colour. `labels` are alternatives, from longest to shortest. */
 export type Note = { readonly labels: readonly string[]; readonly tone?: Tone; readonly hue?: number };
 
+/** `isRoutine`: its owner reads it as usual, which the link to that consumer shows too. */
+export type Reader = Note & { readonly isRoutine?: boolean };
+
 export type PartitionRecord = {
   readonly offset: number;
   readonly key: string;
@@ -25,7 +28,9 @@ export type PartitionProps = {
   /** The heading of the records' `key` texts. */
   readonly keyHeading: string;
   /** Who reads it, or why nobody does. */
-  readonly reader: Note;
+  readonly reader: Reader;
+  /** It spells out what its lines and marks mean, for the other partitions too. */
+  readonly isAnnotated: boolean;
   /** The log's first offset, the committed one, and the one that its next record will get. */
   readonly start: number;
   readonly committed: number;
@@ -80,6 +85,7 @@ const getPadding = (painter: Painter): number => (isPhoneSized(painter) ? 8 : 12
 export function drawPartition(partition: PartitionProps, box: Box, painter: Painter): void {
   const grid = getGrid(partition, box, painter);
   painter.namePart(partition.name, box, 10);
+  if (partition.isAnnotated) drawHeadings(partition, grid, painter);
   drawLabels(partition, grid, painter);
   drawRecords(partition, grid, painter);
   drawOffsets(partition, grid, painter);
@@ -150,18 +156,25 @@ function getGrid(partition: PartitionProps, box: Box, painter: Painter): Grid {
 const getBorder = ({ left, step, first }: Grid, offset: number): number => left + (offset - first) * step;
 const getSlot = (grid: Grid, offset: number): Point => ({ x: getBorder(grid, offset + 0.5), y: grid.lines.photos });
 
+function drawHeadings({ keyHeading }: PartitionProps, { box, lines }: Grid, painter: Painter): void {
+  const draw = (text: string, y: number) => painter.text({ x: box.x + getPadding(painter), y }, text, { tone: 'soft' });
+  if (lines.offsets !== undefined && lines.flag !== undefined) draw('offset', lines.offsets);
+  if (lines.title !== undefined) draw('record', lines.photos);
+  if (lines.keys !== undefined) draw(keyHeading, lines.keys);
+}
+
+/** The link says who reads a partition, except on a phone, where it is too short to follow. */
+function getShownReader({ reader, isAnnotated }: PartitionProps, painter: Painter): Note {
+  const isImplied = reader.isRoutine && !isAnnotated && !isPhoneSized(painter);
+  return isImplied ? { labels: [] } : reader;
+}
+
 function drawLabels(partition: PartitionProps, grid: Grid, painter: Painter): void {
-  const { name, contents, keyHeading, reader, end } = partition;
+  const { name, contents, reader, end } = partition;
   const { box, lines } = grid;
   const { unit } = painter;
   const x = box.x + getPadding(painter);
   const right = box.x + box.width - getPadding(painter);
-  if (lines.offsets !== undefined && lines.flag !== undefined)
-    painter.text({ x, y: lines.offsets }, 'offset', {
-      isStrong: lines.title !== undefined,
-      tone: lines.title === undefined ? 'soft' : undefined,
-    });
-  if (lines.keys !== undefined) painter.text({ x, y: lines.keys }, keyHeading, { tone: 'soft' });
   if (lines.title === undefined) {
     const y = lines.flag === undefined ? (lines.offsets ?? lines.photos) : lines.photos;
     painter.text({ x, y }, getShownName(partition, box, painter), {
@@ -183,9 +196,14 @@ function drawLabels(partition: PartitionProps, grid: Grid, painter: Painter): vo
   // The reader's long form gives way to the keys.
   const keysWidth = painter.measureText(contents.at(-1)!, 0);
   const readerRoom = Math.max(right - from - keysWidth, painter.measureTightly(reader.labels.at(-1)!));
-  const readerWidth = drawNote(reader, { x: right, y }, 'end', Math.min(readerRoom, right - from), painter);
+  const readerWidth = drawNote(
+    getShownReader(partition, painter),
+    { x: right, y },
+    'end',
+    Math.min(readerRoom, right - from),
+    painter,
+  );
   painter.text({ x: from, y }, [...contents, ''], { tone: 'soft', widthPx: right - from - readerWidth });
-  painter.text({ x, y: lines.photos }, 'record', { tone: 'soft' });
 }
 
 /** Draws the longest alternative that fits, if any, and returns its width. */
@@ -202,7 +220,11 @@ function drawNote(
   return painter.measureTightly(label);
 }
 
-function drawRecords({ start, committed, end, records }: PartitionProps, grid: Grid, painter: Painter): void {
+function drawRecords(
+  { start, committed, end, records, isAnnotated }: PartitionProps,
+  grid: Grid,
+  painter: Painter,
+): void {
   const { scale, first, last } = grid;
   const { unit } = painter;
   for (let offset = Math.max(0, first); offset < last; offset++) {
@@ -219,7 +241,7 @@ function drawRecords({ start, committed, end, records }: PartitionProps, grid: G
         5,
       );
       const style = { anchor: 'middle', tone: isMissed ? 'failed' : 'soft', widthPx: slot.width } as const;
-      painter.text(at, [isExpired ? 'gone' : 'next', ''], style);
+      if (isExpired || isAnnotated) painter.text(at, [isExpired ? 'gone' : 'next', ''], style);
     } else if (record.isLost) {
       painter.cardBounds.push({ jobId: record.job.id, box: slot });
       drawTornPhoto(record.job, at, painter, scale);
@@ -264,7 +286,7 @@ function drawKeys({ records }: PartitionProps, grid: Grid, painter: Painter): vo
   }
 }
 
-function drawFlag({ committed, start, records }: PartitionProps, grid: Grid, painter: Painter): void {
+function drawFlag({ committed, start, records, isAnnotated }: PartitionProps, grid: Grid, painter: Painter): void {
   const { unit } = painter;
   const { box, lines, scale } = grid;
   const x = getBorder(grid, committed);
@@ -280,10 +302,11 @@ function drawFlag({ committed, start, records }: PartitionProps, grid: Grid, pai
   });
   if (lines.flag === undefined) return;
   const notch = 6 * unit;
-  const labels = [`committed: resume at ${committed}`, `committed ${committed}`, `at ${committed}`, String(committed)];
+  const explained = isAnnotated ? [`committed: resume at ${committed}`, `committed ${committed}`] : [];
+  const labels = [...explained, `at ${committed}`, String(committed)];
   const label = painter.findFitting(labels, x - box.x - notch - 6 * unit);
   if (label === undefined) return;
-  const tail = x - painter.measureTightly(label) - notch - 6 * unit;
+  const tail = Math.max(box.x, x - painter.measureTightly(label) - notch - 9 * unit);
   const [from, to] = [round1(flag - half), round1(flag + half)];
   painter.path(
     `M${round1(x)} ${from}H${round1(tail)}L${round1(tail + notch)} ${round1(flag)}L${round1(tail)} ${to}H${round1(x)}Z`,
@@ -292,6 +315,7 @@ function drawFlag({ committed, start, records }: PartitionProps, grid: Grid, pai
     },
   );
   painter.text({ x: x - 5 * unit, y: flag }, label, { anchor: 'end', isStrong: true, ink: 'var(--surface)' });
+  if (!isAnnotated) return;
   const isAllDone =
     committed > 0 && records.every(({ offset, job }) => offset >= committed || (job.isFaded && !job.isPoison));
   const behind =
@@ -307,7 +331,8 @@ function drawFlag({ committed, start, records }: PartitionProps, grid: Grid, pai
   });
 }
 
-function drawLag({ committed, end, reader }: PartitionProps, grid: Grid, painter: Painter): void {
+function drawLag(partition: PartitionProps, grid: Grid, painter: Painter): void {
+  const { committed, end, isAnnotated } = partition;
   const { unit } = painter;
   const { box, lines } = grid;
   const lag = Math.max(0, end - committed);
@@ -330,9 +355,9 @@ function drawLag({ committed, end, reader }: PartitionProps, grid: Grid, painter
     });
   }
   // Without a title, this line names the reader.
-  const aside = hasTitle ? undefined : reader;
+  const aside = hasTitle ? undefined : getShownReader(partition, painter);
   const long = lag > 1 ? [`lag: ${lag} records behind`] : lag === 1 ? ['lag: 1 record'] : [];
-  const label = painter.findFitting(aside === undefined ? long : [], right - from) ?? `lag: ${lag}`;
+  const label = painter.findFitting(hasTitle && isAnnotated ? long : [], right - from) ?? `lag: ${lag}`;
   const width = painter.measureTightly(label);
   const x = aside === undefined ? Math.max(from, (from + to - width) / 2) : from;
   painter.text({ x, y }, label, { isStrong: true });

@@ -19,7 +19,7 @@ const LINE_HEIGHT = 20;
 /** A downstream service with a concurrency limit, drawn with one slot per concurrent call. */
 export const serviceShape: Shape<ServiceProps> = {
   sizes: [
-    { name: 'wide', width: [196, 312], height: [76, 76] },
+    { name: 'wide', width: [196, 212], height: [76, 76] },
     { name: 'small', width: [140, 340], height: [70, 76] },
     { name: 'slim', width: [132, 140], height: [70, 76] },
   ],

@@ -73,8 +73,7 @@ export const topic: Shape<TopicProps> = {
         painter,
       );
     }
-    for (const { row, outlets } of rows)
-      for (const outlet of outlets) if (outlet.kind !== 'reads') drawTie(row, outlet, box, painter);
+    for (const { row, outlets } of rows) for (const outlet of outlets) drawTie(row, outlet, box, painter);
     for (const { row, ...partition } of rows) drawPartition(partition, row, painter);
   },
 };
@@ -107,14 +106,22 @@ function drawRow(row: Box, owner: Outlet | undefined, box: Box, painter: Painter
   painter.path(d, painter.outline({ fill, stroke: getStrokeColour(hue), strokeWidth, strokeLinejoin: 'round' }));
 }
 
+const TIE_NAMES = { next: 'next owner', stale: 'absent owner', zombie: 'zombie' } as const;
+
 /** A dotted arrow to a consumer that doesn't read the partition as its owner. */
 function drawTie(row: Box, { kind, hue, port }: Outlet, box: Box, painter: Painter): void {
+  if (kind === 'reads') return;
   const { unit } = painter;
   const colour = kind === 'next' ? getStrokeColour(hue) : `var(--state-${kind === 'zombie' ? 'failed' : 'waiting'})`;
   const from = { x: row.x + row.width, y: row.y + row.height / 2 };
   const to = { x: from.x + port.x - 8 * unit, y: box.y + (port.top + port.bottom) / 2 };
   const style: Style = { fill: 'none', stroke: colour, strokeWidth: round1(2.4 * unit), strokeLinecap: 'round' };
   painter.path(`M${formatCurve(from, to)}`, { ...style, strokeDasharray: `${unit} ${5 * unit}` });
+  painter.explain({
+    label: TIE_NAMES[kind],
+    symbol: { kind: 'path', d: 'M-8 0h1m4 0h1M3 -4L8 0L3 4', colour },
+    rank: 3,
+  });
   const half = round1(4.5 * unit);
   painter.path(`M${formatPoint({ x: to.x - 2 * unit, y: to.y - half })}l${2 * half} ${half}l${-2 * half} ${half}Z`, {
     fill: colour,

@@ -86,10 +86,20 @@ const toResultJob = ({ itemId, times }: LedgerRow): JobAppearance => ({
 /** Cached by ledger, which changes far less often than the scene. */
 const resultCache = new WeakMap<ResultStoreData['ledger'], readonly JobAppearance[]>();
 
+const latestResultCache = new WeakMap<ResultStoreData['ledger'], readonly JobAppearance[]>();
+
+/** The album's latest jobs, in the order of their arrival. */
+export function getLatestResults(view: WorldView<JobsWorld>): readonly JobAppearance[] {
+  const { ledger, latestIds } = getDataOrDisk(getProcess(view, RESULT_STORE)) ?? EMPTY_RESULT_STORE;
+  const jobs = latestResultCache.get(ledger) ?? latestIds.map((id) => toResultJob(ledger.get(id)!));
+  latestResultCache.set(ledger, jobs);
+  return jobs;
+}
+
 /** The album's jobs and their total. These are all jobs by id, or under the desk the latest ones as they arrived. */
 export function getAlbumContents({ view, hasDesk }: Pick<SceneContext<JobsWorld>, 'view' | 'hasDesk'>) {
-  const { ledger, latestIds } = getDataOrDisk(getProcess(view, RESULT_STORE)) ?? EMPTY_RESULT_STORE;
-  if (hasDesk) return { jobs: latestIds.map((id) => toResultJob(ledger.get(id)!)), count: ledger.size, isPaged: true };
+  const { ledger } = getDataOrDisk(getProcess(view, RESULT_STORE)) ?? EMPTY_RESULT_STORE;
+  if (hasDesk) return { jobs: getLatestResults(view), count: ledger.size, isPaged: true };
   const jobs = resultCache.get(ledger) ?? [...ledger.values()].map(toResultJob).sort((a, b) => a.id - b.id);
   resultCache.set(ledger, jobs);
   return { jobs, count: ledger.size, isPaged: false };

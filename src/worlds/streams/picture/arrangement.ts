@@ -11,22 +11,20 @@ import {
 } from '../../../scene/sceneDescription.ts';
 import { chevron } from '../../../scene/shapes/chevron.ts';
 import { consumer, consumerGroup } from '../../../scene/shapes/consumerGroup.ts';
-import { floor } from '../../../scene/shapes/floor.ts';
 import { getTileBoxes, partitionGrid } from '../../../scene/shapes/partitionGrid.ts';
-import { album, tray } from '../../../scene/shapes/shelf.ts';
-import { type TallyProps, tally } from '../../../scene/shapes/tally.ts';
+import { tally } from '../../../scene/shapes/tally.ts';
 import { getRowBoxes, type Port, type TopicProps, topic } from '../../../scene/shapes/topic.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { clamp } from '../../../utils/math.ts';
 import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
 import { getSourceName } from '../../shared/model/plainJobs.ts';
 import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
-import { COORDINATOR, MAX_FAILURES } from '../model/protocol/constants.ts';
+import { COORDINATOR } from '../model/protocol/constants.ts';
 import { listPartitions, type Partition, RETRY_TOPIC } from '../model/protocol/records.ts';
 import { getTopics } from '../model/queries.ts';
 import type { Streams, View } from '../model/types.ts';
 import { type Context, getConsumerProps, getGroupProps } from './consumerProps.ts';
-import { getAlbumProps, getDeadLetterProps, getFloorProps, getTotals } from './recordProps.ts';
+import { getShelves, placeShelfColumn, placeShelfRow } from './shelves.ts';
 import { getPartitionsProps } from './topicProps.ts';
 
 export const PRODUCER = 'producer';
@@ -40,11 +38,8 @@ const COLUMNS = [
   { minWidth: 0, producer: 0, inlet: 0, outlet: 14, group: 88, edge: 0, album: 0 },
 ] as const;
 
-const GAP = 8;
 /** Room beside the consumers on a phone, so that a cut link to the group or the album can be seen and tapped. */
 const RAIL_WIDTH = 10;
-const ALBUM_ROW_HEIGHT = 48;
-const SIDE_SHELF_HEIGHT = 80;
 const MIN_ROW_HEIGHT = 22;
 /** More partitions than this are drawn as a grid of tiles. */
 export const MAX_PARTITION_ROWS = 8;
@@ -68,16 +63,17 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
     isGrid ? 0 : partitions.length * ALBUM_NEEDS_HEIGHT.partition,
   );
   const allShelves = getShelves(context);
-  const { boxes, height } =
+  const { groups: placedShelves, rest } =
     widths.album > 0
-      ? { boxes: getShelfColumn(allShelves.length, area, widths.album * unit, unit), height: area.height }
-      : getShelfRow(allShelves.length, area, neededHeight * unit, unit);
+      ? placeShelfColumn(allShelves, area, widths.album, unit)
+      : placeShelfRow(allShelves, area, neededHeight * unit, unit);
+  const { height } = rest;
   const hasFrame = widths !== COLUMNS[4];
   const railWidth = context.hasDesk && !hasFrame ? RAIL_WIDTH * unit : 0;
-  const groupX = area.x + area.width - (widths.album + widths.edge + widths.group) * unit - railWidth;
+  const groupX = area.x + rest.width - (widths.edge + widths.group) * unit - railWidth;
   // A shelf without room for its records is a tally below the group, as long as the consumers keep their room.
   const tallyRoom = Math.floor((height / unit - (addresses.length + 0.8) * MIN_ROW_HEIGHT) / TALLY_STEP);
-  const tallies = allShelves.slice(boxes.length, boxes.length + Math.max(0, tallyRoom));
+  const tallies = allShelves.slice(placedShelves.length, placedShelves.length + Math.max(0, tallyRoom));
   const frame = {
     x: groupX,
     y: area.y,
@@ -85,7 +81,7 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
     height: height - tallies.length * TALLY_STEP * unit,
   };
   const shelves = [
-    ...boxes.map((box, i) => allShelves[i]!.placeIn(box, widths.album > 0)),
+    ...placedShelves,
     ...tallies.map(({ address, getTally }, i) => {
       const y = frame.y + frame.height + ((i + 1) * TALLY_STEP - TALLY_HEIGHT) * unit;
       return placeOne(tally, place(address, { ...frame, y, height: TALLY_HEIGHT * unit }, 'line'), getTally);
@@ -103,7 +99,7 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
         partitions.map((partition) => partition === RETRY_TOPIC),
         unit,
       );
-  const albumBox = shelves[0]?.placements[0]?.box;
+  const albumBox = shelves.flatMap(({ placements }) => placements).find(({ address }) => address === RESULT_STORE)?.box;
   const rail = frame.x + frame.width + (hasFrame ? -6 * unit : railWidth / 2);
   return {
     groups: [
@@ -218,73 +214,4 @@ export function alongRail(body: Box, to: Point): Curve[] {
   const from = { x: body.x + body.width, y: getCentre(body).y };
   const corner = { x: to.x, y: from.y };
   return [[from, corner, corner, to]];
-}
-
-type Shelf = {
-  readonly address: Address;
-  readonly placeIn: (box: Box, isInColumn: boolean) => PlacedGroup<Streams>;
-  readonly getTally: (context: Context) => TallyProps;
-};
-
-const ALBUM: Shelf = {
-  address: RESULT_STORE,
-  placeIn: (box, isInColumn) => placeOne(album, place(RESULT_STORE, box, isInColumn ? 'grid' : 'row'), getAlbumProps),
-  getTally(context) {
-    const { title, label, count } = getAlbumProps(context);
-    return { labels: [`${title}: ${label}`, `${title}: ${count}`] };
-  },
-};
-
-const DEAD_LETTERS: Shelf = {
-  address: 'dead-letters',
-  placeIn: (box) => placeOne(tray, place(DEAD_LETTERS.address, box, 'tray'), getDeadLetterProps),
-  getTally(context) {
-    const { count, tone } = getDeadLetterProps(context);
-    return { labels: [`dead letters: ${count}`, `dead letters ${count}`], tone };
-  },
-};
-
-const FLOOR: Shelf = {
-  address: 'floor',
-  placeIn: (box) => placeOne(floor, place(FLOOR.address, box, 'low'), getFloorProps),
-  getTally(context) {
-    const { label, count } = getFloorProps(context);
-    return { labels: [label], tone: count > 0 ? 'failed' : undefined };
-  },
-};
-
-/** The album, and then the dead letters and the floor if a record can get there. */
-export function getShelves(context: Context): Shelf[] {
-  const { view } = context;
-  const { commit, retentionMs, poisonItems, poisonFailures, onFailure } = view.parameters;
-  const fate = poisonItems.length === 0 ? undefined : onFailure;
-  const outlastsRetries = poisonFailures === 0 || poisonFailures >= MAX_FAILURES;
-  const hasDeadLetters =
-    fate === 'deadLetter' || (fate === 'retryTopic' && outlastsRetries) || getTopics(view).deadLetters.size > 0;
-  const canLose = commit === 'before' || commit === 'background' || retentionMs > 0 || fate === 'skip';
-  const hasFloor = canLose || getTotals(context).tracker.lost.size > 0;
-  return [ALBUM, ...(hasDeadLetters ? [DEAD_LETTERS] : []), ...(hasFloor ? [FLOOR] : [])];
-}
-
-/** The album at the right, with as many of the other shelves below it as fit. */
-function getShelfColumn(count: number, area: Box, width: number, unit: number): Box[] {
-  const step = (SIDE_SHELF_HEIGHT + GAP) * unit;
-  const length = clamp(Math.floor(area.height / step - 1.2), 0, count - 1);
-  const box = { ...area, x: area.x + area.width - width, width, height: area.height - length * step };
-  const top = box.y + box.height + GAP * unit;
-  return [box, ...Array.from({ length }, (_, i) => ({ ...box, y: top + i * step, height: SIDE_SHELF_HEIGHT * unit }))];
-}
-
-/** The album at the bottom, with one more shelf next to it, as far as they fit. `height` is left above them. */
-function getShelfRow(count: number, area: Box, neededHeight: number, unit: number): { boxes: Box[]; height: number } {
-  const getRest = (rowHeight: number) => area.height - (rowHeight + GAP) * unit;
-  const hasSide = count > 1 && getRest(SIDE_SHELF_HEIGHT) >= 1.4 * neededHeight;
-  const rowHeight = hasSide ? SIDE_SHELF_HEIGHT : ALBUM_ROW_HEIGHT;
-  const height = getRest(rowHeight);
-  if (height < neededHeight) return { boxes: [], height: area.height };
-  const row = { ...area, y: area.y + height + GAP * unit, height: rowHeight * unit };
-  if (!hasSide) return { boxes: [row], height };
-  const side = { ...row, width: Math.min(150 * unit, 0.42 * area.width) };
-  const inset = side.width + GAP * unit;
-  return { boxes: [{ ...row, x: row.x + inset, width: row.width - inset }, side], height };
 }

@@ -212,6 +212,7 @@ export function getConsumerProps(address: Address, context: Context): ConsumerPr
             timers.find(({ name }) => name === 'work'),
           )
         : undefined,
+    sessionName: usesLeases(view.parameters) ? 'lease expiry' : 'session timeout',
     session: getTimerProgress(coordinator, session),
     note: getNote(consumer, context),
   };

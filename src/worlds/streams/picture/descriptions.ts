@@ -6,11 +6,11 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
 import { getSourceName, getStoreName } from '../../shared/model/plainJobs.ts';
+import { getAlbumPile, toAlbumNote } from '../../shared/picture/album.ts';
 import {
   describeProcessStatus,
   formatAlbumJobs,
   formatJobIds,
-  getAlbumContents,
   getDisplayName,
 } from '../../shared/picture/sceneHelpers.ts';
 import { usesLeases } from '../model/parameters.ts';
@@ -78,8 +78,10 @@ function describeAlbum(context: Context): NodeDescription {
   const { view } = context;
   const { tracker } = getTotals(context);
   const { again, doomed } = getForecast(view, tracker);
+  const summary = getAlbumPile(getStoreName(view), view);
   const parts = [
-    describeProcessStatus(view.process(RESULT_STORE)!, formatCounted(getAlbumContents(context).count, 'record')),
+    describeProcessStatus(view.process(RESULT_STORE)!, formatCounted(summary.count, 'record')),
+    toAlbumNote(summary)?.labels[0],
     again.size > 0 &&
       `${formatRecords(again)} will ${ignoresRepeats(view) ? 'come again, and be ignored' : 'be processed again'}`,
     doomed.size > 0 && `${formatRecords(doomed)} will be lost`,

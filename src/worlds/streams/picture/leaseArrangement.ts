@@ -20,17 +20,11 @@ import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
 import { usesLeases } from '../model/parameters.ts';
 import { COORDINATOR } from '../model/protocol/constants.ts';
 import type { Streams, View } from '../model/types.ts';
-import {
-  alongRail,
-  getShelves,
-  getShownPartitions,
-  MAX_PARTITION_ROWS,
-  PRODUCER,
-  placeConsumers,
-} from './arrangement.ts';
+import { alongRail, getShownPartitions, MAX_PARTITION_ROWS, PRODUCER, placeConsumers } from './arrangement.ts';
 import { type Context, getConsumerProps } from './consumerProps.ts';
 import { getLeaseCardProps, getShardsProps } from './leaseProps.ts';
-import { getAlbumProps, getTotals } from './recordProps.ts';
+import { getTotals } from './recordProps.ts';
+import { getShelves } from './shelves.ts';
 
 /** The widths of the columns and gaps, in layout units. The shards get the rest. */
 const COLUMNS = [
@@ -144,17 +138,7 @@ const UPLOADS: TallyItem<Streams> = {
   }),
 };
 
-const RESULTS: TallyItem<Streams> = {
-  address: RESULT_STORE,
-  minWidth: 140,
-  getTally(context) {
-    const { title, count, note } = getAlbumProps(context);
-    const label = `${title}: ${count}`;
-    return { labels: [...(note?.labels ?? []).map((text) => `${label} · ${text}`), label], tone: 'waiting' };
-  },
-};
-
 function listTallies(context: Context): readonly TallyItem<Streams>[] {
-  const others = getShelves(context).filter(({ address }) => address !== RESULT_STORE);
-  return [UPLOADS, ...others.map(({ address, getTally }) => ({ address, getTally, minWidth: 110 })), RESULTS];
+  const [album, ...others] = getShelves(context);
+  return [UPLOADS, ...others, album!];
 }

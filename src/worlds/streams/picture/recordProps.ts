@@ -1,13 +1,14 @@
-import { formatCounted } from '../../../format/format.ts';
-import type { JobAppearance } from '../../../scene/scene.ts';
+import type { JobAppearance, Tone } from '../../../scene/scene.ts';
 import type { FloorProps } from '../../../scene/shapes/floor.ts';
 import type { Note, PartitionRecord } from '../../../scene/shapes/partition.ts';
+import type { PileProps } from '../../../scene/shapes/pile.ts';
 import type { ShelfProps } from '../../../scene/shapes/shelf.ts';
 import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
 import { RESULT_STORE } from '../../shared/model/addresses.ts';
 import { getStoreName } from '../../shared/model/plainJobs.ts';
 import { EMPTY_RESULT_STORE } from '../../shared/model/resultStore.ts';
-import { getAlbumContents, MAX_SHOWN_JOBS } from '../../shared/picture/sceneHelpers.ts';
+import { getAlbumPile, toAlbumNote } from '../../shared/picture/album.ts';
+import { getLatestResults, MAX_SHOWN_JOBS } from '../../shared/picture/sceneHelpers.ts';
 import { type StreamsTotals, streamsTotals } from '../model/metrics/totals.ts';
 import { getCurrentRecord } from '../model/protocol/consumer.ts';
 import { getCommittedOffset } from '../model/protocol/coordinator.ts';
@@ -67,42 +68,32 @@ export function createRecordMapper(context: Context): (record: LogRecord, partit
   };
 }
 
+const getRepeatTone = (view: View): Tone => (ignoresRepeats(view) ? 'delayed' : 'duplicate');
+
+export function getPileProps(context: Context): PileProps {
+  const { view } = context;
+  const props = getAlbumPile(getStoreName(view), view);
+  const { again } = getForecast(view, getTotals(context).tracker);
+  if (again.size === 0) return props;
+  return { ...props, secondCount: { labels: ['will repeat'], count: again.size, tone: getRepeatTone(view) } };
+}
+
+/** The records stand in the order of their arrival, so that one that was overtaken shows. */
 export function getAlbumProps(context: Context): ShelfProps {
   const { view } = context;
   const { counts, tracker } = getTotals(context);
   const { again } = getForecast(view, tracker);
-  const { jobs: results, count, isPaged } = getAlbumContents(context);
-  const tone = ignoresRepeats(view) ? 'delayed' : 'duplicate';
-  const jobs = results
-    .filter(({ id }, i) => i >= results.length - MAX_SHOWN_JOBS || again.has(id))
-    .slice(-2 * MAX_SHOWN_JOBS)
-    .map((job): JobAppearance => (again.has(job.id) ? { ...job, frame: tone, isTicked: true } : job));
-  const notes: readonly (readonly [count: number, ShelfProps['note']])[] = [
-    [again.size, { labels: [`${again.size} will repeat`], tone }],
-    [
-      counts.duplicates,
-      { labels: [formatCounted(counts.duplicates, 'duplicate'), `${counts.duplicates} dup.`], tone: 'duplicate' },
-    ],
-    [
-      counts.duplicatesIgnored,
-      {
-        labels: [
-          `${formatCounted(counts.duplicatesIgnored, 'duplicate')} ignored`,
-          `${counts.duplicatesIgnored} ignored`,
-        ],
-        tone: 'delayed',
-      },
-    ],
-  ];
+  const summary = getPileProps(context);
+  const frame = getRepeatTone(view);
   return {
-    title: getStoreName(context.view),
-    label: `${count} of ${counts.arrivals}`,
-    jobs,
-    count,
+    title: summary.title,
+    label: `${summary.count} of ${counts.arrivals}`,
+    jobs: getLatestResults(view).map((job) => (again.has(job.id) ? { ...job, frame, isTicked: true } : job)),
+    count: summary.count,
     expected: counts.arrivals,
     keepsLatest: true,
-    isPaged,
-    note: notes.find(([amount]) => amount > 0)?.[1],
+    isPaged: context.hasDesk,
+    note: toAlbumNote(summary),
   };
 }
 

@@ -14,6 +14,7 @@ import type { Streams, View } from '../model/types.ts';
 import { arrange, PRODUCER } from './arrangement.ts';
 import { describeNode } from './descriptions.ts';
 import { arrangeLeases, hasLeaseCards } from './leaseArrangement.ts';
+import { getLegend } from './legend.ts';
 import { getExpiryTickMicros } from './ownership.ts';
 
 /** Uploads → partitions → consumer group → album. */
@@ -25,6 +26,7 @@ export const stage: SceneDescription<Streams> = {
   arrange: (context, area, unit) => (hasLeaseCards(context.view) ? arrangeLeases : arrange)(context, area, unit),
   describeNode,
   hasPlainJobs,
+  getLegend,
 
   getMessageAppearance,
   read: formatStreamsMessage,

@@ -1,5 +1,5 @@
 import { getStatusLabel, getStatusTone } from '../../../scene/faults.ts';
-import { MAX_COLUMNS, type Note, type PartitionProps } from '../../../scene/shapes/partition.ts';
+import { MAX_COLUMNS, type Note, type PartitionProps, type Reader } from '../../../scene/shapes/partition.ts';
 import type { Outlet, Port, TopicProps } from '../../../scene/shapes/topic.ts';
 import { formatAddress } from '../../../simulation/kernel/addresses.ts';
 import { areConnected } from '../../../simulation/kernel/network.ts';
@@ -28,17 +28,22 @@ export function getPartitionsProps(
   const toRecord = createRecordMapper(context);
   const rows = partitions.map((partition) => {
     const ownership = getOwnership(view, partition);
-    return { partition, ownership, ties: getTies(ownership, view).filter(({ address }) => ports.has(address)) };
+    const reader = describeReader(partition, ownership, context);
+    return { partition, reader, ties: getTies(ownership, view).filter(({ address }) => ports.has(address)) };
   });
   const allTies = rows.flatMap(({ ties }) => ties);
-  return rows.map(({ partition, ownership, ties }) => {
+  return rows.map(({ partition, reader, ties }, i) => {
     const log = getLog(getTopics(view), partition);
     const committed = getCommittedOffset(getGroup(view), partition);
     return {
       ...getNames(partition, context),
       // As a key, the photo id is on the card. The line below the cards then says whose they are.
       keyHeading: view.parameters.key === 'photo' ? 'from' : 'key',
-      reader: describeReader(partition, ownership, context),
+      isAnnotated: i === 0,
+      reader: shortenRepeat(
+        reader,
+        rows.slice(0, i).map((row) => row.reader),
+      ),
       start: log.firstIndex,
       committed,
       end: log.endIndex,
@@ -53,6 +58,15 @@ export function getPartitionsProps(
       }),
     };
   });
+}
+
+/** What a partition further up has said in full is only hinted at. */
+function shortenRepeat(reader: Reader, above: readonly Reader[]): Reader {
+  const { labels, isRoutine } = reader;
+  // The last two labels are the consumer's name and its short form.
+  if (isRoutine && above.length > 0) return { ...reader, labels: labels.slice(-2) };
+  const isRepeat = above.some((other) => other.labels[0] === labels[0]);
+  return isRepeat ? { ...reader, labels: labels.slice(-1) } : reader;
 }
 
 type Tie = { readonly kind: Outlet['kind']; readonly address: Address };
@@ -76,13 +90,14 @@ export function getNames(
   if (partition === RETRY_TOPIC) return { name: 'retry topic', shortName: 'retry', contents: ['records that failed'] };
   const initial = applyTerms({ terms }, 'Partition').charAt(0);
   const names = { name: `partition ${partition}`, shortName: `${initial}${partition}` };
-  if (parameters.key === 'photo') return { ...names, contents: ['key: the photo id', 'key: photo id'] };
+  if (parameters.key === 'photo')
+    return { ...names, contents: partition === 0 ? ['key: the photo id', 'key: photo id'] : [''] };
   const customers = getCustomers(parameters.partitions).filter(
     (customer) => getPartition(customer, parameters.partitions) === partition,
   );
   if (customers.length === 0) return { ...names, contents: ['no key leads here'] };
   const list = formatList(customers);
-  return { ...names, contents: [`records of ${list}`, customers.join(', ')] };
+  return { ...names, contents: [partition === 0 ? `records of ${list}` : list, customers.join(', ')] };
 }
 
 /** Undefined for a lease that is being renewed and used. */
@@ -110,7 +125,7 @@ function describeLease(partition: Partition, { kind, zombies }: Ownership, view:
 }
 
 /** Who reads a partition, or why nobody does. */
-export function describeReader(partition: Partition, ownership: Ownership, context: Context): Note {
+export function describeReader(partition: Partition, ownership: Ownership, context: Context): Reader {
   const { view } = context;
   const broker = view.process(BROKER)!;
   if (broker.status !== 'up')
@@ -146,7 +161,7 @@ export function describeReader(partition: Partition, ownership: Ownership, conte
       const labels = usesLeases(view.parameters)
         ? [`lease: ${name}`, `lease: ${short}`]
         : [`only ${name} reads it`, `read by ${name}`, name];
-      return { labels: [...labels, short], hue: getConsumerHue(by.address) };
+      return { labels: [...labels, short], hue: getConsumerHue(by.address), isRoutine: true };
     }
     case 'absent': {
       const end = `${formatAddress(ownership.address)} ${describeEnd(ownership.address)}`;

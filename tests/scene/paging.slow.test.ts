@@ -20,6 +20,9 @@ const LISTS: readonly (readonly [id: string, key: string, Scenario['parameters']
   ['sandbox-database', 'result-store', { arrivalRatePerSecond: 1, apps: 2 }, true],
 ];
 
+/** Only a run that is based on a scenario about the album shows each result. */
+const ALBUM_PRESETS: Readonly<Record<string, string>> = { 'sandbox-queue': 'idempotent', 'sandbox-stream': 'zombie' };
+
 /** Late enough for more than 200 lost jobs, which is all that the work queue's tracker keeps. */
 const [FROM_MS, UNTIL_MS, STEP_MS] = [100_000, 200_000, 100];
 
@@ -29,8 +32,9 @@ const countEarlier = ({ marks }: SceneObject): number =>
 describe.each(LISTS)('under the desk of %s, %s', (id, key, parameters, hasPhoneForm) => {
   it.each(hasPhoneForm ? [LAPTOP, PHONE] : [LAPTOP])('clears and fills again, $size.width wide', (viewport) => {
     const sandbox = getPreset(id);
+    const preset = key === 'result-store' ? (ALBUM_PRESETS[id] ?? id) : id;
     const { run, draw } = runTo(
-      { ...sandbox, untilMs: UNTIL_MS, parameters: { ...sandbox.parameters, ...parameters } },
+      { ...sandbox, preset, untilMs: UNTIL_MS, parameters: { ...sandbox.parameters, ...parameters } },
       0,
     );
     const look = (atMs: number): SceneObject => {
@@ -59,7 +63,7 @@ describe.each(LISTS)('under the desk of %s, %s', (id, key, parameters, hasPhoneF
 });
 
 it('counts every result of a paged album, and keeps the first ones without a desk', () => {
-  const { draw } = runTo({ ...getPreset('sandbox-queue'), untilMs: UNTIL_MS }, UNTIL_MS);
+  const { draw } = runTo({ ...getPreset('sandbox-queue'), preset: 'idempotent', untilMs: UNTIL_MS }, UNTIL_MS);
   const getAlbum = (hasDesk: boolean) =>
     draw(LAPTOP, false, { hasDesk }).scene.nodes.find(({ address }) => address === 'result-store')!;
   const [paged, plain] = [getAlbum(true), getAlbum(false)];

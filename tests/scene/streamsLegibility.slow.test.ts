@@ -132,10 +132,13 @@ describe.each(Object.entries(STAGES))('labels on the stage “%s”', (_, viewpo
 });
 
 it('does not call a record processed that failed and was forwarded', () => {
-  const { scene } = runTo(withParameters('poison-record', { onFailure: 'deadLetter', itemCount: 18 }), 25_000).draw(
-    createViewport(1_900, 546),
-  );
-  expect(getLabels(getMarks(scene)).filter((text) => text.startsWith('processed'))).toHaveLength(2);
+  const saysProcessed = (poisoned: number) => {
+    const parameters = { onFailure: 'deadLetter', itemCount: 18, poisonItems: [poisoned] };
+    const { scene } = runTo(withParameters('poison-record', parameters), 25_000).draw(createViewport(1_900, 546));
+    return getLabels(getMarks(scene)).some((text) => text.startsWith('processed'));
+  };
+  // The note stands in partition 0, which gets record 7 but not record 8.
+  expect([7, 8].map(saysProcessed)).toEqual([false, true]);
 });
 
 it.each(['wall 1280 × 720', 'wall 1366 × 650', 'phone'] as const)('shows the generation in a rebalance: %s', (name) => {

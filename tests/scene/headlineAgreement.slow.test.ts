@@ -41,9 +41,11 @@ function getClaims(headline: string, { nodes }: Scene): readonly { said: string;
   const getRoles = (some: readonly SceneNode[]) =>
     some.map(({ state }) => state.split(',')[0]!.replace('thinks it ', ''));
   // The first text is the album's title. A tally has both in one text: "album: 5".
-  const albumTexts = flatten(album?.marks ?? []).flatMap(({ text }) => (text ? text.split(': ') : []));
+  const albumTexts = flatten(album?.marks ?? []).flatMap(({ text }) => (text ? text.split(/: | · /) : []));
+  // A pile counts only what is done.
+  const saidCount = albumTexts[1]?.includes(' of ') ? done : done?.split(' of ')[0];
   return [
-    ...(done && album ? [{ said: done, shown: albumTexts.slice(1, 2) }] : []),
+    ...(saidCount && album ? [{ said: saidCount, shown: albumTexts.slice(1, 2) }] : []),
     ...(role ? [{ said: role, shown: getRoles(nodes.filter(({ address }) => address === `${kind}-${number}`)) }] : []),
   ];
 }

@@ -3,7 +3,7 @@ import type { Scene } from '../../src/scene/scene.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { pictures } from '../../src/worlds/replicated-queue/teaching/pictures.ts';
 import { findLayoutProblems } from './layoutProblems.ts';
-import { getPreset, getTexts, runTo, SCREENS } from './support.ts';
+import { getLegendTexts, getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
 const getMarks = ({ staticObjects }: Scene) => staticObjects.flatMap(({ marks }) => marks);
 
@@ -11,6 +11,7 @@ describe('the picture of a step that shows the logs', () => {
   it('drops the ring on a phone, and still describes each server', () => {
     const { scene } = runTo(getPreset('kill-the-leader'), 600, pictures.logs).draw(SCREENS.phone.single);
     expect(scene.nodes).toEqual([]);
+    expect(getLegendTexts(scene)).not.toContain('heartbeat');
     expect(getTexts(getMarks(scene)).filter((text) => text === 'job 7')).toHaveLength(5);
     expect(scene.listedProcesses).toHaveLength(5);
     expect(scene.listedProcesses[0]).toMatchObject({ name: 'Server 1', state: 'leads, term 1' });
@@ -34,9 +35,14 @@ describe('the picture of a step that shows the logs', () => {
     );
   });
 
-  it('shows a no-op as its term', () => {
+  it('shows an entry that the scenario began with as its term', () => {
     const { scene } = runTo(getPreset('figure-7'), 0, pictures.logs).draw(SCREENS.phone.single);
-    expect(getTexts(getMarks(scene).filter(({ key }) => key === 'entry 11'))).toEqual(['11', 'T6', 'T7', 'T3']);
+    expect(getTexts(getMarks(scene).filter(({ key }) => key === 'entry 11'))).toEqual([
+      '11',
+      'term 6',
+      'term 7',
+      'term 3',
+    ]);
   });
 });
 
@@ -58,7 +64,7 @@ describe('the picture of a step that shows the votes', () => {
     const rows = getMarks(draw(SCREENS.phone.single).scene).filter(({ key }) => key?.startsWith('row of'));
     return rows.slice(1).map((row) =>
       getTexts([row])
-        .filter((text) => !/^[ST]\d$/.test(text))
+        .filter((text) => !/^S?\d$/.test(text))
         .join(': '),
     );
   }
@@ -71,18 +77,18 @@ describe('the picture of a step that shows the votes', () => {
     for (const candidates of [[2], [5, 2]])
       expect(getVotes(elect(candidates))).toEqual([
         'votes for itself: has 2, needs 3',
-        'no: T3 is newer than T2',
-        'no: T3 is newer than T2',
-        'yes: T1 is older than T2',
+        'no: term 3 is newer than 2',
+        'no: term 3 is newer than 2',
+        'yes: term 1 is older than 2',
       ]);
   });
 
   it('compares lengths where the last terms are equal', () => {
     expect(getVotes(elect([4], 33))).toEqual([
-      'yes: T2 is older than T3',
+      'yes: term 2 is older than 3',
       'no: same term, longer log',
       'elected: has 3, needs 3',
-      'yes: T1 is older than T3',
+      'yes: term 1 is older than 3',
     ]);
     expect(getVotes(elect([3], 33))[2]).toBe('yes: same term, shorter log');
   });
@@ -93,7 +99,7 @@ describe('the picture of a step that shows the votes', () => {
 
   it('tells a screen reader each vote', () => {
     const { listedProcesses } = elect([2]).draw(SCREENS.phone.single).scene;
-    expect(listedProcesses[2]!.state).toContain('Vote: no (T3 is newer than T2)');
+    expect(listedProcesses[2]!.state).toContain('Vote: no (term 3 is newer than 2)');
   });
 
   it.each(Object.entries(SCREENS))('has no overlap on the %s', (_, { single }) => {

@@ -1,13 +1,14 @@
 import { describe, expect, it } from 'vitest';
+import { getOccupiedBoxes } from '../../src/scene/edges.ts';
 import { getTextBox } from '../../src/scene/faultMarks.ts';
 import { findMentions } from '../../src/scene/mentions.ts';
 import { Painter } from '../../src/scene/painter.ts';
-import { getCentre, type Point } from '../../src/scene/parts/box.ts';
+import { contains, getCentre, overlap, type Point } from '../../src/scene/parts/box.ts';
 import type { Mark, Scene } from '../../src/scene/scene.ts';
-import { type LogRow, logs } from '../../src/scene/shapes/logs.ts';
+import { drawCell, type LogRow, logs } from '../../src/scene/shapes/logs.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { getPreset, getTexts, runTo, SCREENS } from './support.ts';
+import { createViewport, getLegendTexts, getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
 const getGridMarks = ({ staticObjects }: Scene): Mark[] => staticObjects.flatMap(({ marks }) => marks);
 
@@ -38,6 +39,15 @@ describe('the log grid', () => {
     logs.draw({ title: 'Logs', legend: [], firstIndex: 1, lastIndex: 3, sides }, placement, painter);
     const lines = painter.marks.filter(({ key }) => key?.startsWith('terms above')).map((line) => getTexts([line]));
     expect(lines).toEqual([['term 1', 'term 2', 'term 4'], [], [], ['term 3']]);
+  });
+
+  it('keeps a crashed server’s uncommitted entries dashed and unfilled', () => {
+    const painter = new Painter(1, 14);
+    const box = { x: 0, y: 0, width: 50, height: 30 };
+    for (const index of [1, 2]) drawCell(index, { term: 1, label: '' }, { commitIndex: 1, isDead: true }, box, painter);
+    const [committed, uncommitted] = painter.marks.map(({ attributes }) => attributes);
+    expect(committed).not.toHaveProperty('strokeDasharray');
+    expect(uncommitted).toMatchObject({ fill: 'var(--surface)', strokeDasharray: expect.any(String) });
   });
 
   it('says where a log ends if that is before the first column', () => {
@@ -93,14 +103,58 @@ describe('the ring', () => {
       expect(getTexts(draw(single).scene.nodes.flatMap(({ marks }) => marks)).join('\n')).not.toMatch(/[#T]\d/);
   });
 
-  it('says what an append carries', () => {
+  it.each([1, 2, 3])('keeps the order of its servers while a phone’s stage grows, with %i cut off', (count) => {
+    const away = ['server-1', 'server-2', 'server-3'].slice(0, count);
+    const script = [{ atMs: 10, do: 'partition', sides: [[...away, 'client-1'], ['rest']] }];
+    const { draw } = runTo({ ...getPreset('partition-3-2'), script }, 20);
+    const orders = [292, 316, 340, 388, 520].map((height) => {
+      const { layout } = draw({ ...createViewport(390, height), isPhone: true, isUpright: true });
+      const getX = (address: string) => Math.round(getCentre(layout.placements.get(address)!.body).x);
+      const [first, second] = layout.partitionGroups;
+      expect(second!.box.y).toBeGreaterThan(first!.box.y);
+      return layout.partitionGroups.map(({ members }) => members.toSorted((a, b) => getX(a) - getX(b))).join();
+    });
+    expect(new Set(orders).size).toBe(1);
+  });
+
+  it.each([
+    [1, 3],
+    [1, 6],
+    [1, 9],
+    [9, 9],
+  ])('covers none of %i clients and %i workers', (clients, workers) => {
+    const sandbox = getPreset('sandbox-raft');
+    const { draw } = runTo({ ...sandbox, parameters: { ...sandbox.parameters, clients, workers } }, 1);
+    const smallWindow = createViewport(748, 420);
+    for (const viewport of [smallWindow, ...Object.values(SCREENS).map(({ single }) => single)]) {
+      const { placements, bounds } = draw(viewport).layout;
+      const boxes = [...placements.values()].flatMap(getOccupiedBoxes);
+      expect(placements.size).toBe(5 + clients + workers);
+      expect(boxes.filter((a) => !contains(bounds, a) || boxes.some((b) => a !== b && overlap(a, b, 1)))).toEqual([]);
+    }
+  });
+
+  it('says how many entries an append carries', () => {
     const { run, draw } = runTo(getPreset('figure-7'), 0);
     const labels = new Set<string | undefined>();
     for (let ms = 40; ms < 120; ms += 5) {
       run.runUntil(msToMicros(ms));
       for (const { appearance } of draw(SCREENS.phone.single).scene.sprites) labels.add(appearance.label);
     }
-    expect([...labels]).toEqual(expect.arrayContaining(['1 entry', '7 entries']));
+    expect([...labels]).toEqual(expect.arrayContaining(['1', '7']));
+  });
+});
+
+describe('the legend', () => {
+  it.each(Object.entries(SCREENS))('names the rings and the votes in an election, on the %s', (_, { single }) => {
+    const { scene } = runTo(getPreset('who-can-win'), 25).draw(single);
+    expect(getLegendTexts(scene)).toEqual(['election timeout', '?', 'vote for me?', 'yes', 'no']);
+  });
+
+  it('names heartbeats, and no votes, under a stable leader', () => {
+    const texts = getLegendTexts(runTo(getPreset('sandbox-raft'), 800).draw(SCREENS.phone.single).scene);
+    expect(texts).toEqual(expect.arrayContaining(['election timeout', 'heartbeat', 'log entries']));
+    expect(texts).not.toContain('yes');
   });
 });
 

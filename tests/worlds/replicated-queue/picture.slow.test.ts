@@ -68,7 +68,7 @@ describe('on a phone, where the log grid doesn’t fit', () => {
   });
 
   it('clients and workers keep a name', () => {
-    expect(getTexts(getMarks('at-least-once', 700, 'client-1'))).toEqual(['C1']);
-    expect(getTexts(getMarks('at-least-once', 700, 'worker-2'))).toEqual(['W2']);
+    expect(getTexts(getMarks('at-least-once', 700, 'client-1'))).toEqual(['C1', 'client']);
+    expect(getTexts(getMarks('at-least-once', 700, 'worker-2'))).toEqual(['W2', 'worker']);
   });
 });

@@ -3,7 +3,7 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import type { Term } from '../model/protocol/index.ts';
 import { isUpToDate, type Log, lastIndexOfTermAtMost, termAt } from '../model/protocol/log.ts';
 import type { RaftProcess, RaftView } from '../model/types.ts';
-import { getDisk } from '../picture/stage.ts';
+import { getDisk } from '../picture/servers.ts';
 
 /** A log's last entry, which is all that a voter compares. */
 export type LogEnd = { readonly index: number; readonly term: Term };
@@ -55,8 +55,8 @@ export function findLatestElection(view: RaftView): Election | undefined {
 
 /** How a voter's log compares with the candidate's. */
 export function formatVoteReason(voter: LogEnd, candidate: LogEnd): string {
-  if (voter.term > candidate.term) return `T${voter.term} is newer than T${candidate.term}`;
-  if (voter.term < candidate.term) return `T${voter.term} is older than T${candidate.term}`;
+  if (voter.term > candidate.term) return `term ${voter.term} is newer than ${candidate.term}`;
+  if (voter.term < candidate.term) return `term ${voter.term} is older than ${candidate.term}`;
   if (voter.index === candidate.index) return 'same term and length';
   return voter.index > candidate.index ? 'same term, longer log' : 'same term, shorter log';
 }

@@ -4,7 +4,9 @@ import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
 import { getMajoritySize } from '../model/protocol/index.ts';
 import { entriesFrom } from '../model/protocol/log.ts';
 import type { RaftProcess, RaftView, ReplicatedQueue } from '../model/types.ts';
-import { getDisk, getLogsGroup, getRingGroup, getShortName, stage } from '../picture/stage.ts';
+import { getCommitIndex } from '../picture/logProps.ts';
+import { getDisk, getShortName } from '../picture/servers.ts';
+import { getLogsGroup, getRingGroup, stage } from '../picture/stage.ts';
 import { type Election, findLatestElection, formatVoteReason } from './election.ts';
 import { VOTE_TABLE_COLUMNS, type VoteCell, type VoteTableProps, voteTable } from './voteTable.ts';
 
@@ -43,7 +45,8 @@ function getVoteCell(
   return vote.isGranted ? { answer: 'yes', reason, tone: 'working' } : { answer: 'no', reason, tone: 'failed' };
 }
 
-function getVoteTableProps(view: RaftView): VoteTableProps {
+function getVoteTableProps(context: SceneContext<ReplicatedQueue>): VoteTableProps {
+  const { view } = context;
   const servers = getProcesses(view, 'server');
   const election = findLatestElection(view);
   const lastIndex = Math.max(...servers.map((server) => getDisk(server).log.lastIndex));
@@ -52,7 +55,7 @@ function getVoteTableProps(view: RaftView): VoteTableProps {
     firstIndex,
     heading: election === undefined ? 'Votes' : `Vote for ${getShortName(election.candidate)}`,
     rows: servers.map((server) => {
-      const { address, status, state, data } = server;
+      const { address, status, state } = server;
       const { log } = getDisk(server);
       const isDead = status === 'crashed';
       const compared = address === election?.candidate ? election : election?.votes.get(address);
@@ -64,7 +67,7 @@ function getVoteTableProps(view: RaftView): VoteTableProps {
           log.snapshotIndex < firstIndex
             ? entriesFrom(log, firstIndex, VOTE_TABLE_COLUMNS).map(({ term }) => term)
             : [],
-        commitIndex: data?.commitIndex ?? 0,
+        commitIndex: getCommitIndex(server, context),
         comparedIndex: compared?.logEnd?.index,
         vote: getVoteCell(server, election, view),
       };
@@ -76,7 +79,7 @@ const getVoteTableGroup = (view: RaftView): LayoutGroup<ReplicatedQueue> =>
   group(
     voteTable,
     getAddressesOfKind(view, 'server'),
-    (_, context: SceneContext<ReplicatedQueue>) => getVoteTableProps(context.view),
+    (_, context: SceneContext<ReplicatedQueue>) => getVoteTableProps(context),
     'one',
   );
 

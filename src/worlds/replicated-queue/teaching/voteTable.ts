@@ -5,7 +5,7 @@ import type { Tone } from '../../../scene/scene.ts';
 import type { Shape } from '../../../scene/sceneDescription.ts';
 import { drawCell, drawRowName, NAME_WIDTH } from '../../../scene/shapes/logs.ts';
 
-/** A server's part in an election: "no", because "T3 is newer than T2". */
+/** A server's part in an election: "no", because "term 3 is newer than 2". */
 export type VoteCell = { readonly answer: string; readonly reason?: string | undefined; readonly tone: Tone };
 
 type VoteRow = {
@@ -31,7 +31,7 @@ export const VOTE_TABLE_COLUMNS = 6;
 
 /** The last column has room for this, so that the cells never move. */
 const LONGEST_REASON = 'same term, shorter log';
-const LEGEND = ['T1, T2, …: the term in which an entry was written.', 'T1, T2, …: each entry’s term.'];
+const LEGEND = ['A cell shows the term in which its entry was written.', 'A cell shows its entry’s term.'];
 const CELL_GAP = 3;
 const VOTE_GAP = 7;
 const MAX_COLUMN_WIDTH = 46;
@@ -70,7 +70,7 @@ export const voteTable: Shape<VoteTableProps> = {
           const index = firstIndex + column;
           const cell = { x: left + column * columnWidth, y: y - cellHeight / 2, width: cellWidth, height: cellHeight };
           if (index === row.comparedIndex) drawHighlight(cell, painter);
-          drawCell(index, { term, label: `T${term}` }, row, cell, painter);
+          drawCell(index, { term, label: String(term) }, row, cell, painter);
         }
         if (row.vote !== undefined) drawVote(row.vote, voteX, y, painter);
       });

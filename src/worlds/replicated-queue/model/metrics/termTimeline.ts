@@ -39,7 +39,7 @@ export const termTimeline: Metric<LeadershipTimeline, ReplicatedQueue> = {
       }
       if (leader === undefined) return { ...when, kind: 'nobody', words: 'no leader', short: ['no leader', 'none'] };
       const name = `S${parseAddress(leader).number}`;
-      const short = [`term ${term} · ${name} leads`, `T${term} · ${name}`, `T${term}`];
+      const short = [`term ${term} · ${name} leads`, `term ${term} · ${name}`, `term ${term}`, name];
       return { ...when, kind: 'leader', words: `${leader} leads term ${term}`, short, term };
     });
   },

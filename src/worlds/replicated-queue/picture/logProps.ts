@@ -1,0 +1,92 @@
+import { getTermHue } from '../../../scene/parts/hue.ts';
+import type { SceneContext } from '../../../scene/sceneDescription.ts';
+import type { DiscProps } from '../../../scene/shapes/disc.ts';
+import type { LogEntry, LogRow, LogsProps } from '../../../scene/shapes/logs.ts';
+import { formatEntryLabel } from '../explanations/wording.ts';
+import { isPreloaded, isRetry, type LogHistory, logHistory } from '../model/metrics/logHistory.ts';
+import type { Entry } from '../model/protocol/index.ts';
+import { entriesFrom } from '../model/protocol/log.ts';
+import type { RaftView, ReplicatedQueue } from '../model/types.ts';
+import {
+  getDisk,
+  getPartitionSides,
+  getServer,
+  getServerAddresses,
+  getShortName,
+  type ServerProcess,
+} from './servers.ts';
+
+type Moment = SceneContext<ReplicatedQueue>;
+
+const MAX_ENTRIES_SHOWN = 14;
+
+const LOG_TAIL_LENGTH = 4;
+
+const getHighestIndex = (view: RaftView): number =>
+  Math.max(...getServerAddresses(view).map((address) => getDisk(getServer(view, address)).log.lastIndex));
+
+/** Stands in for the log grid where that doesn't fit, as on a phone. */
+export function getLogTail(process: ServerProcess, context: Moment): DiscProps['logTail'] {
+  const start = Math.max(1, getHighestIndex(context.view) - LOG_TAIL_LENGTH + 1);
+  const { snapshotIndex, firstIndex, entries, commitIndex } = getLogRow(process, start, context);
+  return Array.from({ length: LOG_TAIL_LENGTH }, (_, slot) => {
+    if (start + slot <= snapshotIndex) return { isCommitted: true };
+    const term = entries[start + slot - firstIndex]?.term;
+    return term === undefined ? undefined : { hue: getTermHue(term), isCommitted: start + slot <= commitIndex };
+  });
+}
+
+export function getLogsProps(context: Moment): LogsProps {
+  const { view } = context;
+  const lastIndex = getHighestIndex(view);
+  const firstIndex = Math.max(1, lastIndex - MAX_ENTRIES_SHOWN + 1);
+  return {
+    title: 'The log of each server',
+    shortTitle: 'Logs',
+    // A follower learns later than the leader that an entry is committed.
+    legend: [
+      'Colour: the term. Filled: known to be committed.',
+      'Colour: the term. Filled: committed.',
+      'Filled: committed.',
+    ],
+    firstIndex,
+    lastIndex,
+    sides: getPartitionSides(view).map((side) =>
+      side.map((address) => getLogRow(getServer(view, address), firstIndex, context)),
+    ),
+  };
+}
+
+function getLogRow(process: ServerProcess, firstIndex: number, context: Moment): LogRow {
+  const { log } = getDisk(process);
+  const isDead = process.status === 'crashed';
+  // The log no longer has the entries that were compacted into its snapshot.
+  const from = Math.max(firstIndex, log.snapshotIndex + 1);
+  return {
+    name: getShortName(process.address),
+    isDead,
+    isLeader: !isDead && process.state === 'leader',
+    snapshotIndex: log.snapshotIndex,
+    lastIndex: log.lastIndex,
+    firstIndex: from,
+    entries: entriesFrom(log, from, MAX_ENTRIES_SHOWN).map((entry) => describeEntry(entry, context)),
+    commitIndex: getCommitIndex(process, context),
+  };
+}
+
+/** For a crashed server, what it knew when it crashed. */
+export function getCommitIndex({ address, data, disk }: ServerProcess, { fold }: Moment): number {
+  if (data !== undefined) return data.commitIndex;
+  const { commitIndexes } = fold<LogHistory>(logHistory.id);
+  return Math.max(commitIndexes[address] ?? 0, disk?.snapshot?.lastIndex ?? 0);
+}
+
+export function describeEntry(entry: Entry, { fold, isBetOpen }: Moment): LogEntry {
+  const history = fold<LogHistory>(logHistory.id);
+  const { term } = entry;
+  if (isPreloaded(entry, history)) return { term, label: `term ${term}` };
+  if (isRetry(entry, history))
+    return { term, label: 'retry', meaning: isBetOpen ? 'same request' : 'same request, applied once' };
+  const label = formatEntryLabel(entry);
+  return entry.kind === 'noOp' ? { term, label, meaning: 'a new leader’s first entry' } : { term, label };
+}

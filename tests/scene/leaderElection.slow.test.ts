@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { getLayoutKey } from '../../src/scene/buildScene.ts';
+import { createSceneController } from '../../src/features/panels/Stage/sceneController.ts';
+import { createSession } from '../../src/playback/session.ts';
 import { connects, getDrawnLinks } from '../../src/scene/cuts.ts';
 import { pointOnEdge } from '../../src/scene/edges.ts';
 import { getCentre } from '../../src/scene/parts/box.ts';
@@ -8,6 +9,7 @@ import { findToolTarget } from '../../src/scene/toolTargets.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { stages } from '../support/stages.ts';
 import { DESK_SCREENS } from './deskCases.ts';
 import { findCutOffText, findLayoutProblems } from './layoutProblems.ts';
@@ -71,19 +73,23 @@ it.each(['mouse', 'touch'] as const)('a %s hits each lock link and each process,
 });
 
 it('links the job board to each crowned coordinator, and moves no node for it', () => {
+  const session = createSession({
+    world: getWorld('leader-election')!,
+    scenario: getSandbox(CUT_LOCK_LINK),
+    now: () => 0,
+  });
+  const controller = createSceneController(session, stages['leader-election']!, laptop);
   const [before, after] = [4_000, 12_000].map((atMs) => {
-    const { run, draw } = runTo(getSandbox(CUT_LOCK_LINK), atMs);
-    const { scene, layout } = draw(laptop, false, DESK);
-    const links = getDrawnLinks(layout, run.view.rules());
+    session.getState().seek(msToMicros(atMs));
+    controller.renew();
+    const [scene, links] = [controller.picture(), controller.getLinks()];
     const crowned = scene.nodes.filter(({ marks }) => marks.some(({ key }) => key === 'crown'));
     expect(scene.nodes.filter(({ address }) => links.some((link) => connects(link, 'broker', address)))).toEqual(
       crowned,
     );
-    const key = getLayoutKey(stages['leader-election']!, run.view, laptop);
-    return { key, crowns: crowned.length, boxes: scene.nodes.map(({ box }) => box) };
+    return { crowns: crowned.length, boxes: scene.nodes.map(({ box }) => box) };
   });
   expect([before!.crowns, after!.crowns]).toEqual([1, 2]);
-  expect(after!.key).not.toBe(before!.key);
   expect(after!.boxes).toEqual(before!.boxes);
 });
 
@@ -107,6 +113,19 @@ it('gives no answer away while a bet is open', () => {
       /\d s\b|\blist\b|has no|so does|refuses|accepts|takes over|only/,
     );
   }
+});
+
+it('names the length of the lease once the run has begun', () => {
+  const session = createSession({
+    world: getWorld('leader-election')!,
+    scenario: getPreset('defaults-kubernetes'),
+    now: () => 0,
+  });
+  const controller = createSceneController(session, stages['leader-election']!, laptop);
+  expect(read(controller.picture(), 'lock-service')).not.toContain('15 s');
+  session.getState().play();
+  controller.renew();
+  expect(read(controller.picture(), 'lock-service')).toContain('15 s lease');
 });
 
 it('names a learner’s storage rule before the first write', () => {

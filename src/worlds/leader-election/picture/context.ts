@@ -15,8 +15,9 @@ export function showsTokens(view: View, { hasDesk, isIntroduced, ruleName }: Aud
   return (getDataOrDisk(getProcess(view, STORAGE))?.refused ?? 0) > 0;
 }
 
-/** The leaders' own job lists appear in a scenario that is about them. */
-export const showsLists = ({ isIntroduced }: Audience = {}): boolean => isIntroduced?.('lists') ?? false;
+/** The leaders' own job lists appear in a scenario that is about them, once its bet is placed. */
+export const showsLists = ({ isIntroduced, isBetOpen }: Audience = {}): boolean =>
+  !isBetOpen && isIntroduced?.('lists') === true;
 
 export const getShortName = (address: Address): string => `C${parseAddress(address).number}`;
 

@@ -33,7 +33,7 @@ export function getCoordinatorProps(address: Address, context: Context): Coordin
   const heldToken = findHeldToken(address, view);
   const conflict = findConflict(process, context);
   const preparing = data?.round?.checking === undefined ? data?.round?.assignments[0] : undefined;
-  const hasList = isLeader && showsLists(context) && !context.isBetOpen;
+  const hasList = isLeader && showsLists(context);
   return {
     name: getShortName(address),
     isLeader,
@@ -44,7 +44,8 @@ export function getCoordinatorProps(address: Address, context: Context): Coordin
     tone: status === 'paused' ? 'suspect' : undefined,
     ring: getRing(process, view),
     ...(conflict ? getConflictLabels(process, conflict) : getLabels(process, heldToken !== undefined, view)),
-    job: preparing && { id: preparing.jobId },
+    // Beside a list, this card would look like a part of it.
+    job: preparing === undefined || hasList ? undefined : { id: preparing.jobId },
     token: showsTokens(view, context) ? token : undefined,
     list: hasList ? data.jobs : undefined,
   };
@@ -55,7 +56,7 @@ export function describeCoordinator(process: CoordinatorProcess, context: Contex
   const withToken = (text: string) => (token === undefined ? text : `${text}, fencing token ${token}`);
   // The node pulses when its role changes, so the role is only what the coordinator knows.
   const role = withToken(getOwnLabel(process)[0]!);
-  const holds = showsLists(context) && !context.isBetOpen ? formatJobIds(process.data?.jobs ?? []) : '';
+  const holds = showsLists(context) ? formatJobIds(process.data?.jobs ?? []) : '';
   const conflict = findConflict(process, context);
   if (conflict === undefined) return { state: role, role, holds };
   const { label, note } = getConflictLabels(process, conflict);

@@ -51,13 +51,7 @@ function describeRule(context: Context, hasHighest: boolean, hasRefused: boolean
   const { storageChecksTokens, storageComparesRevision } = view.parameters;
   const describe = (rule: string, short: string) =>
     hasHighest
-      ? [
-          `${rule} · highest fencing token`,
-          `${rule} · highest token`,
-          `${short} · highest token`,
-          `${short} · highest`,
-          'highest',
-        ]
+      ? [`${rule} · highest fencing token`, `${short} · highest fencing token`, `${short} · highest`, 'highest']
       : [rule, short];
   if (ruleName === ACCEPT.name) return describe('asks your rule', 'your rule');
   if (storageComparesRevision) return describe('checks the revision', 'by revision');

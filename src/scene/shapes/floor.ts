@@ -26,7 +26,7 @@ const EMPTY_LABEL_WIDTH = 130;
 /** The floor, where lost jobs lie as torn photos. */
 export const floor: Shape<FloorProps> = {
   sizes: [
-    { name: 'wide', width: [300, 4_000], height: [74, 74] },
+    { name: 'wide', width: [300, 4_000], height: [66, 66] },
     { name: 'low', width: [200, 4_000], height: [72, 72] },
   ],
   // An empty floor occupies only its label, so a question card may cover the rest.

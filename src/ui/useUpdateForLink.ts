@@ -38,6 +38,8 @@ export function useUpdateForLink(link: string | undefined): UpdateStatus {
     if (link === undefined || getBuildId() === undefined) return;
     // This version may rewrite the URL meanwhile, without the parts that it doesn't know.
     const { href } = location;
+    // Without the entry's ID, the writes that this version makes as it unloads can't reach the entry either.
+    const { entry: _, ...state } = history.state ?? {};
     let isCancelled = false;
     const report = (status: UpdateStatus) => isCancelled || setProgress({ link, status });
     const timer = setTimeout(() => report('settled'), CHECK_TIMEOUT_MS);
@@ -49,7 +51,7 @@ export function useUpdateForLink(link: string | undefined): UpdateStatus {
       const isReloading = await loadNewVersion({
         isStillWanted: () => !isCancelled && mayReload(),
         onBeforeReload: () =>
-          history.replaceState({ ...history.state, reloadedBuilds: [...getReloadedBuilds(), getBuildId()] }, '', href),
+          history.replaceState({ ...state, reloadedBuilds: [...getReloadedBuilds(), getBuildId()] }, '', href),
       });
       if (!isReloading) report('settled');
     };

@@ -78,16 +78,19 @@ test('the cached version survives a deployment, and its footer offers the new on
 
 test.for([
   ['scenario', '#/play?s=newer', 'This link names a scenario that doesn'],
-  ['workshop step', '#/learn/01-work-queues?step=newer', 'This workshop has no step'],
+  ['workshop step', '#/learn/05-streams?step=newer', 'This workshop has no step'],
   ['failure page', '#/failures/streams/newer', 'There is no failure'],
 ])('a link to an unknown %s is tried in the new version', async ([, link, refusal], { page, host }) => {
   await visitOlderBuild(page, host);
   deploy(host);
   const getLoads = countLoads(page);
+  await page.addInitScript('window.arrival = { link: location.hash, viewMs: history.state?.viewMs }');
   await page.goto(host.url + link);
   await waitForNewBuild(page);
   await page.getByText(refusal!).first().waitFor();
   expect(getLoads()).toBe(2);
+  // The older build has opened another step meanwhile, whose run and moment must not come along.
+  expect(await page.evaluate('window.arrival')).toEqual({ link });
 });
 
 test('a new route loads the new version, although another tab keeps the old worker busy', async ({ page, host }) => {

@@ -64,7 +64,7 @@ function LoadedWorkshop({
     : { label: 'All scenarios', leadsOn: true, onPress: () => location.assign('#/scenarios') };
   return (
     <>
-      {isUnknown && <UpdateGate />}
+      {isUnknown && <UpdateGate link={link.step} />}
       <LessonPlayer
         lesson={lesson}
         content={content}

@@ -9,7 +9,7 @@ const ACTIVATION_TIMEOUT_MS = 3_000;
 const SWITCH_TIMEOUT_MS = 15_000;
 
 type LoadOptions = {
-  /** Asked after the download. If it returns false, this version stays. */
+  /** Asked after the download, and again before the reload. If it returns false, this version stays. */
   readonly isStillWanted?: () => boolean;
   readonly onBeforeReload?: () => void;
 };
@@ -23,14 +23,15 @@ export async function loadNewVersion({ isStillWanted = () => true, onBeforeReloa
   useNewVersion.setState({ loadStatus: 'loading' });
   try {
     const registration = await withTimeout(download(), DOWNLOAD_TIMEOUT_MS);
-    if (!isStillWanted()) {
-      useNewVersion.setState({ loadStatus: 'idle' });
-      return false;
-    }
-    await withTimeout(registration ? replaceWorker(registration) : assertHostAnswers(), SWITCH_TIMEOUT_MS);
+    if (isStillWanted())
+      await withTimeout(registration ? replaceWorker(registration) : assertHostAnswers(), SWITCH_TIMEOUT_MS);
   } catch (error) {
     console.warn(error);
     useNewVersion.setState({ loadStatus: 'failed' });
+    return false;
+  }
+  if (!isStillWanted()) {
+    useNewVersion.setState({ loadStatus: 'idle' });
     return false;
   }
   onBeforeReload?.();

@@ -3,6 +3,7 @@ import {
   type ComponentType,
   type KeyboardEvent,
   type ReactNode,
+  useEffect,
   useId,
   useRef,
   useState,
@@ -38,8 +39,8 @@ export type SliderProps = {
   /** Called continuously during a drag. If the browser cancels the drag, the last call has the value from before it. */
   readonly onChange?: (value: number) => void;
   /**
-   * Called once per change: on pointer up, after a pause in key presses, on blur, or when a number is typed. Not called
-   * if the value is unchanged.
+   * Called once per change: on pointer up, after a pause in key presses, on blur or unload, or when a number is typed.
+   * Not called if the value is unchanged.
    */
   readonly onCommit?: (value: number) => void;
   readonly disabled?: boolean;
@@ -104,6 +105,15 @@ export function Slider({
   };
   const commitRef = useRef(commit);
   commitRef.current = commit;
+
+  // `beforeunload` precedes `pagehide`, in which the page saves its state.
+  const hasDraft = draft !== undefined;
+  useEffect(() => {
+    if (!hasDraft) return;
+    const flush = () => commitRef.current();
+    window.addEventListener('beforeunload', flush);
+    return () => window.removeEventListener('beforeunload', flush);
+  }, [hasDraft]);
 
   const moveTo = (next: number) => {
     if (next === latest.current) return;

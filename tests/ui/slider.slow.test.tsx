@@ -54,6 +54,15 @@ describe('Slider', () => {
     expect(field().value).toBe('77');
   });
 
+  it('commits a key press before the page unloads', () => {
+    const onCommit = vi.fn();
+    render(<ControlledSlider onCommit={onCommit} />);
+    fireEvent.keyDown(range(), { key: 'ArrowRight' });
+    fireEvent.keyUp(range(), { key: 'ArrowRight' });
+    fireEvent(window, new Event('beforeunload'));
+    expect(onCommit.mock.calls).toEqual([[21]]);
+  });
+
   it('debounces consecutive key presses into one commit', () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());

@@ -132,11 +132,15 @@ export async function pressPrimary(label: string): Promise<void> {
 }
 
 /** A long seek goes on in the next frames. */
-export async function skipToResult(): Promise<void> {
-  await pressPrimary('Skip to the result');
+export async function finishSeek(): Promise<void> {
   await act(async () => {
     while (getRun().pendingSeekMicros !== undefined) getRun().advance(100);
   });
+}
+
+export async function skipToResult(): Promise<void> {
+  await pressPrimary('Skip to the result');
+  await finishSeek();
 }
 
 /** Presses a button in the panel. */

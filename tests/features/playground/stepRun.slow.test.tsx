@@ -13,7 +13,18 @@ import { lessons } from '../../../src/worlds/registry/lessons.ts';
 import { getLoaders } from '../../../src/worlds/registry/loaders.ts';
 import { workshops } from '../../../src/worlds/registry/workshops/workshops.prepared.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
-import { getPanel, getRun, heading, open, panel, press, pressPrimary, reload, setUpPlayer } from './player.tsx';
+import {
+  finishSeek,
+  getPanel,
+  getRun,
+  heading,
+  open,
+  panel,
+  press,
+  pressPrimary,
+  reload,
+  setUpPlayer,
+} from './player.tsx';
 
 beforeAll(() =>
   Promise.all([
@@ -122,6 +133,9 @@ describe('a step that doesn’t play its run', () => {
   it('keeps its text after an action on the stage, but not with another seed', async () => {
     open(`${WORKSHOP}&step=backoff-in-the-worker`);
     await heading('Waiting in the worker');
+    // A fault on the way to the step's moment would replace the script's outage.
+    await finishSeek();
+    expect(getRun().viewMicros).toBe(9_000_000);
     const worker = getRun()
       .frame.view.addresses()
       .find((address) => address.startsWith('worker'))!;

@@ -27,8 +27,14 @@ export function backUpHistoryEntry(entry: string): void {
 export function restoreHistoryEntry(): void {
   const backup = readTabValue(BACKUP_KEY, isBackup);
   writeTabValue(BACKUP_KEY, undefined);
-  if (backup !== undefined) updateHistoryEntry(backup.entry, backup);
+  if (backup === undefined) return;
+  // Chromium drops the entry's state if its URL changes after a reload has begun.
+  if (history.state === null && isReload()) history.replaceState({ entry: backup.entry }, '');
+  updateHistoryEntry(backup.entry, backup);
 }
+
+const isReload = (): boolean =>
+  performance.getEntriesByType('navigation').some((timing) => 'type' in timing && timing.type === 'reload');
 
 export const isCurrentEntry = (entry: string): boolean => entry === history.state?.entry;
 

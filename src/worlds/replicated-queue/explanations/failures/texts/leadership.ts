@@ -389,7 +389,6 @@ export const leadership = {
       {
         text: 'Was the raft log corrupted, truncated, or lost?',
         source: 'https://github.com/etcd-io/etcd/issues/10817',
-        certainBecause: 'The member lacks entries that the leader has seen it acknowledge.',
       },
     ],
     page: {

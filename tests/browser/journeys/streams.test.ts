@@ -23,7 +23,7 @@ test('on a phone a user kills a consumer, sees the repeats coming, asks why and 
   await button(page, 'Close this notice').click();
   await page.getByText('Records 1, 2, 4 and 5 will be processed again: they are not committed.').first().waitFor();
   await node(page, 'broker', 'repeat').waitFor();
-  await node(page, 'result-store', 'will repeat4').waitFor();
+  await node(page, 'result-store', '4 will repeat').waitFor();
 
   await button(page, 'Why').click();
   const why = page.getByRole('region', { name: 'Why will record 1 be processed twice?' });

@@ -23,6 +23,8 @@ export function createToolPointer(session: Session, controller: SceneController,
   let path: readonly Point[] | undefined;
   /** A mouse sends a click after a swipe too. */
   let hasSwiped = false;
+  /** Where the finger came down. A browser moves a tap's click to the nearest element, which may be a neighbour. */
+  let touchPoint: Point | undefined;
 
   const findTarget = (point: Point, kind = pointer) =>
     findToolTarget(controller.picture().nodes, controller.getLinks(), point, kind);
@@ -39,6 +41,7 @@ export function createToolPointer(session: Session, controller: SceneController,
 
     press(event: PointerEvent, point: Point): void {
       pointer = event.pointerType === 'touch' ? 'touch' : 'mouse';
+      touchPoint = pointer === 'touch' ? point : undefined;
       hasSwiped = false;
       const canSwipe = event.button === 0 && (event.pointerType === 'mouse' || canSwipeByTouch);
       // A second finger makes it a pinch.
@@ -68,7 +71,8 @@ export function createToolPointer(session: Session, controller: SceneController,
     },
 
     click(point: Point, tool: Tool): void {
-      const target = hasSwiped ? undefined : findTarget(point);
+      const target = hasSwiped ? undefined : findTarget(touchPoint ?? point);
+      touchPoint = undefined;
       if (target?.kind === 'process') applyTool(session, tool, target.address);
       if (target?.kind !== 'link') return;
       const { from, to, cut } = target.link;

@@ -197,6 +197,6 @@ describe('Transport', () => {
     document.documentElement.style.fontSize = '32px';
     renderWithSession(session, <Bands />);
     document.documentElement.style.fontSize = '';
-    screen.getByText('term 1 · S1');
+    screen.getByText('term 1');
   });
 });

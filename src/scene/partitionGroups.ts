@@ -32,7 +32,7 @@ export function getCutOffAddresses(sides: Sides): readonly Address[] {
 }
 
 /** In layout units. */
-export const PARTITION_GROUP = {
+const PARTITION_GROUP = {
   gap: 36,
   pad: 12,
   /** Height of the label below the members. */

@@ -9,7 +9,7 @@ const DIGIT_EM = 0.6;
 const NARROW = "iljtfrI.,:;|!'’()[]· ";
 /** Digits are tabular: they all have the same width. */
 const DIGITS = '0123456789';
-const EXTRA_WIDE = 'mwMW%@—';
+const EXTRA_WIDE = 'mwM%@—';
 const WIDE = '×ABCDEFGHJKLNOPQRSTUVXYZ';
 
 /** An upper bound on the text's width in pixels. `strong` means font weight 600. */
@@ -18,6 +18,7 @@ export function estimateTextWidth(text: string, sizePx: number, strong = false):
   for (const char of text) {
     if (NARROW.includes(char)) em += char === ' ' ? 0.29 : 0.4;
     else if (DIGITS.includes(char)) em += 0.66;
+    else if (char === 'W') em += 0.99;
     else if (EXTRA_WIDE.includes(char)) em += 0.92;
     else if (WIDE.includes(char)) em += 0.74;
     else em += 0.61;

@@ -207,3 +207,19 @@ it.each(['lease', 'session', 'bully', 'static'])(
     expect(problems).toEqual([]);
   },
 );
+
+it('animates two writes of one job as two cells', () => {
+  const { run, draw } = runTo(getSandbox(CUT_LOCK_LINK), 3_000);
+  const fillsByKey = new Map<unknown, unknown>();
+  for (let atMs = 3_000; atMs <= 15_000; atMs += 100) {
+    run.runUntil(msToMicros(atMs));
+    const { marks } = getNode(draw(laptop, false, DESK).scene, 'storage');
+    for (const cell of marks.filter(({ attributes }) => attributes.className === 'card')) {
+      const { fill } = cell.marks![0]!.attributes;
+      expect(fillsByKey.get(cell.key) ?? fill).toBe(fill);
+      fillsByKey.set(cell.key, fill);
+    }
+  }
+  // The old leader's accepted and stale writes, and the new leader's.
+  expect(new Set(fillsByKey.values()).size).toBe(3);
+});

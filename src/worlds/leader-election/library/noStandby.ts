@@ -6,7 +6,7 @@ const script = crashLeader(restartAtMs);
 
 export const noStandby = leaderElectionScenario('no-standby', {
   title: 'One coordinator',
-  watch: 'Watch the job list.',
+  watch: 'Watch the number of jobs to assign.',
   parameters: { strategy: 'static', coordinators: 1 },
   script,
   untilMs: 22_000,

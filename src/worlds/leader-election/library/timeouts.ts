@@ -50,7 +50,7 @@ export const timeoutTooShort = leaderElectionScenario('timeout-too-short', {
 
 export const timeoutTooLong = leaderElectionScenario('timeout-too-long', {
   title: 'A long timeout',
-  watch: 'Watch the job list.',
+  watch: 'Watch the number of jobs to assign.',
   parameters: { ...twoCoordinators, failureTimeoutMs: longMs },
   script: crashLeader(),
   panels: ['leadership', 'charts', 'log'],

@@ -22,7 +22,7 @@ const FLOORS = {
 /** The least height of the three floors together. */
 const MIN_HEIGHT = { large: 312, small: 190 } as const;
 const MIN_LARGE_WIDTH = 480;
-const DIAMETER = { min: 34, wanted: 64, aboveLabels: 96, max: 116 } as const;
+const DIAMETER = { minStaggered: 26, min: 34, wanted: 64, aboveLabels: 96, max: 116 } as const;
 /** A disc's largest share of its slot's width. */
 const DISC_SHARE = { beside: 0.37, besideInLine: 0.3, below: 0.58, staggered: 0.86 } as const;
 /** A slot is one coordinator's share of the row. */
@@ -115,7 +115,8 @@ function measureRow(sides: Sides, size: FloorSize, room: Box, unit: number): Row
   const height = room.height - captionHeight;
   const fit = (labels: LabelPosition, width: number, share: number, labelLines: number, maxDiameter: number): Row => {
     const labelHeight = labelLines * LABEL_LINE * unit;
-    const diameter = Math.min(share * width, clamp(height - labelHeight, DIAMETER.min * unit, maxDiameter * unit));
+    const minDiameter = labels === 'staggered' ? DIAMETER.minStaggered : DIAMETER.min;
+    const diameter = Math.min(share * width, clamp(height - labelHeight, minDiameter * unit, maxDiameter * unit));
     return { labels, slotWidth: width, diameter, labelHeight, captionHeight };
   };
   if (slotWidth >= FLOORS[size].minBesideSlot * unit)

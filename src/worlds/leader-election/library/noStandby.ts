@@ -18,7 +18,7 @@ export const noStandby = leaderElectionScenario('no-standby', {
     {
       text: 'They all stop.',
       right: true,
-      because: `Nobody else may assign jobs. They wait on the list until someone restarts coordinator 1 at ${formatMsInWords(restartAtMs)}. The workers have nothing to do.`,
+      because: `Nobody else may assign jobs. They pile up until someone restarts coordinator 1 at ${formatMsInWords(restartAtMs)}. The workers have nothing to do.`,
     },
     { text: 'They go on: workers help themselves.' },
     { text: 'About half of them get done.' },

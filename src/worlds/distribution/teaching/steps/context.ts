@@ -29,7 +29,7 @@ NGINX, Envoy and AWS’s Application Load Balancer all default to **round robin*
     minutes: 2,
     sections: ['fair'],
     notes:
-      'Point at the load balancer, a worker and its queue. Most of the runs that follow compare two setups, which get the same jobs at the same moments.',
+      'Point at the load balancer, a worker (a square) and its queue (the grey strip before it). Most of the runs that follow compare two setups, which get the same jobs at the same moments.',
     more: [
       {
         label: 'Where you meet this every day',

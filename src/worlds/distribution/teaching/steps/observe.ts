@@ -286,7 +286,7 @@ const overload: readonly Step[] = [
     minutes: 4.5,
     sections: ['more-than-they-can-do'],
     notes:
-      'The solution shows a limit of 8 beside none. Both sides work equally hard, and no policy could have saved the first. Ask who found the highest limit that works, and why a higher one fails.',
+      'The bar below a waiting job fills until its client times out. The album counts late results too, so it doesn’t show how many were in time. The solution shows a limit of 8 beside none. Both sides work equally hard, and no policy could have saved the first. Ask who found the highest limit that works, and why a higher one fails.',
     goal: answerInTime,
     more: [
       {

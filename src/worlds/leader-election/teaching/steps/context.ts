@@ -15,9 +15,9 @@ export const context: readonly Step[] = [
     sections: ['naive-heartbeat'],
     say: `Some work must never run twice at once: a scheduler, a migration, invoicing.
 
-The circles are **coordinators**. The one with the crown is the **leader**: it assigns jobs to the workers (small boxes) by writing to **storage**.`,
+The circles are **coordinators**. The one with the crown is the **leader**: it assigns jobs to the workers (W1 to W3) by writing to **storage**.`,
     notes:
-      'Show the QR code, and let everyone come in. In Workshop 1 every free worker took the next job; here someone has to see the whole list and decide. Ask: “What happens if your nightly job runs twice?” Write three processes that must never run twice on the board, and leave them there until Reflect. Ask for each: *would a queue be enough?* Often it would, and then you don’t need a leader.',
+      'Show the QR code, and let everyone come in. In Workshop 1 every free worker took the next job; here someone has to see all waiting jobs and decide. They are on the job board, the box marked “to assign”. Ask: “What happens if your nightly job runs twice?” Write three processes that must never run twice on the board, and leave them there until Reflect. Ask for each: *would a queue be enough?* Often it would, and then you don’t need a leader.',
     slack: 'Write down only one process.',
     more: [
       {
@@ -85,6 +85,6 @@ The circles are **coordinators**. The one with the crown is the **leader**: it a
       },
     ],
     notes:
-      'In all three runs the leader loses its links to the standbys, and to the lock service if there is one. The lock service is one more process, small and careful. If the leader disappears, its lease simply expires: nobody has to detect a crash first. Press *Tools*, switch to the picture, and point at the lease’s bar, and at the rings: each ring runs on its owner’s clock.',
+      'In all three runs the leader loses its links to the standbys, and to the lock service if there is one. The lock service is one more process, small and careful. If the leader disappears, its lease simply expires: nobody has to detect a crash first. Press *Tools*, switch to the picture, and point at the lease’s bar, and at the rings: each ring runs on its owner’s clock. The key shows who holds the lease, and the crown who thinks that it leads.',
   },
 ];

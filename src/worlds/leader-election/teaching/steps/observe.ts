@@ -80,7 +80,7 @@ To try it, change *Failure detector* in *What if*.`,
     sections: ['drift'],
     say: `Back to the lease of {leaseDurationMs}. A leader that can’t renew steps down earlier, at its **renew deadline** of {renewDeadlineMs}. But it counts by its own clock, and this one is slow.
 
-Compare the rings.`,
+Compare its ring with the lease’s bar.`,
     notes:
       'The old leader must have stopped before the new one starts. Ask: “Your clock is a minute off. Does that matter here?” The drift is exaggerated, so that you can see it.',
   },

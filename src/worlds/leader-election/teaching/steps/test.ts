@@ -98,7 +98,7 @@ Count the circles in the box *Leader*.`,
             preset: 'two-leaders',
             minutes: 2,
             sections: ['two-leaders'],
-            say: `This leader ignores its renew deadline, and storage checks nothing. Soon it can reach storage and the job list, but neither the lock service nor the standbys.
+            say: `This leader ignores its renew deadline, and storage checks nothing. Soon it can reach storage and the waiting jobs, but neither the lock service nor the standbys.
 
 Watch storage.`,
           },

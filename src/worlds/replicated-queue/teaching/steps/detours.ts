@@ -47,7 +47,7 @@ export const logRepair: Detour = {
       preset: 'figure-8',
       showsLogs: true,
       minutes: 5,
-      say: 'Figure 8 is the hardest run of the day. Here a leader commits any entry that a majority has. S1 appends `x = 1` in term 2, crashes, and copies it further in term 4. Watch the second column.',
+      say: 'Figure 8 is the hardest run of the day. Here a leader commits any entry that a majority has. S1 appends `x = 1` in term 2, crashes, and copies it further in term 4. Watch entry 2.',
       notes:
         'The misconception: a majority of copies always means committed. Don’t draw it: go through the run step by step, twice. The timeline marks the moment of the overwrite. See section 5.4.2 of the paper.',
       sections: ['figure-8'],

@@ -131,3 +131,12 @@ it.each([
 ])('explains the marks of %s on a phone', (id, entry) => {
   expect(getLegendTexts(runTo(getPreset(id), 0).draw(SCREENS.phone.single).scene).join()).toMatch(entry);
 });
+
+it('says that it balances connections only once the bet is placed', () => {
+  const { draw } = runTo(getSideScenario(getPreset('sticky-connections'), 'first'), 0);
+  const saysIt = (isBetOpen: boolean) => {
+    const { nodes, staticObjects } = draw(LAPTOP, true, { isBetOpen }).scene;
+    return [...nodes, ...staticObjects].some(({ marks }) => getTexts(marks).includes('once per connection'));
+  };
+  expect([true, false].map(saysIt)).toEqual([false, true]);
+});

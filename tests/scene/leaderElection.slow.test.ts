@@ -223,3 +223,22 @@ it('animates two writes of one job as two cells', () => {
   // The old leader's accepted and stale writes, and the new leader's.
   expect(new Set(fillsByKey.values()).size).toBe(3);
 });
+
+it('shows no fencing token in crashed storage that kept it only in memory', () => {
+  const script = [{ atMs: 5_000, do: 'crash', target: 'storage' }];
+  const showsToken = (storageRemembersToken: boolean) =>
+    read(
+      runTo(getSandbox(script, { storageRemembersToken }), 5_500).draw(laptop, false, DESK).scene,
+      'storage',
+    ).includes('highest');
+  expect([true, false].map(showsToken)).toEqual([true, false]);
+});
+
+it('keeps the colour of renewals in the legend while nobody leads', () => {
+  const scenario = getSandbox([{ atMs: 5_000, do: 'crash', target: 'coordinator-1' }]);
+  const [before, after] = [4_500, 5_500].map((atMs) => {
+    const { staticObjects } = runTo(scenario, atMs).draw(laptop, false, DESK).scene;
+    return staticObjects.flatMap(({ marks }) => marks).find(({ key }) => key === 'renewal')!.marks;
+  });
+  expect(after).toEqual(before);
+});

@@ -26,7 +26,8 @@ export function getGateProps(
 ): GateProps {
   const { view, ruleName } = context;
   const { storageChecksTokens, storageComparesRevision } = view.parameters;
-  const { highestToken = 0, ledger = [], refused = 0 } = getDataOrDisk(getProcess(view, STORAGE)) ?? {};
+  const highestToken = getHighestToken(view);
+  const { ledger = [], refused = 0 } = getDataOrDisk(getProcess(view, STORAGE)) ?? {};
   const hasTokens = showsTokens(view, context);
   const { lines, runs } = summarizeLedger(ledger, hasTokens);
   const highest = hasTokens && highestToken > 0 ? highestToken : undefined;
@@ -37,6 +38,13 @@ export function getGateProps(
     runs,
     doors: doors.map(({ address, x }) => ({ x, isShut: isShutOut(address, lines, view) })),
   };
+}
+
+/** Zero if storage knows none, as after a crash if it keeps the token only in memory. */
+export function getHighestToken(view: View): Token {
+  const storage = getProcess(view, STORAGE);
+  const hasForgotten = storage?.status === 'crashed' && !view.parameters.storageRemembersToken;
+  return hasForgotten ? 0 : (getDataOrDisk(storage)?.highestToken ?? 0);
 }
 
 /** Its last write was refused, and it has got no newer token since. */

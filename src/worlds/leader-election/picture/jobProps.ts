@@ -69,7 +69,12 @@ function findFaultTally(address: Address, name: string, view: View): TallyProps 
 export function getBoardTally({ view }: Context): TallyProps {
   const { count, tone = 'waiting' } = getBoardProps(view);
   // Its place says what it is, and it has room for one word.
-  return findFaultTally(BROKER, '', view) ?? { labels: [`${count} to assign`, `${count} wait`, `${count}`], tone };
+  return (
+    findFaultTally(BROKER, '', view) ?? {
+      labels: [`${count} to assign`, formatCounted(count, 'job'), `${count}`],
+      tone,
+    }
+  );
 }
 
 function getAlbumTally(context: Context): TallyProps {

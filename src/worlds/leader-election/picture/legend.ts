@@ -6,6 +6,7 @@ import { MAY_STILL_ACT } from '../model/protocol/rules.ts';
 import { isJudgedByService } from '../model/protocol/timing.ts';
 import { type Context, getGrantName, showsLists } from './context.ts';
 import { listBelievers } from './coordinatorProps.ts';
+import { getLease } from './lockProps.ts';
 
 const CROWN: LegendEntry = { label: 'thinks it leads', symbol: { kind: 'crown' }, rank: 3 };
 const TAKEOVER: LegendEntry = {
@@ -30,8 +31,10 @@ export const getLegend = (context: Context): readonly LegendEntry[] => [
 function getElectionLegend({ view, ruleName }: Context): readonly LegendEntry[] {
   const { strategy, coordinators } = view.parameters;
   if (strategy === 'static') return [CROWN];
-  const token = Math.max(0, ...listBelievers(view).map(({ data }) => data?.token ?? 0));
-  const appearance = { form: 'dot', hue: token > 0 ? getTermHue(token) : undefined } as const;
+  const leaderToken = Math.max(0, ...listBelievers(view).map(({ data }) => data?.token ?? 0));
+  // The dot keeps a hue while nobody leads, because the standbys' polls are grey.
+  const hue = getTermHue(leaderToken || (getLease(view)?.token ?? view.parameters.firstToken));
+  const appearance = { form: 'dot', hue } as const;
   const message = (label: string): LegendEntry => ({ label, symbol: { kind: 'message', appearance }, rank: 1 });
   const hasStandbys = coordinators > 1;
   if (!hasLockService(strategy)) return hasStandbys ? [CROWN, TAKEOVER, message('heartbeat')] : [CROWN];
@@ -42,7 +45,7 @@ function getElectionLegend({ view, ruleName }: Context): readonly LegendEntry[] 
   if (strategy !== 'session') entries.push(message('renewal'));
   else if (hasStandbys) entries.push(WATCH);
   if (strategy === 'lease' && hasStandbys && !isJudgedByService(view.parameters)) entries.push(TAKEOVER);
-  const colour = appearance.hue === undefined ? 'var(--line-strong)' : getStrokeColour(appearance.hue);
+  const colour = getStrokeColour(hue);
   if (ruleName !== MAY_STILL_ACT.name)
     entries.push({ label: 'renew deadline', symbol: { kind: 'ring', colour }, rank: 2 });
   return entries;

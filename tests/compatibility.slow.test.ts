@@ -32,8 +32,10 @@ const GUARDED_USES: { readonly [file: string]: readonly string[] } = {
   'src/features/share/ShareDialog.tsx': ['Navigator.share'],
   'src/ui/clipboard.ts': ['Navigator.clipboard', 'ClipboardItem'],
   'src/ui/Menu.tsx': ['<div popover>'],
-  'src/ui/newVersion.ts': ['Navigator.serviceWorker'],
+  'src/ui/loadNewVersion.ts': ['Navigator.serviceWorker'],
   'src/ui/Popover.tsx': ['<div popover>'],
+  // Without it, only a key press within half a second before a reload is lost.
+  'src/ui/Slider.tsx': ['beforeunload event'],
   'src/ui/useFloating.ts': ['HTMLElement.showPopover'],
 };
 

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import Playground from '../features/playground/Playground.tsx';
+import Playground from '../features/player/Playground.tsx';
 import styles from './EmbedApp.module.css';
 import { EmbedLayout } from './embed/EmbedLayout.tsx';
 import { useRoute } from './useRoute.ts';

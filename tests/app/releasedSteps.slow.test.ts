@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { readPins } from '../../scripts/pins/store.ts';
 import { getLessonPath, type PlacedStep } from '../../src/curriculum/lessonPath.ts';
 import { getStepIds } from '../../src/curriculum/step.ts';
-import { findLinkedStep } from '../../src/features/playground/lesson/findStep.ts';
+import { findLinkedStep } from '../../src/features/player/lesson/findStep.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { parseLessonQuery } from '../../src/state/lessonQuery.ts';
 import { queryToLink } from '../../src/state/queryLink.ts';

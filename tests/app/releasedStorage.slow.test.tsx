@@ -13,7 +13,7 @@ import { getQuestionKey } from '../../src/features/live/questionKey.ts';
 import { openSessionLog } from '../../src/features/live/sessionLog.ts';
 import { isStandaloneTab } from '../../src/features/live/standaloneTab.ts';
 import { getRecordedPolls, getRecordedRuns, listRecords } from '../../src/features/live/workshopRecord.ts';
-import { areSingleKeysEnabled } from '../../src/features/playground/useKeyboardShortcuts.ts';
+import { areSingleKeysEnabled } from '../../src/features/player/useKeyboardShortcuts.ts';
 import { getLessonClock } from '../../src/features/presenter/projectorStore.ts';
 import { useTechStack } from '../../src/features/recipes/techStackStore.ts';
 import type { UndoHistory } from '../../src/playback/session.ts';

@@ -149,7 +149,7 @@ it.each(['work-queue', 'distribution', 'leader-election', 'replicated-queue'])(
 
 it('the sides of a comparison have no colour that means a state', () => {
   for (const name of ['ComparisonView', 'ComparisonChart'])
-    expect(readFileSync(`src/features/playground/compare/${name}.module.css`, 'utf8')).not.toContain('--state-');
+    expect(readFileSync(`src/features/player/compare/${name}.module.css`, 'utf8')).not.toContain('--state-');
 });
 
 it('a rate of one is singular', () => {

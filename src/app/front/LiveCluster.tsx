@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { type SceneController, Stage } from '../../features/panels/Stage/index.ts';
 import { SessionContext } from '../../features/panels/useSession.ts';
-import { useFontScale } from '../../features/playground/useFontScale.ts';
+import { useFontScale } from '../../features/player/useFontScale.ts';
 import { createPlayer } from '../../playback/player.ts';
 import { afterSeek } from '../../playback/session.ts';
 import { findToolTarget } from '../../scene/toolTargets.ts';

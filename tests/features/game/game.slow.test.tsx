@@ -6,7 +6,7 @@ import Game from '../../../src/features/game/Game.tsx';
 import { toScoreSeconds } from '../../../src/features/game/round.ts';
 import { tapNode, tapNthNode } from '../../../src/features/panels/actions.ts';
 import { SessionContext } from '../../../src/features/panels/useSession.ts';
-import { handleShortcut } from '../../../src/features/playground/keyboard.ts';
+import { handleShortcut } from '../../../src/features/player/keyboard.ts';
 import { createSession, type Session } from '../../../src/playback/session.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';

@@ -5,7 +5,7 @@ import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
 import { concepts } from '../../../src/curriculum/reference/concepts.ts';
 import type { Step } from '../../../src/curriculum/step.ts';
 import { getLessonSteps } from '../../../src/features/lessons/lessonSteps.ts';
-import { StepText } from '../../../src/features/playground/lesson/stepParts.tsx';
+import { StepText } from '../../../src/features/player/lesson/stepParts.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { lessons } from '../../../src/worlds/registry/lessons.ts';
 import { preset } from '../panels/testSession.tsx';

@@ -8,7 +8,7 @@ import RunAnalysis from '../../../src/features/panels/RunAnalysis/RunAnalysis.ts
 import { closeRunAnalysis, queryFixes } from '../../../src/features/panels/RunAnalysis/runAnalysisQueries.ts';
 import { useRunAnalysisQuery } from '../../../src/features/panels/RunAnalysis/runAnalysisStore.ts';
 import { askWhy, closeWhy, useWhyQuery } from '../../../src/features/panels/whyStore.ts';
-import { Why, type WhyProps } from '../../../src/features/playground/overlay/Why.tsx';
+import { Why, type WhyProps } from '../../../src/features/player/overlay/Why.tsx';
 import type { Diagnosis, Fix, FixReport } from '../../../src/narration/fix.ts';
 import type { Answer } from '../../../src/narration/why.ts';
 import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';

@@ -1,7 +1,7 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import Playground from '../../../src/features/playground/Playground.tsx';
+import Playground from '../../../src/features/player/Playground.tsx';
 import type { Parameters } from '../../../src/simulation/kernel/types.ts';
 import { autoplayRequest } from '../../../src/state/autoplayRequest.ts';
 import { getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
 import { useCutPreviewStore } from '../../../src/features/panels/cutPreviewStore.ts';
 import { runTransportShortcut } from '../../../src/features/panels/transportKeys.ts';
-import { ActionRow } from '../../../src/features/playground/overlay/ActionRow.tsx';
+import { ActionRow } from '../../../src/features/player/overlay/ActionRow.tsx';
 import { allowCode } from '../../../src/state/allowedCodeStore.ts';
 import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
 

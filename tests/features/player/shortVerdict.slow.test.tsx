@@ -23,7 +23,7 @@ beforeAll(() =>
     loadCatalogue('replicated-queue'),
     loadCatalogue('work-queue'),
     loadCatalogue('streams'),
-    import('../../../src/features/playground/lessonComponents.ts'),
+    import('../../../src/features/player/lessonComponents.ts'),
   ]),
 );
 setUpPlayer();

@@ -1,7 +1,7 @@
 import { act } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { scrubbing } from '../../../src/features/panels/scrubbing.ts';
-import { Announcer } from '../../../src/features/playground/Announcer.tsx';
+import { Announcer } from '../../../src/features/player/Announcer.tsx';
 import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
 
 test('announces a violation during playback, and the position after a pause', () => {

@@ -30,7 +30,7 @@ beforeAll(() =>
   Promise.all([
     loadCatalogue('work-queue'),
     loadCatalogue('streams'),
-    import('../../../src/features/playground/lessonComponents.ts'),
+    import('../../../src/features/player/lessonComponents.ts'),
     import('../../../src/features/exercises/exerciseComponents.ts'),
   ]),
 );

@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import Playground from '../../../src/features/playground/Playground.tsx';
+import Playground from '../../../src/features/player/Playground.tsx';
 import type { Catalogue } from '../../../src/simulation/scenarios/catalogue.ts';
 import { writeLink } from '../../../src/simulation/scenarios/link.ts';
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';

@@ -37,7 +37,7 @@ beforeAll(() =>
     loadCatalogue('replicated-queue'),
     loadCatalogue('leader-election'),
     loadCatalogue('shared-state'),
-    import('../../../src/features/playground/lessonComponents.ts'),
+    import('../../../src/features/player/lessonComponents.ts'),
   ]),
 );
 setUpPlayer();

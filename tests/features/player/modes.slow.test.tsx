@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import Playground from '../../../src/features/playground/Playground.tsx';
+import Playground from '../../../src/features/player/Playground.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 
 function open(query: string) {

@@ -1,7 +1,7 @@
 import { act, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { performAndPlay } from '../../../src/features/panels/actions.ts';
-import { useStandstill } from '../../../src/features/playground/lesson/useStandstill.ts';
+import { useStandstill } from '../../../src/features/player/lesson/useStandstill.ts';
 import { stopTheCluster } from '../../../src/worlds/replicated-queue/teaching/goals.ts';
 import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
 

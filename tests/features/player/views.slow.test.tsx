@@ -1,7 +1,7 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import Playground from '../../../src/features/playground/Playground.tsx';
+import Playground from '../../../src/features/player/Playground.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { createTestSession, preset } from '../panels/testSession.tsx';
 

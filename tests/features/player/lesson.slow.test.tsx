@@ -41,7 +41,7 @@ vi.mock('../../../src/worlds/work-queue/teaching/challenge.ts', async (original)
 beforeAll(() =>
   Promise.all([
     ...worldIndex.map(({ world }) => loadCatalogue(world)),
-    import('../../../src/features/playground/lessonComponents.ts'),
+    import('../../../src/features/player/lessonComponents.ts'),
     import('../../../src/features/exercises/Exercise.tsx'),
   ]),
 );

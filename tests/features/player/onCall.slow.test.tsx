@@ -8,7 +8,7 @@ import { CanRevealAnswersContext } from '../../../src/features/panels/answerReve
 import RunAnalysis from '../../../src/features/panels/RunAnalysis/RunAnalysis.tsx';
 import { closeRunAnalysis } from '../../../src/features/panels/RunAnalysis/runAnalysisQueries.ts';
 import { useRunAnalysisQuery } from '../../../src/features/panels/RunAnalysis/runAnalysisStore.ts';
-import { ActionRow } from '../../../src/features/playground/overlay/ActionRow.tsx';
+import { ActionRow } from '../../../src/features/player/overlay/ActionRow.tsx';
 import type { Session } from '../../../src/playback/session.ts';
 import type { Json } from '../../../src/simulation/kernel/types.ts';
 import { getLoadedPreset, loadCatalogue } from '../../../src/state/catalogues.ts';

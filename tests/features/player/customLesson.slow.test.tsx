@@ -1,7 +1,7 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import Playground from '../../../src/features/playground/Playground.tsx';
+import Playground from '../../../src/features/player/Playground.tsx';
 import type { CustomLesson } from '../../../src/simulation/scenarios/customLesson.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getLessonPosition } from '../../../src/state/lessonPosition.ts';
@@ -27,9 +27,7 @@ function open(position: object, query = 's=naive', key = 'link-1'): void {
 const panel = () => within(screen.getByRole('region', { name: 'Guide' }));
 const press = async (name: string | RegExp) => userEvent.click(await panel().findByRole('button', { name }));
 
-beforeAll(() =>
-  Promise.all([loadCatalogue('work-queue'), import('../../../src/features/playground/lessonComponents.ts')]),
-);
+beforeAll(() => Promise.all([loadCatalogue('work-queue'), import('../../../src/features/player/lessonComponents.ts')]));
 
 beforeEach(() => {
   localStorage.clear();

@@ -4,7 +4,7 @@ import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import type { AnalysisRequest } from '../../../src/analysis/worker.ts';
 import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
 import { askWhy, closeWhy } from '../../../src/features/panels/whyStore.ts';
-import { Caption } from '../../../src/features/playground/overlay/Caption.tsx';
+import { Caption } from '../../../src/features/player/overlay/Caption.tsx';
 import { PLAYGROUND_RESTARTED } from '../../../src/playback/restart.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import { getWorld } from '../../../src/worlds/registry/worlds.ts';

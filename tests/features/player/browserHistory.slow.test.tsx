@@ -1,7 +1,7 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { useRoute } from '../../../src/app/useRoute.ts';
-import Playground from '../../../src/features/playground/Playground.tsx';
+import Playground from '../../../src/features/player/Playground.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { openLink } from '../../../src/state/openLink.ts';
 import { preset } from '../panels/testSession.tsx';

@@ -70,11 +70,11 @@ export function createOpenActions(core: SessionCore): OpenActions {
     open(given, at) {
       // Subscribers recognise a new run by the identity of `opened`.
       const scenario = given === recording.opened ? { ...given } : given;
-      replaceScenario(
-        scenario,
-        recording.createInitialState(scenario, at?.hasDesk),
-        at?.isUrlNavigation ? undoStack.getSaved(scenario) : historyAfterOpening(scenario),
-      );
+      const { state, steps } = at?.edits ?? {
+        state: recording.createInitialState(scenario, at?.hasDesk),
+        steps: at?.isUrlNavigation ? undoStack.getSaved(scenario) : historyAfterOpening(scenario),
+      };
+      replaceScenario(scenario, state, steps);
       lastCounterpart = undefined;
       core.seek(
         {

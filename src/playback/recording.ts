@@ -14,7 +14,7 @@ import { type EditableScenario, getEntryMicros, toEditableScenario } from './edi
 import { playbackFolds } from './folds.ts';
 import { canHaveDesk, getExtendedUntilMs, toDeskState } from './freePlay.ts';
 import { History } from './history.ts';
-import type { CapturedRun } from './types.ts';
+import type { CapturedRun } from './undoStack.ts';
 
 export type RecordingOptions = {
   readonly world: World;

@@ -2,7 +2,8 @@ import type { Micros } from '../simulation/kernel/types.ts';
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import type { EditableScenario } from './editableScenario.ts';
-import type { CapturedRun } from './types.ts';
+
+export type CapturedRun = { readonly scenario: Scenario; readonly frontierMicros: Micros };
 
 /** A scenario before a change, and the time of that change. */
 export type UndoStep = {

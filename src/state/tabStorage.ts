@@ -10,12 +10,13 @@ export function readTabValue<T>(key: string, isValid: (value: unknown) => value 
   }
 }
 
-/** `undefined` removes the key. */
-export function writeTabValue(key: string, value: unknown): void {
+/** `undefined` removes the key. Returns false if the storage is full or blocked. */
+export function writeTabValue(key: string, value: unknown): boolean {
   try {
     if (value === undefined) sessionStorage.removeItem(key);
     else sessionStorage.setItem(key, JSON.stringify(value));
+    return true;
   } catch {
-    // Storage is unavailable, so the value won't survive a reload.
+    return false;
   }
 }

@@ -1,3 +1,4 @@
+import type { EditableScenario } from '../playback/editableScenario.ts';
 import type { Session, UndoHistory } from '../playback/session.ts';
 import type { UndoStep } from '../playback/undoStack.ts';
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
@@ -49,9 +50,24 @@ function decodeSteps(saved: readonly SavedStep[]): readonly UndoStep[] {
   });
 }
 
+export const encodeUndoHistory = ({ undone, redone }: UndoHistory): SavedHistory['steps'] => ({
+  undone: encodeSteps(undone),
+  redone: encodeSteps(redone),
+});
+
+export const isValidEditState = (world: World, { scenario, own, off }: EditableScenario): boolean =>
+  Array.isArray(own) && Array.isArray(off) && checkChange(world, scenario).ok;
+
+/** Undefined if a step is invalid. Throws if the data has another shape. */
+export function decodeUndoHistory(world: World, saved: SavedHistory['steps']): UndoHistory | undefined {
+  const undone = decodeSteps(saved.undone);
+  const redone = decodeSteps(saved.redone);
+  const isValid = [...undone, ...redone].every(({ state }) => isValidEditState(world, state));
+  return isValid ? { undone, redone } : undefined;
+}
+
 export function saveUndoHistory(session: Session): void {
-  const { undone, redone } = session.steps();
-  const steps = { undone: encodeSteps(undone), redone: encodeSteps(redone) };
+  const steps = encodeUndoHistory(session.steps());
   const saved: SavedHistory = { scenario: session.getState().scenario, steps };
   writeTabValue(STORAGE_KEY, saved);
 }
@@ -61,10 +77,7 @@ export function loadUndoHistory(world: World, scenario: Scenario): UndoHistory |
   try {
     const saved: SavedHistory | null = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null');
     if (saved === null || !isSameScenario(saved.scenario, scenario)) return undefined;
-    const undone = decodeSteps(saved.steps.undone);
-    const redone = decodeSteps(saved.steps.redone);
-    const isValid = [...undone, ...redone].every(({ state }) => checkChange(world, state.scenario).ok);
-    return isValid ? { undone, redone } : undefined;
+    return decodeUndoHistory(world, saved.steps);
   } catch {
     return undefined;
   }

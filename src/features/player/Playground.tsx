@@ -31,6 +31,7 @@ import { longRuns } from '../../state/longRuns.ts';
 import { getMissingSelectionNotice } from '../../state/missingSelection.ts';
 import { openLink } from '../../state/openLink.ts';
 import { DESK_PANEL_ID } from '../../state/panelIds.ts';
+import { findTabRun, type TabRun } from '../../state/playgroundTabs.ts';
 import { queryToLink } from '../../state/queryLink.ts';
 import { loadUndoHistory } from '../../state/undoStorage.ts';
 import type { UrlContext } from '../../state/urlSync.ts';
@@ -90,15 +91,12 @@ function PlaygroundContent({
   const [, rerender] = useReducer((count: number) => count + 1, 0);
   // Within one history entry, URL changes come from the playground itself and need no reopening.
   const opening = entry === visit?.entry ? undefined : openLink(text);
-  if (opening?.ok !== undefined)
-    setVisit({
-      text,
-      entry,
-      lesson,
-      opened: withPendingLongRun(opening),
-      viewMicros: getInitialViewMicros(opening),
-      hasDesk: opensDesk(withPendingLongRun(opening), lesson),
-    });
+  if (opening?.ok !== undefined) {
+    const opened = withPendingLongRun(opening);
+    const hasDesk = opensDesk(opened, lesson);
+    const tabRun = opened.ok && hasDesk ? findTabRun(opened.value.scenario) : undefined;
+    setVisit({ text, entry, lesson, opened, hasDesk, tabRun, viewMicros: getInitialViewMicros(opened, tabRun) });
+  }
   const urlContext = useRef<UrlContext>({ entry, lesson, displayOptions: {} });
 
   const opened = visit?.opened;
@@ -145,7 +143,7 @@ function PlaygroundContent({
     if (!visit?.opened.ok || activeSession === undefined) return;
     longRuns.clearPending();
     const { scenario, view } = visit.opened.value;
-    const { viewMicros } = visit;
+    const { viewMicros, tabRun } = visit;
     const hasDesk = getHasDesk();
     const state = activeSession.getState();
     const steps = activeSession.steps();
@@ -154,9 +152,10 @@ function PlaygroundContent({
       visit.lesson !== undefined && visit.entry !== urlContext.current.entry && live?.role !== 'participant';
     // A link to the current scenario may still point to a different time.
     const isOtherRun = isOtherStep || hasDesk !== state.hasDesk || !isSameScenario(state.scenario, scenario);
-    if (isOtherRun && isLinkInControl()) {
+    if ((isOtherRun || tabRun !== undefined) && isLinkInControl()) {
       try {
-        state.open(scenario, { viewMicros, hasDesk, isUrlNavigation: true });
+        state.open(scenario, { viewMicros, hasDesk, isUrlNavigation: true, edits: tabRun });
+        if (tabRun !== undefined) state.setSpeed(tabRun.speed);
       } catch (error) {
         // Restore the previous run as the user left it.
         const { world, scenario: before } = state;
@@ -179,11 +178,14 @@ function PlaygroundContent({
     )
       state.seek(viewMicros);
     const { theme, ui } = view;
-    urlContext.current = { entry: visit.entry, lesson: visit.lesson, displayOptions: { theme, ui } };
-    showView(activeSession, view);
+    // Only `p=desk` tells a sandbox that *Keep playing* has opened from its tab's run.
+    const panel = isSandbox(scenario) && view.panel === DESK_PANEL_ID ? view.panel : undefined;
+    urlContext.current = { entry: visit.entry, lesson: visit.lesson, displayOptions: { theme, ui, panel } };
+    const shownView = { ...view, ...tabRun?.view };
+    showView(activeSession, shownView);
     const isAsked = autoplayRequest.take() && !isUnanswered(scenario, live);
     if (isAsked || (hasDesk && isLinkInControl() && playsOnOpening(view))) activeSession.getState().play();
-    const { selection } = view;
+    const { selection } = shownView;
     if (selection === undefined) return;
     // Wait for the seek to finish: the selected item may not exist before then.
     return afterSeek(activeSession, () => {
@@ -252,6 +254,8 @@ type Visit = {
   /** The initial playback time. Undefined if neither the link nor the history entry has one. */
   readonly viewMicros: Micros | undefined;
   readonly hasDesk: boolean;
+  /** The playground's remembered run, if this visit continues it. */
+  readonly tabRun: TabRun | undefined;
 };
 
 /** A lesson keeps its panel, also if one of its steps plays a sandbox. Only a workshop's last step has the desk. */
@@ -270,8 +274,8 @@ const playsOnOpening = ({ viewMs }: OpenedLink['view']): boolean =>
 const withPendingLongRun = (opened: Checked<OpenedLink>): Checked<OpenedLink> =>
   opened.ok ? accept({ ...opened.value, scenario: longRuns.getPending() ?? opened.value.scenario }) : opened;
 
-/** Returns the time saved in the history entry (after a reload or Back), or else the link's. */
-function getInitialViewMicros(opened: Checked<OpenedLink>): Micros | undefined {
-  const viewMs = opened.ok ? (getSavedViewMs() ?? opened.value.view.viewMs) : undefined;
+/** Returns the time saved in the history entry (after a reload or Back), or else the tab's or the link's. */
+function getInitialViewMicros(opened: Checked<OpenedLink>, tabRun: TabRun | undefined): Micros | undefined {
+  const viewMs = opened.ok ? (getSavedViewMs() ?? tabRun?.view.viewMs ?? opened.value.view.viewMs) : undefined;
   return viewMs === undefined ? undefined : msToMicros(viewMs);
 }

@@ -8,6 +8,7 @@ import { createAnalysisWebWorker, setAnalysisWorkerFactory } from '../../../src/
 import Playground from '../../../src/features/player/Playground.tsx';
 import { PlaygroundLayout, type PlaygroundLayoutProps } from '../../../src/features/player/PlaygroundLayout.tsx';
 import type { Session } from '../../../src/playback/session.ts';
+import { tabRuns } from '../../../src/state/playgroundTabs.ts';
 import buttonStyles from '../../../src/ui/Button.module.css';
 import { getWorld } from '../../../src/worlds/registry/worlds.ts';
 
@@ -32,6 +33,7 @@ export function setUpPlayer(): void {
   beforeEach(() => {
     localStorage.clear();
     sessionStorage.clear();
+    tabRuns.clear();
     // Only the steps of *Why?* are answered: the searches for causes and fixes are slow, and have their own tests.
     setAnalysisWorkerFactory(() => {
       const worker = createLocalWorker(getWorld);
@@ -70,10 +72,11 @@ export function open(query: string): void {
 
 export function reload(): void {
   cleanup();
+  tabRuns.clear();
   render(<Page />);
 }
 
-const navigate = (move: () => void) =>
+const navigate = async (move: () => void) =>
   act(async () => {
     const moved = new Promise((resolve) => window.addEventListener('popstate', resolve, { once: true }));
     move();

@@ -1,0 +1,129 @@
+import type { EditableScenario } from '../playback/editableScenario.ts';
+import type { Session } from '../playback/session.ts';
+import { EMPTY_UNDO_HISTORY, type UndoHistory } from '../playback/undoStack.ts';
+import { microsToMs } from '../simulation/kernel/time.ts';
+import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
+import { isSandbox } from '../simulation/scenarios/sandbox.ts';
+import { isSameScenario } from '../simulation/scenarios/scenario.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
+import { getLoadedWorld } from './catalogues.ts';
+import { getSavedViewMs, isCurrentEntry } from './historyEntries.ts';
+import { createLink, createVerifiedLink, isTooLongForLink, toSandboxLink } from './links.ts';
+import { writeTabValue } from './tabStorage.ts';
+import { decodeUndoHistory, encodeUndoHistory, isValidEditState } from './undoStorage.ts';
+import { getViewKeys } from './viewLink.ts';
+
+/* Remembers the latest run of each playground, by preset, so that the playground's tab can reopen it. */
+
+export type TabRun = {
+  /** The ID of the browser history entry that last showed the run. */
+  readonly entry: string;
+  readonly state: EditableScenario;
+  readonly steps: UndoHistory;
+  readonly view: LinkView;
+  readonly speed: number | 'auto';
+};
+
+/** The runs left since the page loaded. Only a reload needs their copies in `sessionStorage`. */
+export const tabRuns = new Map<string, TabRun>();
+
+const getStorageKey = (preset: string | undefined) => `lockstep.tab.${preset}`;
+
+let getCurrentPreset: (() => string | undefined) | undefined;
+
+/** Opens a playground as the user left it, in a new history entry. Does nothing if it is already open. */
+export function openPlaygroundTab(preset: string, theme: string | undefined): void {
+  if (preset === getCurrentPreset?.()) return;
+  history.pushState({ opensTab: true }, '', toSandboxLink(preset, theme));
+  window.dispatchEvent(new PopStateEvent('popstate', { state: history.state }));
+}
+
+/** Follows a session's playgrounds. `getEntry` returns the run's history entry, or undefined if it belongs to no tab. */
+export function trackPlaygroundTabs(session: Session, getEntry: () => string | undefined) {
+  /** By opened scenario, because subscribers hear of a new run only after the old one's undo history has gone. */
+  const latest = new WeakMap<Scenario, Omit<TabRun, 'entry'>>();
+  const unsaved = new Set<string>();
+
+  function capture(): void {
+    // A participant's session gets the presenter's run before tracking stops.
+    if (session.isRemoteControlled()) return;
+    const run = session.getState();
+    if (!run.hasDesk || !isSandbox(run.scenario)) return;
+    latest.set(run.opened, {
+      state: session.getEditableScenario(),
+      steps: session.steps(),
+      view: { ...getViewKeys(run), viewMs: microsToMs(run.pendingSeekMicros ?? run.viewMicros) },
+      speed: run.isAutoSpeed ? 'auto' : run.speed,
+    });
+  }
+
+  function remember(opened: Scenario): void {
+    const run = latest.get(opened);
+    const entry = getEntry();
+    if (run === undefined || entry === undefined) return;
+    tabRuns.set(opened.preset!, { ...run, entry });
+    unsaved.add(opened.preset!);
+  }
+
+  capture();
+  const unsubscribe = session.subscribe(({ opened }, before) => {
+    if (opened !== before.opened) remember(before.opened);
+    capture();
+  });
+  getCurrentPreset = () => {
+    const { opened } = session.getState();
+    const entry = getEntry();
+    return latest.has(opened) && entry !== undefined && isCurrentEntry(entry) ? opened.preset : undefined;
+  };
+
+  return {
+    /** Remembers the open run too, and writes to storage. */
+    flush(): void {
+      remember(session.getState().opened);
+      for (const [preset, run] of tabRuns) if (unsaved.delete(preset)) storeTabRun(preset, run);
+    },
+    stop(): void {
+      unsubscribe();
+      getCurrentPreset = undefined;
+    },
+  };
+}
+
+/** A full storage may still have room for the run without its undo history. It never keeps an outdated run. */
+function storeTabRun(preset: string, run: TabRun): void {
+  const key = getStorageKey(preset);
+  writeTabValue(key, undefined);
+  const isStored = writeTabValue(key, { ...run, steps: encodeUndoHistory(run.steps) });
+  if (!isStored) writeTabValue(key, { ...run, steps: EMPTY_UNDO_HISTORY });
+}
+
+/** Undefined if the stored run is missing or invalid. */
+function loadTabRun(linked: Scenario): TabRun | undefined {
+  try {
+    const run: TabRun | null = JSON.parse(sessionStorage.getItem(getStorageKey(linked.preset)) ?? 'null');
+    if (run === null) return undefined;
+    const { state, view, speed } = run;
+    const world = getLoadedWorld(linked.world)!;
+    const isValidRun = isValidEditState(world, state) && createLink(state.scenario) !== undefined;
+    const isValidView = createVerifiedLink(linked, { ...view }) !== undefined && (speed === 'auto' || speed > 0);
+    if (!isValidRun || !isValidView || state.scenario.preset !== linked.preset) return undefined;
+    return { ...run, view: { ...view }, steps: decodeUndoHistory(world, run.steps) ?? EMPTY_UNDO_HISTORY };
+  } catch {
+    return undefined;
+  }
+}
+
+/**
+ * The remembered run that the current history entry opens, whose URL names `linked`. An entry that a tab has just
+ * added gets the tab's run. After a reload or Back, an entry gets only what its URL can't hold.
+ */
+export function findTabRun(linked: Scenario): TabRun | undefined {
+  const isNewEntry = getSavedViewMs() === undefined;
+  if (!isSandbox(linked) || (isNewEntry && history.state?.opensTab !== true)) return undefined;
+  const run = tabRuns.get(linked.preset!) ?? loadTabRun(linked);
+  if (run === undefined || isNewEntry) return run;
+  if (!isCurrentEntry(run.entry)) return undefined;
+  if (isSameScenario(run.state.scenario, linked))
+    return { ...run, state: { ...run.state, scenario: linked }, view: {} };
+  return isTooLongForLink(run.state.scenario) ? run : undefined;
+}

@@ -128,7 +128,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
         </div>
         <div className={styles.transport}>
           <PanelBoundary name="the transport">
-            <Transport />
+            <Transport isPrimary />
           </PanelBoundary>
         </div>
         <OpenInPlaygroundLink />

@@ -1,17 +1,25 @@
-import { useMemo, useSyncExternalStore } from 'react';
+import { useSyncExternalStore } from 'react';
 import type { Session } from '../../playback/session.ts';
 import type { Frame } from '../../playback/types.ts';
 import { getDesk } from '../../state/worldModules.ts';
 import type { MetricId } from '../../worlds/registry/metricIds.ts';
-import { useSession, useSessionStore } from '../panels/useSession.ts';
+import { useSessionStore } from '../panels/useSession.ts';
 import { createDeskReader, type DeskReading } from './meters.ts';
 
-/** The meters and the status line. They aren't throttled, so that they change in the same frame as the picture. */
+/** The meters and the alarms. They aren't throttled, so that they change in the same frame as the picture. */
 export function useDeskReading(): DeskReading {
   const session = useSessionStore();
-  const worldId = useSession((state) => state.world.id);
-  const getSnapshot = useMemo(() => createSnapshotGetter(session, worldId), [session, worldId]);
-  return useSyncExternalStore(session.subscribe, getSnapshot);
+  return useSyncExternalStore(session.subscribe, () => getDeskReading(session));
+}
+
+const readers = new WeakMap<Session, { readonly worldId: string; readonly read: () => DeskReading }>();
+
+/** The meters and the status line share one reading, so that the run's past is replayed only once. */
+export function getDeskReading(session: Session): DeskReading {
+  const worldId = session.getState().world.id;
+  if (readers.get(session)?.worldId !== worldId)
+    readers.set(session, { worldId, read: createSnapshotGetter(session, worldId) });
+  return readers.get(session)!.read();
 }
 
 /** The snapshot keeps its identity until something that is shown changes. */
@@ -27,7 +35,7 @@ function createSnapshotGetter(session: Session, worldId: string): () => DeskRead
   let key = toKey(reading);
   return () => {
     const state = session.getState();
-    if (state.frame === frame || state.world.id !== worldId) return reading;
+    if (state.frame === frame) return reading;
     frame = state.frame;
     const next = state.pendingSeekMicros === undefined ? read() : withValues(reading, frame);
     const nextKey = toKey(next);

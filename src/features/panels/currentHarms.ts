@@ -11,16 +11,13 @@ import { getBands } from './bands.ts';
 
 /** Something that is wrong at the moment in view. */
 export type CurrentHarm = {
+  readonly id: string;
   /** One sentence: "There has been no leader for 2 s." */
   readonly text: string;
-  /** What keeps an outage going, if an invariant waits for its end: "No quorum is up and connected, …" */
-  readonly detail?: string | undefined;
   /** It counts lost jobs, or violates a guarantee. */
   readonly isCritical: boolean;
   /** What *Why?* asks about. */
   readonly about: WhySubject;
-  /** What *What would have saved it?* asks about. Undefined for the run's worst harm. */
-  readonly invariantId: string | undefined;
 };
 
 type Ongoing = {
@@ -93,18 +90,9 @@ export function findCurrentHarms(session: Session, rules: HarmRules): readonly C
     const about: WhySubject = violatedId === undefined ? { kind: 'run' } : { kind: 'promise', id: violatedId };
     const isCritical = violatedId !== undefined || harm.outcome === 'lost';
     const ongoing = ONGOING[harm.id];
-    if (ongoing?.describe === undefined)
-      return { text: `${applyTerms(world, harm.summarize(amount))}.`, isCritical, about, invariantId: violatedId };
-    const invariantId = violatedId ?? harm.invariantIds?.[0];
-    const verdict = frame.invariants.find(({ id }) => id === invariantId)?.verdict;
-    const detail = verdict?.kind === 'pending' ? verdict.because : undefined;
-    return {
-      text: ongoing.describe(formatAmount(harm, amount), read),
-      detail,
-      isCritical,
-      about: ongoing.about ?? about,
-      invariantId,
-    };
+    const text =
+      ongoing?.describe?.(formatAmount(harm, amount), read) ?? `${applyTerms(world, harm.summarize(amount))}.`;
+    return { id: harm.id, text, isCritical, about: ongoing?.about ?? about };
   }
 
   const isOutage = ({ id }: Harm) => Number(ONGOING[id]?.describe !== undefined);

@@ -1,22 +1,28 @@
 import { MAX_SPEED, MIN_SPEED } from '../../playback/speed.ts';
-import { HOUR_MS } from '../../simulation/scenarios/commands.ts';
 import { formatDuration } from '../../ui/index.ts';
+import { clamp } from '../../utils/math.ts';
 
-/** The selectable playback speeds: 1, 2 and 5 in each decade. */
+/** The speeds that the keys reach in every run: 1, 2 and 5 in each decade. */
 const SPEEDS: readonly number[] = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000].filter(
   (speed) => speed >= MIN_SPEED && speed <= MAX_SPEED,
 );
 
-/** Speeds above 100× are offered only for runs longer than an hour. */
-export const getSpeedOptions = (untilMs: number): readonly number[] =>
-  SPEEDS.filter((speed) => speed <= 100 || untilMs > HOUR_MS);
+const MENU_FACTORS = [0.1, 0.5, 1, 2, 10];
 
-/** The next selectable speed in a direction. A speed between two options moves to the adjacent one. */
-export function nextSpeed(speed: number, direction: 1 | -1): number {
+/** The time menu's speeds, around a scenario's own. Near a limit there are fewer. */
+export function getSpeedOptions(ownSpeed: number): readonly number[] {
+  // Rounding makes 0.1 × 0.2 equal to 0.02.
+  const speeds = MENU_FACTORS.map((factor) => (factor === 1 ? ownSpeed : Number((factor * ownSpeed).toPrecision(6))));
+  return [...new Set(speeds.map((speed) => clamp(speed, MIN_SPEED, MAX_SPEED)))];
+}
+
+/** The next speed in a direction, among the standard ones and the menu's. */
+export function nextSpeed(speed: number, direction: 1 | -1, ownSpeed: number): number {
+  const speeds = [...SPEEDS, ...getSpeedOptions(ownSpeed)].sort((a, b) => a - b);
   const beyond =
     direction > 0
-      ? SPEEDS.find((option) => option > speed * 1.001)
-      : SPEEDS.findLast((option) => option < speed * 0.999);
+      ? speeds.find((option) => option > speed * 1.001)
+      : speeds.findLast((option) => option < speed * 0.999);
   return beyond ?? speed;
 }
 

@@ -32,10 +32,10 @@ export function runTransportShortcut(session: Session, id: ShortcutId): boolean 
       state.stepMicros(-SMALL_STEP_MICROS);
       return true;
     case 'slower':
-      state.setSpeed(nextSpeed(state.speed, -1));
+      state.setSpeed(nextSpeed(state.speed, -1, state.opened.speed));
       return true;
     case 'faster':
-      state.setSpeed(nextSpeed(state.speed, 1));
+      state.setSpeed(nextSpeed(state.speed, 1, state.opened.speed));
       return true;
     case 'restart':
       state.restart();

@@ -54,6 +54,7 @@ import { ActionRow } from './overlay/ActionRow.tsx';
 import { Why } from './overlay/lazyWhy.ts';
 import { OnStage } from './overlay/StageOverlay.tsx';
 import styles from './PlaygroundLayout.module.css';
+import { Readout } from './readout/Readout.tsx';
 import { type ShareDialogHandle, ShareDialogHost } from './ShareDialogHost.tsx';
 import { StageContent, useStageView } from './StageContent.tsx';
 import { ScenarioPanel } from './sidebar/ScenarioPanel.tsx';
@@ -217,6 +218,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
   );
   const phoneControls = (
     <>
+      {showsRun && <Readout hasStatus figure="headline" hasLines />}
       {canAct && !panelHasActions && (showsRun || (!isInLesson && !isCovered)) && (
         <div className={styles.actions}>
           <ActionRow place="bottom" />
@@ -272,6 +274,15 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
             </div>
           )}
 
+          {hasPainted && !isPhone && !isGame && (
+            <div className={styles.sweep}>
+              <Readout
+                hasStatus={!wall.isPlain}
+                figure={hasDesk ? 'meters' : secondSession ? 'none' : 'headline'}
+                hasLines
+              />
+            </div>
+          )}
           {!isPhone && pane}
           {hasDesk ? (
             <DeskPanel

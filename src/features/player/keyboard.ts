@@ -1,5 +1,8 @@
 import type { Session } from '../../playback/session.ts';
+import { usePositionStore } from '../../state/positionStore.ts';
 import { askAboutStatus } from '../desk/askAboutStatus.ts';
+import { isRunUndecided, readStatus } from '../desk/status.ts';
+import { usePanelStore } from '../lessons/sidebarStore.ts';
 import { tapNthNode } from '../panels/actions.ts';
 import { isEditingRemark } from '../panels/remarkStore.ts';
 import { matchShortcut } from '../panels/shortcuts.ts';
@@ -47,16 +50,21 @@ export function handleShortcut(
     return;
   }
   if (id === 'kill' ? commands.isGame : commands.isTimed) return;
-  if (id === 'why') {
-    // Under the desk, an old violation is no reason to ask.
-    const { hasDesk, selection } = session.getState();
-    if (hasDesk && askAboutStatus(session)) return;
-    const side = getSelectedSession(session);
-    const about = hasDesk && selection === undefined ? undefined : getDefaultWhySubject(side);
-    if (about === undefined) session.setState({ notice: NOTHING_TO_EXPLAIN });
-    else askWhy(side, about);
-    return;
-  }
+  if (id === 'why') return askWhyByKey(session);
   if (runTransportShortcut(session, id)) return;
   if (id === 'share' || id === 'qr' || id === 'drawer' || id === 'fullscreen' || id === 'nextView') commands[id]();
+}
+
+/** Asks what the status line's *Why?* asks, or else about the selection. */
+function askWhyByKey(session: Session): void {
+  const side = getSelectedSession(session);
+  const phase = usePositionStore.getState().shown?.phase;
+  const status = readStatus(side, isRunUndecided(session.getState(), phase, usePanelStore.getState().isStepVariant));
+  // A harm can last for the rest of the run, and this key is the only way to ask about a job that isn't lost.
+  const { hasDesk, selection } = side.getState();
+  const isStatusFirst = selection === undefined || (hasDesk && status.kind === 'alarm');
+  if (isStatusFirst && askAboutStatus(side, status)) return;
+  const about = getDefaultWhySubject(side);
+  if (about === undefined) session.setState({ notice: NOTHING_TO_EXPLAIN });
+  else askWhy(side, about);
 }

@@ -13,7 +13,7 @@ const Game = lazyComponent<GameProps>('the game', () => import('../game/Game.tsx
 export function ExploreMode({ hasPlayButton }: { readonly hasPlayButton: boolean }) {
   return (
     <ControlsRow>
-      <Transport playButton={hasPlayButton ? 'quiet' : 'none'} />
+      <Transport variant={hasPlayButton ? 'full' : 'track'} />
     </ControlsRow>
   );
 }

@@ -2,9 +2,12 @@ import { act, fireEvent, renderHook, screen, within } from '@testing-library/rea
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
+import { getSwitchCommands } from '../../../src/features/panels/deskSwitches.ts';
 import { Bands } from '../../../src/features/panels/Transport/Bands.tsx';
 import { Transport } from '../../../src/features/panels/Transport/index.ts';
+import { runTransportShortcut } from '../../../src/features/panels/transportKeys.ts';
 import { closeWhy, useWhyQuery } from '../../../src/features/panels/whyStore.ts';
+import { openSandbox } from '../desk/support/deskPlayer.ts';
 import { createTestSession, renderWithSession } from './testSession.tsx';
 
 const SECOND = 1_000_000;
@@ -54,12 +57,12 @@ describe('Transport', () => {
   it('steps by events, forward and back to the same moment', async () => {
     const session = createTestSession('naive');
     renderWithSession(session, <Transport />);
-    for (let n = 0; n < 6; n++) await userEvent.click(button('Next event'));
+    for (let n = 0; n < 6; n++) await userEvent.click((await openMenuItem(/^Next event/))!);
     const { viewMicros, frame } = session.getState();
     expect(frame.eventCount).toBe(6);
-    await userEvent.click(button('Previous event'));
+    await userEvent.click((await openMenuItem(/^Previous event/))!);
     expect(session.getState().frame.eventCount).toBe(5);
-    await userEvent.click(button('Next event'));
+    await userEvent.click((await openMenuItem(/^Next event/))!);
     expect(session.getState().viewMicros).toBe(viewMicros);
   });
 
@@ -107,11 +110,55 @@ describe('Transport', () => {
     const session = createTestSession('naive');
     renderWithSession(session, <Transport />);
     await userEvent.click(button(/^Time and speed/));
-    const slower = await screen.findByRole('menuitemradio', { name: '20× slower' });
-    expect(slower).toHaveAccessibleDescription('1 s here = 50 ms');
+    const slower = await screen.findByRole('menuitemradio', { name: '10× slower' });
+    expect(slower).toHaveAccessibleDescription('1 s here = 100 ms');
     await userEvent.click(slower);
-    expect(session.getState().speed).toBe(0.05);
-    expect(button(/^Time and speed/)).toHaveTextContent('20× slower');
+    expect(session.getState().speed).toBe(0.1);
+    expect(button(/^Time and speed/)).toHaveTextContent('10× slower');
+  });
+
+  it('offers Auto and five speeds around the scenario’s own, and the keys reach those and the limits', async () => {
+    const session = createTestSession('naive', { speed: 0.25 });
+    renderWithSession(session, <Transport />);
+    await userEvent.click(button(/^Time and speed/));
+    const names = ['Auto', '40× slower', '8× slower', '4× slower', '2× slower', '2.5× faster'];
+    expect(await screen.findAllByRole('menuitemradio')).toEqual(
+      names.map((name) => screen.getByRole('menuitemradio', { name })),
+    );
+    act(() => session.getState().setSpeed(1_000));
+    const reached = Array.from({ length: 20 }, () => {
+      act(() => void runTransportShortcut(session, 'slower'));
+      return session.getState().speed;
+    });
+    expect(reached).toEqual(expect.arrayContaining([500, 2.5, 0.5, 0.25, 0.125, 0.025, 0.01]));
+  });
+
+  it.each([
+    ['a scenario, paused', () => createTestSession('naive'), false],
+    ['a playground, playing', () => openSandbox('work-queue', 0).session, true],
+  ])('Start again reopens %s, and Undo brings the changes back', async (_, create, playing) => {
+    const session = create();
+    const { scenario, viewMicros, seek, perform } = session.getState();
+    seek(viewMicros + SECOND);
+    perform({ do: 'crash', target: 'worker-2' });
+    const changed = session.getState().scenario;
+    renderWithSession(session, <Transport />);
+    await userEvent.click(button('Start again'));
+    expect(session.getState()).toMatchObject({ viewMicros, playing, scenario: { script: scenario.script } });
+    await userEvent.click(button('Undo'));
+    expect(session.getState().scenario).toBe(changed);
+  });
+
+  it('names the user’s actions where they fit, and a switch by its label', () => {
+    const player = openSandbox('work-queue');
+    const [slider] = player.desk.sliders;
+    player.slide(slider!.id, 0.2).wait(1).slide(slider!.id, 0.5).wait(20);
+    player.perform(...getSwitchCommands(player.desk.switches[0]!, true));
+    renderWithSession(player.session, <Transport />);
+    expect(screen.getAllByText(/^(Failure rate|Retries).*: /).map((label) => label.textContent)).toEqual([
+      'Failure rate: 50%',
+      `${player.desk.switches[0]!.label}: on`,
+    ]);
   });
 
   it('starts with Auto, says when it slows down, and offers it again after another speed', async () => {

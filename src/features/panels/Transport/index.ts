@@ -1,1 +1,1 @@
-export { Transport } from './Transport.tsx';
+export { PlayButton, Transport, UndoButton } from './Transport.tsx';

@@ -2,7 +2,6 @@ import { type ReactNode, useId } from 'react';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { Button, ChevronLeftIcon, cx } from '../../../ui/index.ts';
 import { BreakButtons, BreakSliders, FixSwitches } from '../../desk/Controls.tsx';
-import { Meters } from '../../desk/Meters.tsx';
 import { PanelBoundary } from '../../panels/PanelBoundary.tsx';
 import { useSession } from '../../panels/useSession.ts';
 import styles from './DeskPanel.module.css';
@@ -62,17 +61,14 @@ export function DeskPanel({ isPhone, cover, isCovered, onUncover, pane, transpor
 
 function WideDesk() {
   return (
-    <>
-      <div className={styles.groups}>
-        <Group title="Break it" buttons={<BreakButtons />}>
-          <BreakSliders />
-        </Group>
-        <Group title="Fix it">
-          <FixSwitches />
-        </Group>
-      </div>
-      <Meters />
-    </>
+    <div className={styles.groups}>
+      <Group title="Break it" buttons={<BreakButtons />}>
+        <BreakSliders />
+      </Group>
+      <Group title="Fix it">
+        <FixSwitches />
+      </Group>
+    </div>
   );
 }
 

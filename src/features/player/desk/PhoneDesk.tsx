@@ -2,12 +2,12 @@ import { type CSSProperties, type KeyboardEvent, type ReactNode, useId, useState
 import { useFollowing } from '../../../state/liveSession.ts';
 import { IconButton, PauseIcon, PlayIcon } from '../../../ui/index.ts';
 import { BreakButtons, BreakSliders, FixSwitches } from '../../desk/Controls.tsx';
-import { Dare, DareList, useHasDares, useHasUsedTool, useToolInstruction } from '../../desk/Hint.tsx';
-import { Meters } from '../../desk/Meters.tsx';
+import { Dare, DareList, useHasDares } from '../../desk/Hint.tsx';
 import { Tools, UndoButton } from '../../desk/Tools.tsx';
 import { useDesk } from '../../desk/useDesk.ts';
 import { togglePlayback } from '../../panels/togglePlayback.ts';
 import { useIsPlaying, useSessionStore } from '../../panels/useSession.ts';
+import { Readout } from '../readout/Readout.tsx';
 import styles from './PhoneDesk.module.css';
 
 const TAB_LABELS = { break: 'Break it', fix: 'Fix it', try: 'Try' };
@@ -21,16 +21,14 @@ type PhoneDeskProps = { readonly transport: ReactNode; readonly listsDares: bool
 export function PhoneDesk({ transport, listsDares }: PhoneDeskProps) {
   const session = useSessionStore();
   const { sliders, switches } = useDesk();
-  const { isFollowing, canAct } = useFollowing();
+  const { isFollowing } = useFollowing();
   const isPlaying = useIsPlaying();
-  const instruction = useToolInstruction();
-  const hasUsedTool = useHasUsedTool();
   const showsTimeline = !isPlaying && !isFollowing;
   // Every tab has the height of the fullest, so that the picture keeps its size. The buttons share one cell.
   const rows = Math.ceil(Math.max(sliders.length + 1, switches.length) / COLUMNS);
   return (
     <>
-      <Meters isCompact hint={!hasUsedTool && canAct && <strong>{`${instruction}.`}</strong>} />
+      <Readout hasStatus figure="meters" hasLines={!showsTimeline} />
       <div className={styles.middle} style={{ '--rows': rows } as CSSProperties}>
         <Tabs isHidden={showsTimeline} listsDares={listsDares} />
         {showsTimeline && (

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import type { AnswerOption, Scenario } from '../../../simulation/scenarios/types.ts';
 import { BetResult } from './BetResult.tsx';
-import { CurrentHarms } from './CurrentHarms.tsx';
 import { KeepPlayingLink } from './KeepPlayingLink.tsx';
 import styles from './text.module.css';
 import { Badge, QuestionLinks, useViolations } from './verdictParts.tsx';
@@ -53,13 +52,9 @@ export function PlainVerdict({ answered, isChanged, bet, after, links }: PlainVe
         </>
       )}
       {after && <div className={styles.prose}>{after}</div>}
-      <CurrentHarms
-        fallback={
-          <div className={styles.links}>
-            <QuestionLinks />
-          </div>
-        }
-      />
+      <div className={styles.links}>
+        <QuestionLinks />
+      </div>
       <div className={styles.links}>
         <KeepPlayingLink />
         {links}

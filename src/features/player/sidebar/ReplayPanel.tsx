@@ -6,11 +6,11 @@ import { getPageAddress } from '../../../failures/pageId.ts';
 import { type JsonObject, sortedJson } from '../../../simulation/scenarios/json.ts';
 import { useReplayOrigin } from '../../../state/replayOrigin.ts';
 import { to } from '../../../state/route.ts';
+import { hasBegun } from '../../../state/runProgress.ts';
 import { cx } from '../../../ui/index.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/sidebarStore.ts';
 import { useStepEvidence } from '../../panels/evidenceStore.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
-import { CurrentHarmRow, CurrentHarms } from './CurrentHarms.tsx';
 import { KeepPlayingLink } from './KeepPlayingLink.tsx';
 import { PanelRecipe } from './PanelRecipe.tsx';
 import styles from './text.module.css';
@@ -43,6 +43,7 @@ function useBackAction(finding: JsonObject | undefined): PanelAction {
 export function ReplayPanel({ kind, watchAgain, onPhase }: ReplayPanelProps) {
   const session = useSessionStore();
   const { title, watch, finding } = useSession((state) => state.opened);
+  const isStarted = useSession(hasBegun);
   const run = useRunPhase('bet');
   const phase = run.phase === 'verdict' ? 'verdict' : 'run';
   const reportPhase = useEffectEvent(onPhase);
@@ -61,14 +62,13 @@ export function ReplayPanel({ kind, watchAgain, onPhase }: ReplayPanelProps) {
     back: phase === 'run' ? backAction : watchAgain,
   });
 
-  if (stage.showsTimeline)
-    return <CurrentHarmRow fallback={<p className={cx(styles.muted, styles.overTimeline)}>{title}</p>} />;
+  if (stage.showsTimeline) return <p className={cx(styles.muted, styles.overTimeline)}>{title}</p>;
   if (verdict === undefined)
     return (
       <>
         <h2 className={styles.question}>{title}</h2>
-        <p className={styles.prose}>{watch}</p>
-        <CurrentHarms fallback={null} />
+        {/* A replay has no bet, so the status line has the hint only until the start. */}
+        {isStarted && <p className={styles.prose}>{watch}</p>}
       </>
     );
   const { hasFailed, failure, text } = verdict;

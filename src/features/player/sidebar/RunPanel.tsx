@@ -8,12 +8,12 @@ import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
 import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/sidebarStore.ts';
+import { useIsPlainWall } from '../../lessons/wallContext.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { useIsProjected } from '../useIsProjected.ts';
 import { Bet } from './Bet.tsx';
-import { CurrentHarmRow, CurrentHarms } from './CurrentHarms.tsx';
 import { PanelLink } from './PanelLink.tsx';
 import { PlainVerdict } from './PlainVerdict.tsx';
 import styles from './text.module.css';
@@ -60,6 +60,7 @@ export function RunPanel(props: RunPanelProps) {
   const { resumeGame, isGameShown } = useNavigationContext();
   const isPhone = useIsPhone();
   const isProjected = useIsProjected();
+  const isPlainWall = useIsPlainWall();
   const opened = useSession((state) => state.opened);
   const scenario = useSession((state) => state.scenario);
   const hasPicture = useSession((state) => getShownView(state) === 'picture');
@@ -132,11 +133,7 @@ export function RunPanel(props: RunPanelProps) {
   };
   function getContent(): ReactNode {
     if (showsTimeline)
-      return (
-        <CurrentHarmRow
-          fallback={<p className={cx(styles.muted, styles.overTimeline)}>{isBetValid ? opened.question : title}</p>}
-        />
-      );
+      return <p className={cx(styles.muted, styles.overTimeline)}>{isBetValid ? opened.question : title}</p>;
     switch (phase) {
       case 'read':
         return (
@@ -168,9 +165,8 @@ export function RunPanel(props: RunPanelProps) {
           <>
             <h2 className={styles.question}>{isBetValid ? opened.question : title}</h2>
             {isBetValid && live?.role === 'presenter' && <live.Bets answers={opened.answers ?? []} />}
-            <CurrentHarms
-              fallback={hasPicture && !isGame && scenario.watch && <p className={styles.prose}>{scenario.watch}</p>}
-            />
+            {/* Elsewhere, the status line has the hint. */}
+            {isPlainWall && hasPicture && !isGame && scenario.watch && <p className={styles.prose}>{scenario.watch}</p>}
             {!isBetValid && reading && <div className={styles.prose}>{reading}</div>}
             {chosen && !isGame && (
               <p className={styles.muted}>

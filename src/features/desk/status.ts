@@ -1,0 +1,59 @@
+import type { Phase } from '../../curriculum/step.ts';
+import type { Session } from '../../playback/session.ts';
+import type { SessionState } from '../../playback/types.ts';
+import { isOnCall } from '../../simulation/scenarios/onCall.ts';
+import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
+import { hasBet } from '../../state/bets.ts';
+import { isRound } from '../../state/gameRound.ts';
+import { hasBegun } from '../../state/runProgress.ts';
+import { isChangedRun } from '../../state/scenarioChanges.ts';
+import { lazyModule } from '../../ui/index.ts';
+import { worldLoaders } from '../../worlds/registry/loaders.ts';
+import type { CurrentHarm } from '../panels/currentHarms.ts';
+import type { DeskStatus } from './meters.ts';
+import { getDeskReading } from './useDeskReading.ts';
+
+export type Status =
+  /** Naming the harm, or its absence, could give away an answer. */
+  | { readonly kind: 'undecided' }
+  /** Not known until a long seek has ended, or the harm rules have loaded. */
+  | { readonly kind: 'seeking' | 'loading' }
+  | ({ readonly kind: 'alarm' } & DeskStatus)
+  | ({ readonly kind: 'harm' } & CurrentHarm)
+  | { readonly kind: 'calm' };
+
+/** Each world's harm rules, by world id. The first picture doesn't need them. */
+export const harmFinders = new Map(
+  Object.entries(worldLoaders).map(([worldId, { outcome }]) => [
+    worldId,
+    lazyModule(async () => {
+      const [{ harmRules }, { findCurrentHarms }] = await Promise.all([outcome(), import('../panels/currentHarms.ts')]);
+      return (session: Session) => findCurrentHarms(session, harmRules);
+    }),
+  ]),
+);
+
+/** Whether a run has yet to start, or its bet, round, goal or choice has yet to reach the guide's verdict. */
+export function isRunUndecided(state: SessionState, phase: Phase | undefined, isGoalOrChoice = false): boolean {
+  const { hasDesk, opened, scenario } = state;
+  if (hasDesk) return false;
+  if (!hasBegun(state)) return true;
+  return phase !== 'verdict' && (isGoalOrChoice || isRound(opened) || isOnCall(opened) || hasBet(opened, scenario));
+}
+
+/** The status of one side at its playhead. The alarms know what has just happened, and the harm rules what has lasted. */
+export function readStatus(side: Session, isUndecided: boolean): Status {
+  const state = side.getState();
+  if (isUndecided) return { kind: 'undecided' };
+  if (state.pendingSeekMicros !== undefined) return { kind: 'seeking' };
+  const { status } = getDeskReading(side);
+  if (status !== undefined) return { kind: 'alarm', ...status };
+  const findHarms = harmFinders.get(state.world.id)?.get();
+  if (findHarms === undefined) return { kind: isUntouchedPlayground(state) ? 'calm' : 'loading' };
+  const [worst] = findHarms(side);
+  return worst === undefined ? { kind: 'calm' } : { kind: 'harm', ...worst };
+}
+
+/** Playgrounds are built to be healthy, so the first visit needn't fetch the harm rules to say so. */
+const isUntouchedPlayground = ({ opened, scenario }: SessionState): boolean =>
+  isSandbox(scenario) && scenario.script.length === 0 && !isChangedRun(opened, scenario);

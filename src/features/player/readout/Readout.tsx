@@ -1,0 +1,39 @@
+import { memo } from 'react';
+import { hasBegun } from '../../../state/runProgress.ts';
+import { cx, useIsPhone } from '../../../ui/index.ts';
+import { Meters } from '../../desk/Meters.tsx';
+import { useHeadline, useSession } from '../../panels/useSession.ts';
+import styles from './Readout.module.css';
+import { StatusLine } from './StatusLine.tsx';
+
+type ReadoutProps = {
+  readonly hasStatus: boolean;
+  readonly figure: 'meters' | 'headline' | 'none';
+  /** False if a phone's meters give the room of their sparklines to the timeline. */
+  readonly hasLines: boolean;
+};
+
+/** The status line, and the meters or the headline. Its height doesn't depend on what they say. */
+export const Readout = memo(function Readout({ hasStatus, figure, hasLines }: ReadoutProps) {
+  if (!hasStatus && figure === 'none') return null;
+  return (
+    <section
+      className={cx(styles.readout, figure === 'meters' && styles.withMeters, !hasLines && styles.withoutLines)}
+      aria-label="How it is doing"
+    >
+      {hasStatus && <StatusLine />}
+      {figure === 'meters' && <Meters hasLines={hasLines} />}
+      {figure === 'headline' && <Headline />}
+    </section>
+  );
+});
+
+function Headline() {
+  // "0 jobs lost" would give away what the bet is about.
+  const isQuestionOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
+  const headline = useHeadline(useIsPhone());
+  return !isQuestionOpen && <p className={styles.headline}>{withNonBreakingSpaces(headline)}</p>;
+}
+
+/** Joins each number to the following word. */
+const withNonBreakingSpaces = (text: string): string => text.replace(/(\d) (?=[a-z])/g, '$1\u00a0');

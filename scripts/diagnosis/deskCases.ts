@@ -1,7 +1,7 @@
 import { getButtons, readSlider } from '../../src/features/desk/controls.ts';
 import { createDeskReader, type DeskStatus } from '../../src/features/desk/meters.ts';
 import { getSwitchCommands, readSwitch } from '../../src/features/panels/deskSwitches.ts';
-import { SLOW_FACTOR } from '../../src/features/panels/NodeMenu/nodeActions.ts';
+import { SLOW_FACTOR } from '../../src/features/panels/tools.ts';
 import { createSession, type Session } from '../../src/playback/session.ts';
 import { draw } from '../../src/simulation/kernel/random.ts';
 import type { Command, WorldView } from '../../src/simulation/kernel/types.ts';

@@ -83,6 +83,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
         },
         {
           ...NO_STOP,
+          openCount: core.state.openCount + 1,
           playing: false,
           ...core.getDefaultSpeedState(),
           baseline: [],
@@ -112,7 +113,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
       const selection = core.state.stageView === 'picture' ? undefined : core.state.selection;
       core.seek(
         { toMicros: recording.clamp(micros) },
-        { baseline, selection, previousRun: undefined, notice: undefined },
+        { openCount: core.state.openCount + 1, baseline, selection, previousRun: undefined, notice: undefined },
       );
     },
 

@@ -53,6 +53,7 @@ export class SessionCore {
       playing: false,
       pausesAtPresetStops: true,
       keepsScript: false,
+      openCount: 0,
       ...this.getDefaultSpeedState(),
       slowMotion: undefined,
       baseline: [],

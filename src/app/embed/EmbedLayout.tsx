@@ -7,6 +7,7 @@ import { bottomRowRef } from '../../features/panels/overlayRows.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import type { SceneController } from '../../features/panels/Stage/index.ts';
 import { Transport } from '../../features/panels/Transport/index.ts';
+import { useToolReset } from '../../features/panels/toolStore.ts';
 import { useSecondSession } from '../../features/panels/useSecondSession.ts';
 import { useSession } from '../../features/panels/useSession.ts';
 import { useWhyQuery } from '../../features/panels/whyStore.ts';
@@ -74,6 +75,7 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
 
   useKeyboardShortcuts(session, NO_OP_COMMANDS);
   useResumeAfterAnswer(session);
+  useToolReset(session, false);
 
   const { theme, ui } = link.view;
   const onOpen = useCallback(

@@ -2,6 +2,7 @@ import { type CSSProperties, type MouseEvent, useEffect, useRef, useState } from
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { type SceneController, Stage } from '../../features/panels/Stage/index.ts';
+import { CanInjectFaultsContext } from '../../features/panels/toolStore.ts';
 import { SessionContext } from '../../features/panels/useSession.ts';
 import { useFontScale } from '../../features/player/useFontScale.ts';
 import { createPlayer } from '../../playback/player.ts';
@@ -82,7 +83,9 @@ export function LiveCluster({ isRunning, killRequest, onKill, onStatus }: LiveCl
     >
       <div className={styles.live} style={{ '--unit': fontScale } as CSSProperties} inert>
         <SessionContext value={session}>
-          <Stage insets={HERO_INSETS} onController={setController} />
+          <CanInjectFaultsContext value={false}>
+            <Stage insets={HERO_INSETS} onController={setController} />
+          </CanInjectFaultsContext>
         </SessionContext>
       </div>
     </div>

@@ -13,6 +13,7 @@ const PURPOSES: { readonly [tool in Tool]: string } = {
   kill: 'to kill it',
   freeze: 'to freeze it',
   slow: 'to slow it down',
+  cut: 'to cut its links',
   inspect: 'to see its state machine',
 };
 

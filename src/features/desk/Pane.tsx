@@ -2,6 +2,7 @@ import type { Address, ProcessView } from '../../simulation/kernel/types.ts';
 import { getMachineProcess, hasStatechart } from '../../simulation/machines/machineProcess.ts';
 import { withDisplayNames } from '../../simulation/scenarios/names.ts';
 import { useFollowing } from '../../state/liveSession.ts';
+import { getShownView } from '../../state/offeredViews.ts';
 import {
   BoltIcon,
   Button,
@@ -14,9 +15,12 @@ import {
 } from '../../ui/index.ts';
 import { sumBy } from '../../utils/math.ts';
 import { capitalize } from '../../utils/text.ts';
+import { performAtPlayhead } from '../panels/actions.ts';
 import { secondaryViews } from '../panels/lazyViews.ts';
 import { PanelBoundary } from '../panels/PanelBoundary.tsx';
 import { QueueList, useQueueContents } from '../panels/parts/QueueList.tsx';
+import { closeStageMenu, openStageMenu, useStageMenu } from '../panels/Stage/menuStore.ts';
+import { useCanInjectFaults } from '../panels/toolStore.ts';
 import { useFrame, useSession, useSessionStore } from '../panels/useSession.ts';
 import styles from './Pane.module.css';
 
@@ -24,8 +28,8 @@ const StatesColumn = lazyExport('the state machine', secondaryViews, (views) => 
 
 /** The process that the pane shows: the selected one, beside the picture. */
 export const usePaneAddress = (): Address | undefined =>
-  useSession(({ hasDesk, selection, stageView }) =>
-    hasDesk && stageView === 'picture' && selection?.kind === 'address' ? selection.id : undefined,
+  useSession((state) =>
+    state.selection?.kind === 'address' && getShownView(state) === 'picture' ? state.selection.id : undefined,
   );
 
 type PaneProps = {
@@ -47,6 +51,7 @@ export function Pane({ address, className }: PaneProps) {
       <header className={styles.head}>
         <h2>{title}</h2>
         <span>{contents && sumBy(contents, ({ count }) => count)}</span>
+        {process && <MoreButton address={address} />}
         <IconButton label="Close" size="small" icon={<CloseIcon />} onClick={close} />
       </header>
       <PanelBoundary name="the pane">
@@ -81,7 +86,7 @@ function Machine({ process }: { readonly process: ProcessView | undefined }) {
 /** A click on a queue opens its list, so the list has the Kill button. */
 function KillButton({ process, name }: { readonly process: ProcessView; readonly name: string }) {
   const session = useSessionStore();
-  const { canAct } = useFollowing();
+  if (!useCanInjectFaults()) return null;
   const isCrashed = process.status === 'crashed';
   return (
     <Button
@@ -89,10 +94,29 @@ function KillButton({ process, name }: { readonly process: ProcessView; readonly
       kind={isCrashed ? 'quiet' : 'danger'}
       className={styles.kill}
       icon={isCrashed ? <RestartProcessIcon /> : <BoltIcon />}
-      disabled={!canAct}
-      onClick={() => session.getState().perform({ do: isCrashed ? 'restart' : 'crash', target: process.address })}
+      onClick={() => performAtPlayhead(session, { do: isCrashed ? 'restart' : 'crash', target: process.address })}
     >
       {`${isCrashed ? 'Restart' : 'Kill'} ${name}`}
+    </Button>
+  );
+}
+
+/** Opens the process's context menu, for those who don't try a right click or a long press. */
+function MoreButton({ address }: { readonly address: Address }) {
+  const session = useSessionStore();
+  const { isFollowing } = useFollowing();
+  const isOpen = useStageMenu(session)?.anchor instanceof HTMLButtonElement;
+  const label = useCanInjectFaults() ? 'More faults' : 'More';
+  const open = (anchor: Element) =>
+    openStageMenu({ session, anchor, target: { kind: 'process', address } }, isFollowing);
+  return (
+    <Button
+      size="small"
+      aria-haspopup="menu"
+      aria-expanded={isOpen}
+      onClick={(event) => (isOpen ? closeStageMenu() : open(event.currentTarget))}
+    >
+      {label}
     </Button>
   );
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useFollowing } from '../../state/liveSession.ts';
-import { BoltIcon, IconButton, InfoIcon, PauseProcessIcon, Segmented, SlowIcon } from '../../ui/index.ts';
+import { BoltIcon, IconButton, InfoIcon, PauseProcessIcon, ScissorsIcon, Segmented, SlowIcon } from '../../ui/index.ts';
 import { RedoIcon, UndoIcon } from '../panels/actionIcons.tsx';
 import { setTool, useTool } from '../panels/toolStore.ts';
 import type { Tool } from '../panels/tools.ts';
@@ -11,6 +11,7 @@ const TOOLS: readonly { readonly value: Tool; readonly label: string; readonly i
   { value: 'kill', label: 'Kill', icon: <BoltIcon /> },
   { value: 'freeze', label: 'Freeze', icon: <PauseProcessIcon /> },
   { value: 'slow', label: 'Slow', icon: <SlowIcon /> },
+  { value: 'cut', label: 'Cut', icon: <ScissorsIcon /> },
   { value: 'inspect', label: 'Inspect', icon: <InfoIcon /> },
 ];
 

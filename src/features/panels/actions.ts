@@ -12,11 +12,11 @@ export function performAndPlay(session: Session, command: Command): void {
   session.getState().perform(command);
 }
 
-/** Performs a command at the playhead, for menus. A paused run stays paused; a finished one is extended. */
-export function performAtPlayhead(session: Session, command: Command): void {
+/** Performs commands at the playhead, for menus. A paused run stays paused; a finished one is extended. */
+export function performAtPlayhead(session: Session, ...commands: Command[]): void {
   const { viewMicros, untilMicros, extendRun } = session.getState();
   if (viewMicros >= untilMicros) extendRun();
-  session.getState().perform(command);
+  session.getState().performAll(commands);
 }
 
 /** Call this before performing an action, because `play()` clears the session's notice. */
@@ -42,7 +42,7 @@ function getTapCommands(session: Session, address: Address): readonly Command[] 
 /** Whether tapping this node steers the run. */
 export const canTap = (session: Session, address: Address): boolean => getTapCommands(session, address) !== undefined;
 
-/** Performs the commands for a tap on this node. Returns false if there are none, and the node's menu should open. */
+/** Performs the commands for a tap on this node. Returns false if there are none. */
 export function tapNode(session: Session, address: Address): boolean {
   const commands = getTapCommands(session, address);
   for (const command of commands ?? []) session.getState().perform(command, TAP_MICROS);
@@ -63,9 +63,14 @@ export function performStageAction(session: Session, action: PressAction): boole
   return command !== undefined;
 }
 
-/** Performs the action whose button carries this key, whether or not the stage shows that button. */
-export function performKeyAction(session: Session, key: NonNullable<PressAction['key']>): void {
-  const found = session.getState().world.actions.find((action) => action.kind === 'press' && action.key === key);
+/** Performs the action whose button carries this key. A mode without tools allows it only if the run asks for it. */
+export function performKeyAction(session: Session, key: NonNullable<PressAction['key']>, canInjectFaults = true): void {
+  const state = session.getState();
+  const { world, opened } = state;
+  const requested = opened.question === undefined ? getStageActions(world, opened) : [findAwaitedAction(state)];
+  const found = (canInjectFaults ? world.actions : requested).find(
+    (action) => action?.kind === 'press' && action.key === key,
+  );
   if (found?.kind === 'press') performStageAction(session, found);
 }
 

@@ -1,13 +1,16 @@
-import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { findBlockingRule } from '../../simulation/kernel/network.ts';
 import type { Address, Command, Rule } from '../../simulation/kernel/types.ts';
-import { getDesk } from '../../state/worldModules.ts';
-import { SLOW_FACTOR } from './NodeMenu/nodeActions.ts';
+import { getJobNoun } from '../../simulation/scenarios/names.ts';
+import { findDesk } from '../../state/worldModules.ts';
 
-/* What the desk's tools do to the processes and links in the picture. */
+/* What the tools do to the processes and links in the picture. */
 
-export type Tool = 'kill' | 'freeze' | 'slow' | 'inspect';
+export type Tool = 'kill' | 'freeze' | 'slow' | 'cut' | 'inspect';
+
+export const SLOW_FACTOR = 4;
+
+type RunState = Pick<SessionState, 'world' | 'frame'>;
 
 export type ToolEffect = {
   /** It goes before the target's name: "Restart". */
@@ -18,19 +21,22 @@ export type ToolEffect = {
 
 /** Undefined if the tool doesn't apply to the process. */
 export function getToolEffect(
-  tool: Tool,
-  { world, frame }: Pick<SessionState, 'world' | 'frame'>,
+  tool: Exclude<Tool, 'cut'>,
+  { world, frame }: RunState,
   target: Address,
 ): ToolEffect | undefined {
   const process = frame.view.process(target);
   if (process === undefined) return undefined;
   const { status, kind, slowFactor } = process;
-  const { externalKinds, queues } = getDesk(world.id);
+  const { externalKinds, queues } = findDesk(world.id) ?? {};
   if (tool !== 'inspect' && status === 'crashed') return { verb: 'Restart', command: { do: 'restart', target } };
   if (tool !== 'inspect' && status === 'paused') return { verb: 'Resume', command: { do: 'resume', target } };
   if (queues?.kinds.includes(kind)) return { verb: 'Open' };
   if (tool === 'inspect') return { verb: 'Inspect' };
-  if (externalKinds.includes(kind)) return undefined;
+  if (externalKinds?.includes(kind)) {
+    const command = findSubmitCommand({ world, frame }, target);
+    return command && { verb: `Send a ${getJobNoun(world)}`, command };
+  }
   if (tool === 'kill') return { verb: 'Kill', command: { do: 'crash', target } };
   if (tool === 'freeze') return { verb: 'Freeze', command: { do: 'pause', target } };
   return slowFactor === 1
@@ -38,13 +44,33 @@ export function getToolEffect(
     : { verb: 'Speed up', command: { do: 'slow', target, factor: 1 } };
 }
 
-/** Returns false if the tool doesn't apply to the process. */
-export function applyTool(session: Session, tool: Tool, address: Address): boolean {
-  const state = session.getState();
-  const effect = getToolEffect(tool, state, address);
-  if (effect?.command !== undefined) state.perform(effect.command);
-  else if (effect !== undefined) state.select({ kind: 'address', id: address });
-  return effect !== undefined;
+/** The command that makes this very client send a job. In most worlds, only the first running client can be asked to. */
+function findSubmitCommand({ world, frame }: RunState, client: Address): Command | undefined {
+  const candidates: readonly Command[] = [{ do: 'submit' }, { do: 'submit', client }];
+  return candidates.find((command) => {
+    const outcome = world.kernel.perform(command, frame.view, () => 0);
+    return 'deliver' in outcome && outcome.deliver[0]?.to === client;
+  });
+}
+
+/** Cuts whatever is still open between a process and its peers. If nothing is, restores all of its links. */
+export function getIsolationCommands(
+  rules: readonly Rule[],
+  address: Address,
+  peers: readonly Address[],
+): readonly Command[] {
+  const cuts = peers.flatMap((peer): Command[] => {
+    const directions = [
+      { from: address, to: peer },
+      { from: peer, to: address },
+    ];
+    const open = directions.filter(({ from, to }) => findBlockingRule(rules, from, to) === undefined);
+    return open.length === 0 ? [] : [{ do: 'cut', ...open[0], ...(open.length === 1 && { bothWays: false }) }];
+  });
+  if (cuts.length > 0) return cuts;
+  // One partition blocks several links, but can be healed only once.
+  const restores = peers.flatMap((peer) => getRestoreCommands(rules, address, peer));
+  return [...new Map(restores.map((command) => [JSON.stringify(command), command])).values()];
 }
 
 /** The commands that let messages pass between two processes again, in both directions. */

@@ -6,14 +6,14 @@ import { nextSpeed } from './speeds.ts';
 import { SMALL_STEP_MICROS, togglePlayback } from './togglePlayback.ts';
 
 /** Runs a playback shortcut. Returns false if the shortcut is not one of them. */
-export function runTransportShortcut(session: Session, id: ShortcutId): boolean {
+export function runTransportShortcut(session: Session, id: ShortcutId, canInjectFaults = true): boolean {
   const state = session.getState();
   switch (id) {
     case 'playPause':
       togglePlayback(session);
       return true;
     case 'kill':
-      performKeyAction(session, 'K');
+      performKeyAction(session, 'K', canInjectFaults);
       return true;
     case 'stepForward':
       state.stepEvent(1);

@@ -34,6 +34,7 @@ import { type OpenDrawer, setOpenDrawer } from '../panels/drawerStore.ts';
 import { SideSwitch } from '../panels/parts/SideSwitch.tsx';
 import { closeRunAnalysis } from '../panels/RunAnalysis/runAnalysisQueries.ts';
 import { useRunAnalysisQuery } from '../panels/RunAnalysis/runAnalysisStore.ts';
+import { useToolReset } from '../panels/toolStore.ts';
 import { CanSwipeByTouchContext } from '../panels/touchSwipe.ts';
 import { useSecondSession, useSelectedSession } from '../panels/useSecondSession.ts';
 import { SessionContext, useSession } from '../panels/useSession.ts';
@@ -106,6 +107,7 @@ export function PlaygroundLayout({ session, link, lesson, siteMenu, urlContext }
   const isSheetOpen = isPhone && drawer !== undefined;
   const custom = usePlayedCustomLesson();
   const isInLesson = lesson !== undefined || custom !== undefined;
+  useToolReset(session, isInLesson);
   const { mode, dismiss, resume, deferGame } = useMode(isSheetOpen, isInLesson);
   const isGame = mode === 'game';
   const analysis = useRunAnalysisQuery();

@@ -35,6 +35,7 @@ export function handleShortcut(
   session: Session,
   commands: KeyboardCommands,
   singleKeys: boolean,
+  canInjectFaults = true,
 ): void {
   if (event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
   const id = matchShortcut(event, singleKeys);
@@ -51,7 +52,7 @@ export function handleShortcut(
   }
   if (id === 'kill' ? commands.isGame : commands.isTimed) return;
   if (id === 'why') return askWhyByKey(session);
-  if (runTransportShortcut(session, id)) return;
+  if (runTransportShortcut(session, id, canInjectFaults)) return;
   if (id === 'share' || id === 'qr' || id === 'drawer' || id === 'fullscreen' || id === 'nextView') commands[id]();
 }
 

@@ -1,8 +1,9 @@
-import { useEffect } from 'react';
+import { useContext, useEffect } from 'react';
 import type { Session } from '../../playback/session.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
 import { useHelpSection } from '../../ui/index.ts';
 import { shortcutHelp } from '../panels/shortcuts.ts';
+import { CanInjectFaultsContext } from '../panels/toolStore.ts';
 import { handleShortcut, type KeyboardCommands } from './keyboard.ts';
 
 const STORAGE_KEY = 'lockstep.singleKeys';
@@ -16,9 +17,11 @@ export const setSingleKeysEnabled = (isEnabled: boolean): boolean =>
 /** Binds the keyboard shortcuts to the window while the component is mounted. */
 export function useKeyboardShortcuts(session: Session, commands: KeyboardCommands): void {
   useHelpSection(shortcutHelp);
+  const canInjectFaults = useContext(CanInjectFaultsContext);
   useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => handleShortcut(event, session, commands, areSingleKeysEnabled());
+    const onKeyDown = (event: KeyboardEvent) =>
+      handleShortcut(event, session, commands, areSingleKeysEnabled(), canInjectFaults);
     window.addEventListener('keydown', onKeyDown);
     return () => window.removeEventListener('keydown', onKeyDown);
-  }, [session, commands]);
+  }, [session, commands, canInjectFaults]);
 }

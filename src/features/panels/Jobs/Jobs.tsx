@@ -3,6 +3,7 @@ import { getJobNoun, withDisplayNames } from '../../../simulation/scenarios/name
 import { Button, formatDuration, Panel } from '../../../ui/index.ts';
 import { AddressChip, ItemChip } from '../parts/ItemChip.tsx';
 import shared from '../parts/shared.module.css';
+import { useCanInjectFaults } from '../toolStore.ts';
 import { useFrame, useSession, useSessionStore } from '../useSession.ts';
 import styles from './Jobs.module.css';
 
@@ -76,6 +77,7 @@ function Job({ job, atMicros }: { readonly job: ListedJob; readonly atMicros: nu
 
 function ActionButton({ action: { label, command } }: { readonly action: JobAction }) {
   const session = useSessionStore();
+  if (!useCanInjectFaults()) return null;
   return (
     <Button size="small" onClick={() => session.getState().perform(command)}>
       {label}

@@ -20,6 +20,7 @@ import {
   StatesIcon,
   TrashIcon,
 } from '../../../ui/index.ts';
+import { useCanInjectFaults } from '../toolStore.ts';
 import { getNodeActions } from './nodeActions.ts';
 
 export type NodeMenuProps = {
@@ -79,7 +80,9 @@ export function NodeMenu({
   onFollow,
   onClose,
 }: NodeMenuProps) {
-  const items: (MenuItem | 'line')[] = getNodeActions(world, view, address).map((action) => ({
+  const canInjectFaults = useCanInjectFaults();
+  const actions = canInjectFaults ? getNodeActions(world, view, address) : [];
+  const items: (MenuItem | 'line')[] = actions.map((action) => ({
     id: JSON.stringify(action.command),
     label: action.label,
     sentence: action.sentence,
@@ -87,7 +90,7 @@ export function NodeMenu({
     danger: action.do === 'crash',
     onSelect: () => onAction(action.command),
   }));
-  if (onOpenLinks !== undefined) {
+  if (canInjectFaults && onOpenLinks !== undefined) {
     items.push({
       id: 'links',
       label: 'Cut the link to …',

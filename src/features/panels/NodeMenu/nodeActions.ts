@@ -1,6 +1,7 @@
 import type { Address, Command, ProcessView, WorldView } from '../../../simulation/kernel/types.ts';
 import { getCommands, hasEffect } from '../../../simulation/scenarios/commands.ts';
 import type { CommandDescription, World } from '../../../simulation/scenarios/types.ts';
+import { SLOW_FACTOR } from '../tools.ts';
 
 /** An item of a node's menu. */
 export type NodeAction = {
@@ -13,7 +14,6 @@ export type NodeAction = {
 /** Rare or cluster-wide commands, which are listed last. */
 const LISTED_LAST = ['terminate', 'hangDisk', 'freeDisk', 'elect', 'transfer', 'addServer', 'removeServer'];
 
-export const SLOW_FACTOR = 4;
 /** The rate of "Redrive slowly", in dead letters per second. */
 const REDRIVE_PER_SECOND = 1;
 

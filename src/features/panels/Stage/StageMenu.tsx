@@ -1,53 +1,66 @@
-import { useContext } from 'react';
-import type { Command } from '../../../simulation/kernel/types.ts';
+import { useContext, useEffect } from 'react';
+import { connects } from '../../../scene/cuts.ts';
+import type { Command, InFlight } from '../../../simulation/kernel/types.ts';
 import { getMachineProcess, hasStatechart } from '../../../simulation/machines/machineProcess.ts';
 import { getJobNoun, withDisplayNames, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
-import { type Anchor, CrossIcon, formatDuration, LinkIcon, Menu, type MenuItem, SlowIcon } from '../../../ui/index.ts';
+import type { World } from '../../../simulation/scenarios/types.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
+import {
+  ChevronRightIcon,
+  CrossIcon,
+  formatDuration,
+  HelpIcon,
+  LinkIcon,
+  Menu,
+  type MenuItem,
+  SlowIcon,
+} from '../../../ui/index.ts';
 import { performAtPlayhead } from '../actions.ts';
 import { setOpenDrawer } from '../drawerStore.ts';
 import { NodeMenu } from '../NodeMenu/NodeMenu.tsx';
-import { useFrame, useSessionStore } from '../useSession.ts';
+import { useCanInjectFaults } from '../toolStore.ts';
+import { getRestoreCommands } from '../tools.ts';
+import { useFrame } from '../useSession.ts';
 import { CanSwitchViewContext } from '../viewSwitching.ts';
 import { askWhy } from '../whyStore.ts';
+import { closeStageMenu, type MenuTarget, type OpenMenu, openStageMenu } from './menuStore.ts';
 import type { SceneController } from './sceneController.ts';
-import type { StageMenuTarget } from './useStagePointer.ts';
 
-export type StageMenuProps = {
-  readonly target: StageMenuTarget;
-  readonly controller: SceneController;
-  /** Returns the node's element, to which its menus are anchored. */
-  readonly getAnchor: (address: string) => Anchor | undefined;
-  readonly onOpen: (next: StageMenuTarget) => void;
-  readonly onClose: () => void;
+type StageMenuProps = OpenMenu & { readonly controller: SceneController };
+
+type MenuPropsFor<Kind extends MenuTarget['kind']> = StageMenuProps & {
+  readonly target: Extract<MenuTarget, { kind: Kind }>;
+  readonly perform: (...commands: Command[]) => void;
+  readonly onOpen: (next: MenuTarget) => void;
 };
 
-type MenuPropsFor<Kind extends StageMenuTarget['kind']> = StageMenuProps & {
-  readonly target: Extract<StageMenuTarget, { kind: Kind }>;
-};
-
-/** The context menu of a node, of its links, or of a message in flight. */
-export function StageMenu({ target, ...rest }: StageMenuProps) {
+/** The context menu of a process, of a link, or of a message in flight. */
+export default function StageMenu({ target, session, anchor, controller }: StageMenuProps) {
+  const { isFollowing } = useFollowing();
+  const rest = {
+    session,
+    anchor,
+    controller,
+    perform: (...commands: Command[]) => performAtPlayhead(session, ...commands),
+    onOpen: (next: MenuTarget) => openStageMenu({ session, anchor, target: next }, isFollowing),
+  };
   switch (target.kind) {
-    case 'node':
-      return <NodeActionsMenu key={target.address} target={target} {...rest} />;
-    case 'links':
+    case 'process':
+      return <ProcessMenu key={target.address} target={target} {...rest} />;
+    case 'peers':
       return <PeersMenu target={target} {...rest} />;
     case 'link':
-      return <CutLinkMenu target={target} {...rest} />;
+      return <LinkMenu target={target} {...rest} />;
     case 'message':
       return <MessageMenu key={target.id} target={target} {...rest} />;
   }
 }
 
-function NodeActionsMenu({ target: { address }, controller, getAnchor, onOpen, onClose }: MenuPropsFor<'node'>) {
-  const session = useSessionStore();
+function ProcessMenu({ target: { address }, session, controller, anchor, perform, onOpen }: MenuPropsFor<'process'>) {
   const { select, setStageView, world } = session.getState();
   const canSwitchView = useContext(CanSwitchViewContext);
-  const perform = (command: Command) => performAtPlayhead(session, command);
   const { view } = useFrame();
   const node = controller.store.getState().nodes.find((candidate) => candidate.address === address);
-  const anchor = getAnchor(address);
-  if (anchor === undefined || node === undefined) return null;
   const machine = getMachineProcess(view.process(address))?.machine;
   const canShowStates = canSwitchView && machine !== undefined && hasStatechart(machine);
   const showStates = () => {
@@ -59,11 +72,11 @@ function NodeActionsMenu({ target: { address }, controller, getAnchor, onOpen, o
       world={world}
       view={view}
       address={address}
-      name={node.name}
-      jobId={node.jobId}
+      name={node?.name ?? withDisplayNamesCapitalised(world, address)}
+      jobId={node?.jobId}
       anchor={anchor}
       onAction={perform}
-      onOpenLinks={controller.getPeers(address).length > 0 ? () => onOpen({ kind: 'links', address }) : undefined}
+      onOpenLinks={controller.getPeers(address).length > 0 ? () => onOpen({ kind: 'peers', address }) : undefined}
       onWhy={() => askWhy(session, { kind: 'address', id: address })}
       onInspect={() => {
         select({ kind: 'address', id: address });
@@ -71,39 +84,47 @@ function NodeActionsMenu({ target: { address }, controller, getAnchor, onOpen, o
       }}
       onShowStates={canShowStates ? showStates : undefined}
       onFollow={(id) => select({ kind: 'item', id })}
-      onClose={onClose}
+      onClose={closeStageMenu}
     />
   );
 }
 
 /** Lists the node's peers, to cut a link or to restore one that is cut. */
-function PeersMenu({ target: { address }, controller, getAnchor, onOpen, onClose }: MenuPropsFor<'links'>) {
-  const session = useSessionStore();
+function PeersMenu({ target: { address }, session, controller, anchor, perform, onOpen }: MenuPropsFor<'peers'>) {
   const { world } = session.getState();
-  const perform = (command: Command) => performAtPlayhead(session, command);
   const { view } = useFrame();
-  const cuts = view.rules().filter((rule) => rule.kind === 'cut');
   const items = controller.getPeers(address).map((to): MenuItem => {
     const name = withDisplayNames(world, to);
-    const cut = cuts.find((link) => [link.from, link.to].includes(address) && [link.from, link.to].includes(to));
-    if (cut === undefined)
-      return {
-        id: to,
-        label: `To ${name} …`,
-        icon: <CrossIcon />,
-        onSelect: () => onOpen({ kind: 'link', address, to }),
-      };
-    const restoreLink = { do: 'mend', from: cut.from, to: cut.to, ...(!cut.bothWays && { bothWays: false }) };
-    return { id: to, label: `Restore the link to ${name}`, icon: <LinkIcon />, onSelect: () => perform(restoreLink) };
+    const restores = getRestoreCommands(view.rules(), address, to);
+    return restores.length > 0
+      ? { id: to, label: `Restore the link to ${name}`, icon: <LinkIcon />, onSelect: () => perform(...restores) }
+      : {
+          id: to,
+          label: `To ${name} …`,
+          icon: <CrossIcon />,
+          onSelect: () => onOpen({ kind: 'link', from: address, to }),
+        };
   });
   const label = `Cut a link of ${withDisplayNames(world, address)}`;
-  return <Menu label={label} showLabel items={items} anchor={getAnchor(address)!} onClose={onClose} />;
+  return <Menu label={label} showLabel items={items} anchor={anchor} onClose={closeStageMenu} />;
 }
 
-function CutLinkMenu({ target: { address, to }, getAnchor, onClose }: MenuPropsFor<'link'>) {
-  const session = useSessionStore();
+const describeMessage = (world: World, controller: SceneController, flight: InFlight): string =>
+  `${withDisplayNamesCapitalised(world, flight.from)} to ${withDisplayNames(world, flight.to)}: ${controller.read(flight)}`;
+
+const MAX_LISTED_MESSAGES = 5;
+
+/** Cuts or restores a link. It also lists the link's messages, which is how a keyboard reaches them. */
+function LinkMenu({
+  target: { from: address, to },
+  session,
+  controller,
+  anchor,
+  perform,
+  onOpen,
+}: MenuPropsFor<'link'>) {
   const { world } = session.getState();
-  const perform = (command: Command) => performAtPlayhead(session, command);
+  const { view } = useFrame();
   const [fromName, toName] = [withDisplayNames(world, address), withDisplayNames(world, to)];
   const oneWay = (from: string, towards: string): MenuItem => ({
     id: from,
@@ -119,9 +140,23 @@ function CutLinkMenu({ target: { address, to }, getAnchor, onClose }: MenuPropsF
     icon: <CrossIcon />,
     onSelect: () => perform({ do: 'cut', from: address, to }),
   };
-  const items = [both, oneWay(address, to), oneWay(to, address)];
-  const label = `Cut the link from ${fromName} to ${toName}`;
-  return <Menu label={label} showLabel items={items} anchor={getAnchor(address)!} onClose={onClose} />;
+  const restores = getRestoreCommands(view.rules(), address, to);
+  const isCut = restores.length > 0;
+  const items: (MenuItem | 'line')[] = isCut
+    ? [{ id: 'restore', label: 'Restore this link', icon: <LinkIcon />, onSelect: () => perform(...restores) }]
+    : [both, oneWay(address, to), oneWay(to, address)];
+  const flights = view.inFlight().filter((flight) => connects(flight, address, to));
+  if (flights.length > 0) items.push('line');
+  for (const flight of flights.slice(0, MAX_LISTED_MESSAGES))
+    items.push({
+      id: `message${flight.id}`,
+      label: 'Drop or delay a message …',
+      sentence: describeMessage(world, controller, flight),
+      icon: <ChevronRightIcon />,
+      onSelect: () => onOpen({ kind: 'message', id: flight.id }),
+    });
+  const label = `${isCut ? 'The' : 'Cut the'} link from ${fromName} to ${toName}`;
+  return <Menu label={label} showLabel items={items} anchor={anchor} onClose={closeStageMenu} />;
 }
 
 /** The delays on offer, in wall-clock seconds at the scenario's initial speed. */
@@ -130,15 +165,18 @@ const DELAY_OPTIONS = [
   { seconds: 10, sentence: 'The receiver may stop waiting for it.' },
 ];
 
-function MessageMenu({ target, controller, onClose }: MenuPropsFor<'message'>) {
-  const session = useSessionStore();
+function MessageMenu({ target, session, controller, anchor, perform }: MenuPropsFor<'message'>) {
   const { select, world, opened } = session.getState();
-  const perform = (command: Command) => performAtPlayhead(session, command);
+  const { id: message, jobId } = target;
+  const canInjectFaults = useCanInjectFaults();
   const { view } = useFrame();
-  const flight = view.inFlight().find(({ id }) => id === target.id);
+  const flight = view.inFlight().find(({ id }) => id === message);
+  // A participant can't pause the presenter's run, so the message may arrive.
+  useEffect(() => {
+    if (flight === undefined) closeStageMenu();
+  }, [flight]);
   if (flight === undefined) return null;
-  const { id: message, from, to } = flight;
-  const items: (MenuItem | 'line')[] = [
+  const faults: MenuItem[] = [
     {
       id: 'drop',
       label: 'Drop this message',
@@ -153,11 +191,17 @@ function MessageMenu({ target, controller, onClose }: MenuPropsFor<'message'>) {
       return { id: `delay${seconds}`, label, sentence, icon: <SlowIcon />, onSelect };
     }),
   ];
-  const { jobId } = target;
+  const items: (MenuItem | 'line')[] = canInjectFaults ? [...faults, 'line'] : [];
+  items.push({
+    id: 'why',
+    label: 'Why was it sent?',
+    icon: <HelpIcon />,
+    onSelect: () => askWhy(session, { kind: 'entry', id: message }),
+  });
   if (jobId !== undefined) {
     const onSelect = () => select({ kind: 'item', id: jobId });
-    items.push('line', { id: 'follow', label: `Follow ${getJobNoun(world)} ${jobId}`, icon: <LinkIcon />, onSelect });
+    items.push({ id: 'follow', label: `Follow ${getJobNoun(world)} ${jobId}`, icon: <LinkIcon />, onSelect });
   }
-  const label = `${withDisplayNamesCapitalised(world, from)} to ${withDisplayNames(world, to)}: ${controller.read(flight)}`;
-  return <Menu label={label} showLabel items={items} anchor={target.at} onClose={onClose} />;
+  const label = describeMessage(world, controller, flight);
+  return <Menu label={label} showLabel items={items} anchor={anchor} onClose={closeStageMenu} />;
 }

@@ -9,7 +9,7 @@ export type StageNodeProps = {
   readonly node: SceneNode;
   /** The UI scale: 1 for ordinary text, more for a projector. */
   readonly unit: number;
-  /** What the desk's tool does to it. Without one, the node opens its menu. */
+  /** What the tool does to it. Without one, the node opens its menu. */
   readonly verb: string | undefined;
   /** Whether this node is the stage's tab stop. */
   readonly isTabStop: boolean;
@@ -25,8 +25,7 @@ export type StageNodeProps = {
 };
 
 /**
- * A node on the stage: a button that opens the node's menu, or applies the desk's tool. Its accessible name repeats its visible text in reading
- * order.
+ * A node on the stage: a button that applies the tool. Its accessible name repeats its visible text in reading order.
  */
 export const StageNode = memo(function StageNode(props: StageNodeProps) {
   const { node, unit, verb, isTabStop, isSelected, isCutOff, isHighlighted, onPress, onKey, onFocus } = props;

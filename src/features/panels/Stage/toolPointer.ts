@@ -1,83 +1,88 @@
 import type { PointerEvent } from 'react';
 import { createStore } from 'zustand/vanilla';
-import type { Session } from '../../../playback/session.ts';
 import { distance, type Point } from '../../../scene/parts/box.ts';
-import { findCrossedLinks, findToolTarget } from '../../../scene/toolTargets.ts';
-import { applyTool, getRestoreCommands, type Tool } from '../tools.ts';
-import type { SceneController } from './sceneController.ts';
+import type { PointerKind, StageTarget } from './stageTargets.ts';
 
 /** A press that moves further than this is a swipe. A finger needs more, so that a sloppy tap cuts nothing. */
 const SWIPE_THRESHOLD_PX = { mouse: 14, touch: 36 };
 /** The distance between the points of a swipe's path. */
 const PATH_STEP_PX = 4;
+/** Mobile browsers use a similar delay. */
+const LONG_PRESS_MS = 500;
+/** A finger that moves further than this makes no long press. */
+const LONG_PRESS_SLOP_PX = 10;
+
+type Press = {
+  /** A browser moves a tap's click to the nearest element, which may be a neighbour, so the press's own point counts. */
+  readonly point: Point;
+  readonly pointer: PointerKind;
+  /** What was under the pointer when it came down. A message has moved on by the time of the click. */
+  readonly target: StageTarget | undefined;
+  readonly canSwipe: boolean;
+};
 
 /** What `ToolPreview` draws, in the scene's coordinates. */
 type ToolPreviewState = { readonly hover?: Point | undefined; readonly swipe?: readonly Point[] | undefined };
 
 export type ToolPointer = ReturnType<typeof createToolPointer>;
 
-/** Input on the picture under the desk: a click applies the tool or toggles a link, and a swipe cuts links. */
-export function createToolPointer(session: Session, controller: SceneController, canSwipeByTouch: boolean) {
+/** The gesture recogniser: tells clicks, swipes and long presses apart. */
+export function createToolPointer() {
   const preview = createStore<ToolPreviewState>(() => ({}));
-  let pointer: keyof typeof SWIPE_THRESHOLD_PX = 'mouse';
+  let press: Press | undefined;
   let path: readonly Point[] | undefined;
-  /** A mouse sends a click after a swipe too. */
-  let hasSwiped = false;
-  /** Where the finger came down. A browser moves a tap's click to the nearest element, which may be a neighbour. */
-  let touchPoint: Point | undefined;
-
-  const findTarget = (point: Point, kind = pointer) =>
-    findToolTarget(controller.picture().nodes, controller.getLinks(), point, kind);
+  /** The press has been used up, so the click that follows it does nothing. */
+  let isConsumed = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
 
   function cancel(): void {
+    clearTimeout(timer);
     path = undefined;
     preview.setState({}, true);
   }
 
   return {
     preview,
-    findTarget,
     cancel,
+    getPress: () => press,
+    isConsumed: () => isConsumed,
 
-    press(event: PointerEvent, point: Point): void {
-      pointer = event.pointerType === 'touch' ? 'touch' : 'mouse';
-      touchPoint = pointer === 'touch' ? point : undefined;
-      hasSwiped = false;
-      const canSwipe = event.button === 0 && (event.pointerType === 'mouse' || canSwipeByTouch);
+    consume(): void {
+      cancel();
+      isConsumed = true;
+    },
+
+    press(event: PointerEvent, next: Press, onLongPress: () => void): void {
+      clearTimeout(timer);
+      press = next;
+      isConsumed = false;
       // A second finger makes it a pinch.
-      if (event.isPrimary && canSwipe) path = [point];
-      else cancel();
+      if (!event.isPrimary || event.button !== 0) return cancel();
+      path = [next.point];
+      if (event.pointerType !== 'mouse') timer = setTimeout(onLongPress, LONG_PRESS_MS);
     },
 
     move(event: PointerEvent, point: Point): void {
-      if (path === undefined || event.buttons === 0) {
+      if (press === undefined || path === undefined || event.buttons === 0) {
         path = undefined;
         return preview.setState(event.pointerType === 'mouse' ? { hover: point } : {}, true);
       }
       if (distance(path.at(-1)!, point) >= PATH_STEP_PX) path = [...path, point];
-      hasSwiped ||= distance(path[0]!, point) > SWIPE_THRESHOLD_PX[pointer];
-      if (!hasSwiped) return;
+      const movedPx = distance(press.point, point);
+      if (movedPx > LONG_PRESS_SLOP_PX) clearTimeout(timer);
+      isConsumed ||= movedPx > SWIPE_THRESHOLD_PX[press.pointer];
+      if (!isConsumed || !press.canSwipe) return;
       event.currentTarget.setPointerCapture?.(event.pointerId);
       preview.setState({ swipe: path }, true);
     },
 
-    release(point: Point): void {
-      const swipe = hasSwiped && path !== undefined ? [...path, point] : undefined;
+    /** Returns the swipe's path, if the press was one. */
+    release(point: Point): readonly Point[] | undefined {
+      const { swipe } = preview.getState();
+      clearTimeout(timer);
       path = undefined;
-      if (swipe === undefined) return;
-      cancel();
-      const crossed = findCrossedLinks(controller.getLinks(), swipe);
-      session.getState().performAll(crossed.map(({ from, to }) => ({ do: 'cut', from, to })));
-    },
-
-    click(point: Point, tool: Tool): void {
-      const target = hasSwiped ? undefined : findTarget(touchPoint ?? point);
-      touchPoint = undefined;
-      if (target?.kind === 'process') applyTool(session, tool, target.address);
-      if (target?.kind !== 'link') return;
-      const { from, to, cut } = target.link;
-      const { frame, performAll } = session.getState();
-      performAll(cut ? getRestoreCommands(frame.view.rules(), from, to) : [{ do: 'cut', from, to }]);
+      if (swipe !== undefined) cancel();
+      return swipe && [...swipe, point];
     },
   };
 }

@@ -15,7 +15,7 @@ export function useNodeNavigation(
   controller: SceneController,
   svg: RefObject<SVGSVGElement | null>,
   activate: (address: Address) => void,
-  openMenu: (target: { readonly kind: 'node'; readonly address: Address }) => void,
+  openMenu: (target: { readonly kind: 'process'; readonly address: Address }) => void,
 ) {
   const [focused, setTabStop] = useState<Address>();
   const { nodes } = controller.store.getState();
@@ -32,7 +32,7 @@ export function useNodeNavigation(
         // A key that is held would kill and restart a process in turn.
         if (!event.repeat) activate(address);
       } else if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey))
-        openMenu({ kind: 'node', address });
+        openMenu({ kind: 'process', address });
       else if (direction !== undefined || event.key === 'Home' || event.key === 'End') {
         const next =
           direction !== undefined

@@ -3,11 +3,11 @@ import { getItemHue } from '../../../scene/parts/hue.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import type { JobAction, JobLocation, ListedJob } from '../../../simulation/metrics/jobLocations.ts';
 import { getJobNoun, withDisplayNames } from '../../../simulation/scenarios/names.ts';
-import { useFollowing } from '../../../state/liveSession.ts';
 import { findDesk } from '../../../state/worldModules.ts';
 import { Button, VisuallyHidden } from '../../../ui/index.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { performAtPlayhead } from '../actions.ts';
+import { useCanInjectFaults } from '../toolStore.ts';
 import { useFrame, useSession, useSessionStore } from '../useSession.ts';
 import styles from './QueueList.module.css';
 import shared from './shared.module.css';
@@ -73,14 +73,9 @@ function Job({ job: { id, isPoison, who, words, action } }: { readonly job: List
 
 function ActionButton({ action, name }: { readonly action: JobAction; readonly name?: string }) {
   const session = useSessionStore();
-  const { canAct } = useFollowing();
+  if (!useCanInjectFaults()) return null;
   return (
-    <Button
-      size="small"
-      aria-label={name}
-      disabled={!canAct}
-      onClick={() => performAtPlayhead(session, action.command)}
-    >
+    <Button size="small" aria-label={name} onClick={() => performAtPlayhead(session, action.command)}>
       {action.label}
     </Button>
   );

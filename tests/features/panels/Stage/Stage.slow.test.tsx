@@ -33,7 +33,10 @@ describe('the stage, once measured', () => {
       const buttons = screen.getAllByRole('button');
       expect(buttons.length).toBeGreaterThan(4);
       for (const button of buttons) {
-        const [name = '', ...state] = button.querySelector('text')!.textContent!.split(', ');
+        const [name = '', ...state] = button
+          .querySelector('text')!
+          .textContent!.replace(/\. (Inspect|Open)$/, '')
+          .split(', ');
         const row = within(table).getByRole('row', { name: new RegExp(`^${name} `) });
         expect(within(row).getAllByRole('cell')[0]).toHaveTextContent(state.join(', '));
       }
@@ -70,13 +73,13 @@ describe('the stage, once measured', () => {
     const user = userEvent.setup();
     const session = renderStage(createWorkQueueSession({ atMs: 4_000 }));
     node(/^Worker 2/).focus();
-    await user.keyboard('{Enter}');
+    await user.keyboard('{ContextMenu}');
     const menu = await screen.findByRole('menu', { name: 'Worker 2' });
     await user.click(within(menu).getByRole('menuitem', { name: /^Kill/ }));
     expect(screen.queryByRole('menu')).toBeNull();
     expect(node(/^Worker 2, .*crashed/)).toHaveFocus();
     expect(lastAction(session)).toMatchObject({ do: 'crash', target: 'worker-2' });
-    await user.keyboard('{Enter}');
+    await user.keyboard('{ContextMenu}');
     expect(await screen.findByRole('menuitem', { name: /^Restart/ })).toBeVisible();
     expect(screen.queryByRole('menuitem', { name: /^Kill/ })).toBeNull();
   });
@@ -86,12 +89,12 @@ describe('the stage, once measured', () => {
     const session = renderStage(createWorkQueueSession({ atMs: 4_000 }));
     act(() => session.getState().play());
     node(/^Worker 1/).focus();
-    await user.keyboard('{Enter}');
+    await user.keyboard('{ContextMenu}');
     await screen.findByRole('menu');
     expect(session.getState().playing).toBe(false);
     await user.keyboard('{Escape}');
     expect(session.getState().playing).toBe(true);
-    await user.keyboard('{Enter}');
+    await user.keyboard('{ContextMenu}');
     await user.click(await screen.findByRole('menuitem', { name: /^Freeze/ }));
     expect(session.getState().playing).toBe(true);
     expect(lastAction(session)).toMatchObject({ do: 'pause', target: 'worker-1' });
@@ -101,7 +104,7 @@ describe('the stage, once measured', () => {
     const user = userEvent.setup();
     const session = renderStage(createWorkQueueSession({ atMs: 4_000 }));
     node(/^Worker 2/).focus();
-    await user.keyboard('{Enter}');
+    await user.keyboard('{ContextMenu}');
     await user.click(await screen.findByRole('menuitem', { name: /^Follow job/ }));
     expect(session.getState().selection?.kind).toBe('item');
   });
@@ -111,12 +114,12 @@ describe('the stage, once measured', () => {
     const session = renderStage(createTestSession('kill-the-leader', { script: [], stops: [] }));
     const choose = async (name: RegExp) => user.click(await screen.findByRole('menuitem', { name }));
     node(/^Server 2/).focus();
-    await user.keyboard('{Enter}');
+    await user.keyboard('{ContextMenu}');
     await choose(/^Cut the link to/);
     await choose(/^To server 3/);
     await choose(/^Only from server 2 to server 3/);
     expect(lastAction(session)).toMatchObject({ do: 'cut', from: 'server-2', to: 'server-3', bothWays: false });
-    await user.keyboard('{Enter}');
+    await user.keyboard('{ContextMenu}');
     await choose(/^Cut the link to/);
     await choose(/^Restore the link to server 3/);
     expect(session.getState().frame.view.rules()).toEqual([]);

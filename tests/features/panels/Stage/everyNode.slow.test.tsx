@@ -86,7 +86,7 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
       const address = button.dataset.address!;
       const { kind } = parseAddress(address);
       clickedKinds.add(kind);
-      fireEvent.click(button);
+      fireEvent.keyDown(button, { key: 'ContextMenu' });
       const items = within(await screen.findByRole('menu')).getAllByRole('menuitem');
       const labels = items.map((item) => document.getElementById(item.getAttribute('aria-labelledby')!)!.textContent);
       expect(labels, address).toEqual(expect.arrayContaining([...(offers[kind] ?? FAULTS)]));

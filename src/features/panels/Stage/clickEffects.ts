@@ -1,0 +1,72 @@
+import type { SessionState } from '../../../playback/types.ts';
+import type { Address, Command } from '../../../simulation/kernel/types.ts';
+import { getCommands } from '../../../simulation/scenarios/commands.ts';
+import { hasBegun } from '../../../state/runProgress.ts';
+import { findAwaitedAction } from '../actions.ts';
+import { getIsolationCommands, getRestoreCommands, getToolEffect, type Tool } from '../tools.ts';
+import type { SceneController } from './sceneController.ts';
+import type { StageTarget } from './stageTargets.ts';
+
+export type ClickContext = {
+  readonly tool: Tool;
+  readonly controller: SceneController;
+  readonly canAct: boolean;
+  readonly canInjectFaults: boolean;
+};
+
+export type ClickEffect = {
+  /** It goes before the target's name: "Restart". */
+  readonly verb: string;
+  /** Without commands, the click inspects its target. */
+  readonly commands?: readonly Command[] | undefined;
+  /** The scenario's question waits for this click. */
+  readonly isAwaited?: boolean;
+};
+
+/** What a click or Enter does to a target, if anything. The labels and the handlers both read it. */
+export function getClickEffect(
+  state: SessionState,
+  context: ClickContext,
+  target: StageTarget,
+): ClickEffect | undefined {
+  if (target.kind === 'process') return getProcessEffect(state, context, target.address);
+  if (target.kind === 'job') return { verb: 'Follow' };
+  if (target.kind === 'message') return { verb: context.canInjectFaults ? 'Drop or delay' : 'Inspect' };
+  if (context.tool === 'inspect') return context.canInjectFaults ? { verb: 'Inspect' } : undefined;
+  const { from, to } = target;
+  const commands = getRestoreCommands(state.frame.view.rules(), from, to);
+  return commands.length > 0 ? { verb: 'Restore', commands } : { verb: 'Cut', commands: [{ do: 'cut', from, to }] };
+}
+
+function getProcessEffect(
+  state: SessionState,
+  { tool, controller, canAct }: ClickContext,
+  address: Address,
+): ClickEffect | undefined {
+  if (tool === 'cut') {
+    const commands = getIsolationCommands(state.frame.view.rules(), address, controller.getPeers(address));
+    return commands[0] && { verb: commands[0].do === 'cut' ? 'Cut off' : 'Reconnect', commands };
+  }
+  const effect = getToolEffect(tool, state, address);
+  const awaited = canAct ? findAwaitedCommand(state, address) : undefined;
+  // The tool's own command names an address instead of the offered role, which would void the bet.
+  if (awaited !== undefined && (tool === 'inspect' || effect?.command?.do === awaited.do)) {
+    const { label } = getCommands(state.world).find((description) => description.do === awaited.do)!;
+    return { verb: label, commands: [awaited], isAwaited: true };
+  }
+  return effect && { verb: effect.verb, commands: effect.command && [effect.command] };
+}
+
+/** The two ends of the random range. A role that resolves differently for them has no certain target. */
+const EXTREME_DRAWS = [0, 1 - Number.EPSILON];
+
+/** The command that the run waits for, if it would hit this process. */
+function findAwaitedCommand(state: SessionState, address: Address): Command | undefined {
+  if (state.hasDesk || !hasBegun(state)) return undefined;
+  const { view } = state.frame;
+  const command = findAwaitedAction(state)?.command(view);
+  const target = command?.target;
+  if (typeof target !== 'string') return undefined;
+  const resolve = (draw: number) => state.world.kernel.resolveRole(target, view, () => draw) ?? target;
+  return EXTREME_DRAWS.every((draw) => resolve(draw) === address) ? command : undefined;
+}

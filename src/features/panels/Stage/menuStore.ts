@@ -1,0 +1,40 @@
+import { create } from 'zustand';
+import type { Session } from '../../../playback/session.ts';
+import type { Anchor } from '../../../ui/index.ts';
+import { deferPanelUpdates } from '../sessionThrottle.ts';
+import type { StageTarget } from './stageTargets.ts';
+
+/** `peers` is the list of a process's links. */
+export type MenuTarget = Exclude<StageTarget, { kind: 'job' }> | { readonly kind: 'peers'; readonly address: string };
+
+export type OpenMenu = {
+  /** The stage of this session renders the menu. A comparison has two. */
+  readonly session: Session;
+  readonly target: MenuTarget;
+  readonly anchor: Anchor;
+};
+
+const useMenuStore = create<{ readonly menu?: OpenMenu; readonly hasPaused?: boolean }>(() => ({}));
+
+export const useStageMenu = (session: Session): OpenMenu | undefined =>
+  useMenuStore(({ menu }) => (menu?.session === session ? menu : undefined));
+
+/** Pauses the run until the menu closes. A playground pauses only for menus with messages, which would arrive meanwhile. */
+export function openStageMenu(menu: OpenMenu, isFollowing: boolean): void {
+  const { playing, hasDesk, pause } = menu.session.getState();
+  const hasMessages = menu.target.kind === 'message' || menu.target.kind === 'link';
+  const pauses = playing && !isFollowing && (hasMessages || !hasDesk);
+  if (pauses) deferPanelUpdates(pause);
+  useMenuStore.setState(({ hasPaused }) => ({ menu, hasPaused: hasPaused || pauses }));
+}
+
+export function closeStageMenu(): void {
+  const { menu, hasPaused } = useMenuStore.getState();
+  useMenuStore.setState({}, true);
+  if (hasPaused) menu?.session.getState().play();
+}
+
+/** Closes this session's menu without resuming, because its run or its stage has gone. */
+export function discardStageMenu(session: Session): void {
+  if (useMenuStore.getState().menu?.session === session) useMenuStore.setState({}, true);
+}

@@ -1,0 +1,91 @@
+import { type RefObject, useEffect, useMemo } from 'react';
+import type { Session } from '../../../playback/session.ts';
+import type { Address, Command } from '../../../simulation/kernel/types.ts';
+import { isCodeAllowed } from '../../../state/allowedCodeStore.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
+import type { Anchor } from '../../../ui/index.ts';
+import { ensurePlaying, tapNode } from '../actions.ts';
+import { isEditingRemark, toggleRemarkTarget } from '../remarkStore.ts';
+import { useCanInjectFaults, useTool } from '../toolStore.ts';
+import { askWhy, isJobLost } from '../whyStore.ts';
+import { type ClickContext, getClickEffect } from './clickEffects.ts';
+import { discardStageMenu, openStageMenu } from './menuStore.ts';
+import type { SceneController } from './sceneController.ts';
+import type { StageTarget } from './stageTargets.ts';
+
+const RULE_MUST_RUN = 'This run was recorded. To change it, open “The rule of this run” and run its code.';
+
+export type StageActions = ReturnType<typeof useStageActions>;
+
+/** What the pointer and the keyboard can do to the stage's targets. */
+export function useStageActions(session: Session, controller: SceneController, svg: RefObject<SVGSVGElement | null>) {
+  const tool = useTool();
+  const canInjectFaults = useCanInjectFaults();
+  const { canAct, isFollowing } = useFollowing();
+
+  useEffect(() => {
+    const unsubscribe = session.subscribe((state, before) => {
+      if (state.opened !== before.opened) discardStageMenu(session);
+    });
+    return () => {
+      unsubscribe();
+      discardStageMenu(session);
+    };
+  }, [session]);
+
+  return useMemo(() => {
+    const context: ClickContext = { tool, controller, canAct, canInjectFaults };
+    const findNode = (address: Address) => svg.current?.querySelector(`[data-address="${address}"]`);
+
+    /** A process's menu opens beside its node, and any other `at` the pointer. Returns false if the target has none. */
+    function openMenu(target: StageTarget, at?: Anchor): boolean {
+      const anchor = target.kind === 'process' ? findNode(target.address) : at;
+      if (!anchor || target.kind === 'job' || (target.kind === 'link' && !canInjectFaults)) return false;
+      openStageMenu({ session, target, anchor }, isFollowing);
+      return true;
+    }
+
+    /** A scenario pauses by itself, so it plays on to show the effect. A playground stays as the user left it. */
+    function perform(commands: readonly Command[]): void {
+      if (commands.length === 0) return;
+      const { hasDesk, scenario } = session.getState();
+      if (!isFollowing && scenario.code !== undefined && !isCodeAllowed(scenario.code))
+        return session.setState({ notice: RULE_MUST_RUN });
+      if (!hasDesk) ensurePlaying(session);
+      session.getState().performAll(commands);
+    }
+
+    function inspect(target: StageTarget, at?: Anchor): void {
+      const { select, selectSide, side } = session.getState();
+      if (target.kind === 'process') {
+        // The pane shows a comparison's selected side.
+        selectSide(side);
+        select({ kind: 'address', id: target.address });
+      } else if (target.kind === 'job') {
+        select({ kind: 'item', id: target.id });
+        if (isJobLost(session, target.id)) askWhy(session, target);
+      } else openMenu(target, at);
+    }
+
+    /** Returns false if the tool doesn't apply to the target. */
+    function activate(target: StageTarget, at?: Anchor): boolean {
+      if (isEditingRemark()) {
+        if (target.kind === 'process') toggleRemarkTarget(target.address);
+        return true;
+      }
+      const effect = getClickEffect(session.getState(), context, target);
+      if (effect?.commands !== undefined) perform(effect.commands);
+      else if (effect !== undefined) inspect(target, at);
+      return effect !== undefined;
+    }
+
+    /** For a keyboard or a screen reader. */
+    function activateNode(address: Address): void {
+      const target = { kind: 'process', address } as const;
+      if (!isEditingRemark() && tapNode(session, address)) return;
+      if (!activate(target)) openMenu(target);
+    }
+
+    return { context, openMenu, perform, activate, activateNode };
+  }, [session, controller, svg, tool, canAct, canInjectFaults, isFollowing]);
+}

@@ -1,0 +1,277 @@
+import { act, configure, fireEvent, screen } from '@testing-library/react';
+import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { Pane, usePaneAddress } from '../../../../src/features/desk/Pane.tsx';
+import { performKeyAction } from '../../../../src/features/panels/actions.ts';
+import { type SceneController, Stage } from '../../../../src/features/panels/Stage/index.ts';
+import { CanInjectFaultsContext, setTool, useTool, useToolReset } from '../../../../src/features/panels/toolStore.ts';
+import { CanSwipeByTouchContext } from '../../../../src/features/panels/touchSwipe.ts';
+import { pointOnEdge } from '../../../../src/scene/edges.ts';
+import { getCentre, type Point } from '../../../../src/scene/parts/box.ts';
+import { getSpritePosition } from '../../../../src/scene/traffic.ts';
+import { hasBet } from '../../../../src/state/bets.ts';
+import { FollowingContext } from '../../../../src/state/liveSession.ts';
+import { worldModules } from '../../../../src/state/worldModules.ts';
+import { SANDBOXES } from '../../../../src/worlds/registry/sandboxes.ts';
+import { createTestSession, preset, renderWithSession } from '../testSession.tsx';
+import { mockStageSize } from './support.ts';
+
+configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });
+
+const SIZE = { width: 1_014, height: 482 };
+const PLAYGROUNDS = Object.values(SANDBOXES).map((sandbox) => sandbox.preset);
+
+beforeAll(() => Promise.all([...worldModules.values()].map((module) => module.load())));
+beforeEach(() => {
+  mockStageSize(SIZE.width, SIZE.height);
+  vi.spyOn(Element.prototype, 'getBoundingClientRect').mockReturnValue(DOMRect.fromRect(SIZE));
+  return () => vi.restoreAllMocks();
+});
+
+function openStage(id: string, { hasTools = true, canAct = true } = {}) {
+  const session = createTestSession(id);
+  const state = session.getState;
+  if (id.startsWith('sandbox')) state().open(preset(id), { hasDesk: true });
+  let controller: SceneController;
+  const onController = (next: SceneController) => {
+    controller = next;
+  };
+  function Player() {
+    useToolReset(session, false);
+    const address = usePaneAddress();
+    return (
+      <>
+        <p data-testid="tool">{useTool()}</p>
+        <Stage onController={onController} />
+        {address && <Pane address={address} />}
+      </>
+    );
+  }
+  renderWithSession(
+    session,
+    <FollowingContext value={{ isFollowing: !canAct, canAct }}>
+      <CanInjectFaultsContext value={hasTools}>
+        <CanSwipeByTouchContext value={true}>
+          <Player />
+        </CanSwipeByTouchContext>
+      </CanInjectFaultsContext>
+    </FollowingContext>,
+  );
+  return {
+    session,
+    state,
+    picture: () => controller.picture(),
+    links: () => controller.getLinks().map(({ edge }) => pointOnEdge(edge, 0.5)),
+    node: (address: string) => getCentre(controller.picture().nodes.find((node) => node.address === address)!.body),
+    commands: () => state().marks.flatMap(({ own, command }) => (own ? [command] : [])),
+  };
+}
+
+const getSvg = () => document.querySelector('svg[aria-label^="The stage"]')!;
+const getTool = () => screen.getByTestId('tool').textContent;
+const toEvent = ({ x, y }: Point, pointerType = 'mouse') => ({
+  clientX: x,
+  clientY: y,
+  pointerType,
+  isPrimary: true,
+  buttons: 1,
+  detail: 1,
+});
+const choose = async (name: string) => fireEvent.click((await screen.findAllByRole('menuitem', { name }))[0]!);
+
+function drag(from: Point, to: Point, pointerType?: string): void {
+  fireEvent.pointerDown(getSvg(), toEvent(from, pointerType));
+  for (const type of ['pointerMove', 'pointerUp', 'click'] as const)
+    fireEvent[type](getSvg(), toEvent(to, pointerType));
+}
+
+const click = (at: Point, pointerType?: string) => drag(at, at, pointerType);
+const swipe = ({ x, y }: Point, pointerType?: string) =>
+  drag({ x: x - 7, y: y - 30 }, { x: x + 7, y: y + 30 }, pointerType);
+
+describe('a bet', () => {
+  it.each(['naive', 'kill-the-leader', 'lose-a-like'])('survives taps and swipes on everything: %s', (id) => {
+    const { state, picture, links } = openStage(id);
+    const { scenario } = state();
+    for (const point of [...picture().nodes.map(({ body }) => getCentre(body)), ...links()])
+      for (const pointerType of ['mouse', 'touch']) {
+        swipe(point, pointerType);
+        click(point, pointerType);
+        fireEvent.keyDown(document, { key: 'Escape' });
+      }
+    expect(state().scenario.script).toEqual(scenario.script);
+  });
+
+  it.each([
+    ['inspect', false],
+    ['kill', true],
+  ] as const)('survives the awaited click with %s', (tool, hasTools) => {
+    const { state, node, commands } = openStage('kill-the-coordinator', { hasTools });
+    act(() => setTool(tool));
+    expect(screen.queryByText('Click to kill')).toBeNull();
+    act(() => state().seek(5_000_000));
+    expect(screen.getByText('Click to kill')).toBeVisible();
+    click(node('coordinator-1'));
+    expect(commands()).toEqual([{ do: 'crash', target: 'leader' }]);
+    expect(hasBet(state().opened, state().scenario)).toBe(true);
+  });
+
+  it('awaits no click from a participant who may not act', () => {
+    const { state, node, commands } = openStage('kill-the-coordinator', { canAct: false });
+    act(() => state().seek(5_000_000));
+    click(node('coordinator-1'));
+    expect(commands()).toEqual([]);
+  });
+});
+
+describe('the tools', () => {
+  it('reset when a run opens, but not when that is undone', () => {
+    const { state } = openStage('naive');
+    expect(getTool()).toBe('inspect');
+    act(() => state().open({ ...preset('naive'), seed: 999 }));
+    expect(getTool()).toBe('kill');
+    act(() => setTool('slow'));
+    act(() => state().undo());
+    expect([state().opened.seed, getTool()]).toEqual([preset('naive').seed, 'slow']);
+  });
+
+  it('extend and play a finished run', () => {
+    const { state, node } = openStage('naive');
+    const { untilMicros } = state();
+    act(() => state().seek(untilMicros));
+    act(() => setTool('freeze'));
+    click(node('worker-1'));
+    expect([state().frame.view.process('worker-1')!.status, state().playing]).toEqual(['paused', true]);
+    expect(state().untilMicros).toBeGreaterThan(untilMicros);
+  });
+
+  it('leave a run alone whose rule may not run', () => {
+    const { state, node, commands } = openStage('naive');
+    act(() => state().open({ ...preset('naive'), code: '// By a stranger.' }));
+    act(() => setTool('kill'));
+    click(node('worker-1'));
+    expect(commands()).toEqual([]);
+    expect(state().notice).toContain('recorded');
+  });
+
+  it('cut a link by a swipe, and restore it by a click', () => {
+    const { links, commands } = openStage('sandbox-queue');
+    swipe(links()[0]!, 'touch');
+    click(links()[0]!);
+    expect(commands().map((command) => command.do)).toEqual(['cut', 'mend']);
+  });
+
+  it.each(PLAYGROUNDS)('cut every link on which a process talks, and restore them: %s', (id) => {
+    const recorded = createTestSession(id).getState;
+    const routes = Array.from({ length: 300 }, () => {
+      recorded().stepEvent(1);
+      return recorded()
+        .frame.view.inFlight()
+        .map(({ from, to }) => [from, to]);
+    }).flat();
+    const { state, picture } = openStage(id);
+    act(() => setTool('cut'));
+    for (const { address } of picture().nodes) {
+      const press = () => fireEvent.keyDown(document.querySelector(`[data-address="${address}"]`)!, { key: 'Enter' });
+      press();
+      const cutEnds = state()
+        .frame.view.rules()
+        .flatMap((rule) => (rule.kind === 'cut' ? [rule.from, rule.to] : []));
+      const peers = new Set(routes.filter((ends) => ends.includes(address)).flat());
+      expect
+        .soft(
+          [...peers].filter((peer) => !cutEnds.includes(peer)),
+          address,
+        )
+        .toEqual([]);
+      press();
+      expect(state().frame.view.rules()).toEqual([]);
+    }
+  });
+
+  it.each(PLAYGROUNDS)('send a job from the marked client: %s', (id) => {
+    const { commands } = openStage(id);
+    const mark = document.querySelector<HTMLElement>('[data-sends-job]')!;
+    click({ x: Number.parseFloat(mark.style.left), y: Number.parseFloat(mark.style.top) });
+    expect(commands()).toEqual([{ do: 'submit' }]);
+    act(() => setTool('inspect'));
+    expect(mark).not.toBeInTheDocument();
+  });
+
+  it('select a job only with Inspect', () => {
+    const { state, picture } = openStage('sandbox-queue');
+    const { jobId, box } = picture().nodes.find(({ address }) => address === 'result-store')!.cards[0]!;
+    click(getCentre(box));
+    expect(state().selection).toBeUndefined();
+    act(() => setTool('inspect'));
+    click(getCentre(box));
+    expect(state().selection).toEqual({ kind: 'item', id: jobId });
+  });
+});
+
+describe('menus', () => {
+  function openWithMessage() {
+    const stage = openStage('sandbox-raft');
+    const { state, picture } = stage;
+    const findMessage = () =>
+      picture().sprites.find(({ messageId }) =>
+        state()
+          .frame.view.inFlight()
+          .some(({ id, from, to }) => id === messageId && from.startsWith('server') && to.startsWith('server')),
+      );
+    while (findMessage() === undefined) act(() => state().stepEvent(1));
+    const sprite = findMessage()!;
+    act(() => state().seek(Math.round((sprite.startMicros + sprite.endMicros) / 2)));
+    act(() => state().play());
+    return { ...stage, message: sprite.messageId, at: getSpritePosition(sprite, state().viewMicros)! };
+  }
+
+  it.each([
+    ['a click', 'inspect', (at: Point) => click(at)],
+    ['a right click', 'kill', (at: Point) => fireEvent.contextMenu(getSvg(), toEvent(at))],
+    ['a long press', 'kill', (at: Point) => fireEvent.pointerDown(getSvg(), toEvent(at, 'touch'))],
+  ] as const)('pause a playground for a message, after %s with %s', async (_, tool, gesture) => {
+    const { state, commands, message, at } = openWithMessage();
+    act(() => setTool(tool));
+    gesture(at);
+    await screen.findByRole('menu');
+    expect(state().playing).toBe(false);
+    await choose('Drop this message');
+    expect([commands(), state().playing]).toEqual([[{ do: 'drop', message }], true]);
+  });
+
+  it('cut and restore a link with Inspect', async () => {
+    const { links, commands } = openStage('naive');
+    for (const item of ['Both ways', 'Restore this link']) {
+      click(links()[0]!);
+      await choose(item);
+    }
+    expect(commands().map((command) => command.do)).toEqual(['cut', 'mend']);
+  });
+
+  it('close at a click on the picture, which kills nothing', async () => {
+    const { node, commands } = openStage('sandbox-queue');
+    fireEvent.contextMenu(getSvg(), toEvent(node('worker-1')));
+    await screen.findByRole('menu');
+    click(node('worker-2'));
+    expect([screen.queryByRole('menu'), commands()]).toEqual([null, []]);
+  });
+
+  it('open from the pane of a scenario', async () => {
+    const { node, commands } = openStage('naive');
+    click(node('worker-1'));
+    fireEvent.click(screen.getByText('More faults'));
+    await choose('Kill');
+    expect(commands()).toEqual([{ do: 'crash', target: 'worker-1' }]);
+  });
+
+  it('offer no fault in a mode without tools, and neither do the pane and the K key', async () => {
+    const { session, node, commands } = openStage('naive', { hasTools: false });
+    click(node('broker'));
+    fireEvent.click(screen.getByText('More'));
+    await screen.findByText('Explain what it does');
+    expect(screen.queryAllByText(/^(Kill|Freeze|Cut)/)).toEqual([]);
+    act(() => session.getState().seek(4_000_000));
+    act(() => performKeyAction(session, 'K', false));
+    expect(commands()).toEqual([]);
+  });
+});

@@ -1,6 +1,7 @@
 import { getTermHue } from '../../../scene/parts/hue.ts';
 import type { LegendEntry, MessageAppearance } from '../../../scene/scene.ts';
 import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
+import { isManualJobId } from '../model/protocol/client.actions.ts';
 import type { RaftMessage, Term } from '../model/protocol/index.ts';
 import type { RaftView } from '../model/types.ts';
 import { getDisk } from './servers.ts';
@@ -49,8 +50,12 @@ export function getMessageAppearance(message: RaftMessage, view: RaftView): Mess
       return capsule(message.term, 'snapshot');
     case 'timeoutNow':
       return capsule(message.term, 'take over');
-    case 'request':
-      return request(message.number, view);
+    case 'request': {
+      const { operation, number } = message;
+      // The job that a user has sent must stand out from the unlabelled load.
+      const standsOut = isBackgroundLoad(view) && operation.op === 'submit' && isManualJobId(operation.jobId);
+      return standsOut ? { form: 'capsule', label: `job ${operation.jobId}` } : request(number, view);
+    }
     case 'reply':
       return { ...request(message.number, view), isHollow: true, isRefused: message.status !== 'ok' };
     case 'preVoteReply':

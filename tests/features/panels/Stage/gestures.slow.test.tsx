@@ -188,13 +188,24 @@ describe('the tools', () => {
     }
   });
 
-  it.each(PLAYGROUNDS)('send a job from the marked client: %s', (id) => {
+  // Leader election draws no client.
+  it.each(PLAYGROUNDS.filter((id) => id !== 'sandbox-leader'))('send a job from the marked client: %s', (id) => {
     const { commands } = openStage(id);
     const mark = document.querySelector<HTMLElement>('[data-sends-job]')!;
     click({ x: Number.parseFloat(mark.style.left), y: Number.parseFloat(mark.style.top) });
     expect(commands()).toEqual([{ do: 'submit' }]);
     act(() => setTool('inspect'));
     expect(mark).not.toBeInTheDocument();
+  });
+
+  it('label the job that Raft’s busy client sends after a click', () => {
+    const { state, picture, node } = openStage('sandbox-raft');
+    click(node('client-1'));
+    const labels = Array.from({ length: 20 }, () => {
+      act(() => state().stepMicros(5_000));
+      return picture().sprites.map(({ appearance }) => appearance.label);
+    });
+    expect(labels.flat()).toContain('job 9001');
   });
 
   it('select a job only with Inspect', () => {

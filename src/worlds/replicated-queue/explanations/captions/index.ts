@@ -258,6 +258,19 @@ export const captionRules: readonly CaptionRule[] = [
     }),
   }),
   rule({
+    id: 'jobQueuedAtClient',
+    on: ['commanded'],
+    priority({ address, data }, run) {
+      const process = run.view.process(address);
+      const isBusy = process?.kind === 'client' && (process.data?.waiting.size ?? 0) > 0;
+      return data.command.do === 'submit' && isBusy ? Priority.Normal : undefined;
+    },
+    format: ({ address }, run) => ({
+      text: `${run.subject(address)} got a job to send after its earlier requests.`,
+      holds: run.untilNext('commandGiven'),
+    }),
+  }),
+  rule({
     id: 'jobSubmitted',
     on: ['operationInvoked'],
     priority: ({ atMicros, data }, run) =>

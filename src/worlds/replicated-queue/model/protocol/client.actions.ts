@@ -39,6 +39,9 @@ const WORKLOAD_KEY = 'x';
 const FIRST_MANUAL_JOB_ID = 9_001;
 const MANUAL_JOB_ID_COUNT = 999;
 
+export const isManualJobId = (id: number): boolean =>
+  id >= FIRST_MANUAL_JOB_ID && id < FIRST_MANUAL_JOB_ID + MANUAL_JOB_ID_COUNT;
+
 /** More jobs than fit into a run's event limit. */
 const ID_RANGE_SIZE = 1_000_000;
 

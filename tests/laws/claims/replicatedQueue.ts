@@ -118,6 +118,7 @@ export const replicatedQueueVerifiers: readonly CaptionVerifier[] = [
   verifier('@ submit(?:s|ted) a job in request #', (truth, who, number) =>
     truth.has('operationInvoked', { address: parseProcess(who), number: Number(number) }),
   ),
+  verifier('@ got a job to send', haveEntry('commanded')),
   verifier('@ got no answer,', haveEntry('operationRetried')),
   verifier('@ gives up', haveEntry('operationUnknown')),
   verifier(String.raw`@ reads \w+ = (\w+)`, (truth, who, value) =>

@@ -302,7 +302,7 @@ test('a leader killed while paused pulses once, and then drawing stops', async (
   post.mockRestore();
 });
 
-test('Space does not reopen a menu after a mouse click', async () => {
+test('Space does not act on a node after a mouse click', async () => {
   const session = createTestSession('kill-the-leader', { script: [], stops: [] });
   await renderStage(session, replicatedQueueStage);
   const menu = page.getByRole('menu', { name: 'Server 2' });
@@ -310,9 +310,9 @@ test('Space does not reopen a menu after a mouse click', async () => {
   await menu.getByRole('menuitem', { name: /^Freeze/ }).click();
   await expect.element(page.getByRole('button', { name: /^Server 2, .*paused/ })).toHaveFocus();
   await userEvent.keyboard(' ');
-  expect(menu.query()).toBeNull();
-  // After keyboard navigation, Space opens the menu.
+  expect(session.getState().selection).toBeUndefined();
+  // After keyboard navigation, Space applies the tool, which is Inspect.
   await userEvent.keyboard('{ArrowRight}{ArrowLeft}');
   await userEvent.keyboard(' ');
-  await expect.element(page.getByRole('menu')).toBeVisible();
+  expect(session.getState().selection?.kind).toBe('address');
 });

@@ -45,7 +45,7 @@ export function isRunUndecided(state: SessionState, phase: Phase | undefined, is
 export function readStatus(side: Session, isUndecided: boolean): Status {
   const state = side.getState();
   if (isUndecided) return { kind: 'undecided' };
-  if (state.pendingSeekMicros !== undefined) return { kind: 'seeking' };
+  if (state.pendingSeekMicros !== undefined) return { kind: isUntouchedPlayground(state) ? 'calm' : 'seeking' };
   const { status } = getDeskReading(side);
   if (status !== undefined) return { kind: 'alarm', ...status };
   const findHarms = harmFinders.get(state.world.id)?.get();
@@ -54,6 +54,6 @@ export function readStatus(side: Session, isUndecided: boolean): Status {
   return worst === undefined ? { kind: 'calm' } : { kind: 'harm', ...worst };
 }
 
-/** Playgrounds are built to be healthy, so the first visit needn't fetch the harm rules to say so. */
+/** Playgrounds are built to be healthy, so the first visit says so without waiting for a seek or the harm rules. */
 const isUntouchedPlayground = ({ opened, scenario }: SessionState): boolean =>
   isSandbox(scenario) && scenario.script.length === 0 && !isChangedRun(opened, scenario);

@@ -2,15 +2,27 @@ import { toFreePlay } from '../../playback/freePlay.ts';
 import type { Session } from '../../playback/session.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 
 /** Drops everything that the user has done, and returns to the start. Undo brings it back. */
 export function startAgain(session: Session): void {
-  const { world, opened, hasDesk, stageView: view, selectedSide, showsBoth, open, play } = session.getState();
+  const { world, hasDesk, stageView: view, selectedSide, showsBoth, open, play } = session.getState();
   // At its start, a run has no result yet.
   const stageView = view === 'result' ? 'picture' : view;
-  if (!hasDesk) return open(opened, { stageView, selectedSide, showsBoth });
-  const start = isSandbox(opened) ? getLoadedPreset(opened.preset)! : opened;
+  const original = getUneditedScenario(session);
+  if (!hasDesk) return open(original, { stageView, selectedSide, showsBoth });
+  const start = isSandbox(original) ? getLoadedPreset(original.preset)! : original;
   open(toFreePlay(start, world, msToMicros(start.opensAtMs ?? 0), start.parameters), { hasDesk, stageView });
   play();
+}
+
+/** A reload opens the run with the user's edits, so only the undo history knows what came before them. */
+function getUneditedScenario(session: Session): Scenario {
+  const { opened } = session.getState();
+  const { undone } = session.steps();
+  const edits = undone.slice(undone.findLastIndex((step) => step.opened !== undefined) + 1);
+  const oldest = edits[0]?.state.scenario ?? opened;
+  // A full history has dropped its first steps.
+  return oldest.script.length <= opened.script.length ? oldest : opened;
 }

@@ -20,7 +20,8 @@ import {
 
 const getFixes = (page: Page) => panel(page).getByRole('region', { name: 'What would have saved it?' });
 const getTryButton = (page: Page) => panel(page).getByRole('button', { name: 'Try it' }).first();
-const getHarm = (page: Page) => panel(page).getByRole('region', { name: 'What is wrong', exact: true });
+const getStatusWhy = (page: Page) =>
+  page.getByRole('region', { name: 'How it is doing' }).getByRole('button', { name: 'Why?' });
 const getStageBox = (page: Page) => getStageRegion(page).first().boundingBox();
 
 test.for([
@@ -45,6 +46,7 @@ test.for([
   await original.locator('[data-address]').first().waitFor();
   await pause(page);
   const sideBox = await getStageBox(page);
+  await getStatusWhy(page).click();
   await panel(page).getByRole('button', { name: 'What would have saved it?' }).first().click();
   await getTryButton(page).waitFor();
   expect(await getStageBox(page)).toEqual(sideBox);
@@ -56,7 +58,8 @@ test('a failure’s name opens its page, and Back returns to the user’s run', 
   await action(page, '\\+.Consumer').click();
   await pause(page);
   await scrubTo(page, 40_000);
-  await getHarm(page).getByRole('button', { name: 'What would have saved it?' }).click();
+  await getStatusWhy(page).click();
+  await panel(page).getByRole('button', { name: 'What would have saved it?' }).click();
   await getFixes(page).getByRole('link', { name: 'Max poll interval exceeded' }).click();
   await page.getByRole('heading', { level: 1, name: 'Max poll interval exceeded' }).waitFor();
   await page.goBack();
@@ -70,7 +73,8 @@ test('on a phone, the fixes scroll below the picture, and give the controls back
   await action(page, '\\+.Consumer').tap();
   await pause(page);
   await scrubTo(page, 40_000);
-  await getHarm(page).getByRole('button', { name: 'What would have saved it?' }).tap();
+  await getStatusWhy(page).tap();
+  await panel(page).getByRole('button', { name: 'What would have saved it?' }).tap();
   await getFixes(page).getByText('max.poll.interval.ms').scrollIntoViewIfNeeded();
   expect((await getStageBox(page))!.height).toBeGreaterThanOrEqual(244);
   expect(await getHorizontalOverflow(page)).toBe(0);

@@ -1,12 +1,13 @@
 import { act, fireEvent, renderHook, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
 import { getSwitchCommands } from '../../../src/features/panels/deskSwitches.ts';
 import { Bands } from '../../../src/features/panels/Transport/Bands.tsx';
 import { Transport } from '../../../src/features/panels/Transport/index.ts';
 import { runTransportShortcut } from '../../../src/features/panels/transportKeys.ts';
 import { closeWhy, useWhyQuery } from '../../../src/features/panels/whyStore.ts';
+import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { openSandbox } from '../desk/support/deskPlayer.ts';
 import { createTestSession, renderWithSession } from './testSession.tsx';
 
@@ -21,6 +22,8 @@ async function openMenuItem(name: string | RegExp) {
 }
 /** Finds a button in a lazily loaded component. */
 const findButton = (name: RegExp) => screen.findByRole('button', { name });
+
+beforeAll(() => loadCatalogue('work-queue'));
 
 /** Scrubbing waits for the next animation frame, so run those immediately. */
 beforeEach(() => {

@@ -23,7 +23,8 @@ export function useStatus(side: Session): Status {
     const next = readStatus(side, isUndecided);
     const last = shown.current?.opened === opened ? shown.current.status : undefined;
     // A seek keeps the last sentence, so that the line doesn't flicker during a drag.
-    if (last && (next.kind === 'seeking' || JSON.stringify(next) === JSON.stringify(last))) return last;
+    const keepsLast = next.kind === 'seeking' && last?.kind !== 'undecided';
+    if (last && (keepsLast || JSON.stringify(next) === JSON.stringify(last))) return last;
     shown.current = { opened, status: next };
     return next;
   });

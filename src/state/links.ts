@@ -1,4 +1,5 @@
-import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
+import { MAX_BLOB_BYTES } from '../simulation/scenarios/blob.ts';
+import { type LinkView, MAX_LINK_LENGTH } from '../simulation/scenarios/linkFormat.ts';
 import { createLinkWriter, type LinkWriter } from '../simulation/scenarios/linkPacking.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { getCatalogue } from './catalogues.ts';
@@ -22,11 +23,22 @@ export function createVerifiedLink(scenario: Scenario, view: LinkView = {}): str
   return link !== undefined && openLink(link).ok ? link : undefined;
 }
 
+/** A blob holds a part of its scenario, and at most this much more: removed fields and padding. */
+const MAX_BLOB_OVERHEAD_BYTES = 1_024;
+
+/** Opening a link validates its whole script again, so only a run near the limit is tried. */
+function fitsInLink(scenario: Scenario): boolean {
+  const link = createLink(scenario);
+  if (link === undefined || link.length > MAX_LINK_LENGTH) return false;
+  const bytes = new TextEncoder().encode(JSON.stringify(scenario)).length;
+  return bytes + MAX_BLOB_OVERHEAD_BYTES <= MAX_BLOB_BYTES || openLink(link).ok === true;
+}
+
 const tooLongCache = new WeakMap<Scenario, boolean>();
 
 /** Whether a valid scenario's link would not open, because it is too long, packed or unpacked. */
 export function isTooLongForLink(scenario: Scenario): boolean {
-  const isTooLong = tooLongCache.get(scenario) ?? createVerifiedLink(scenario) === undefined;
+  const isTooLong = tooLongCache.get(scenario) ?? !fitsInLink(scenario);
   tooLongCache.set(scenario, isTooLong);
   return isTooLong;
 }

@@ -39,13 +39,9 @@ export function createLinkWriter(scenario: Scenario, catalogue: Catalogue): Link
 
 function packScenario(scenario: Scenario, catalogue: Catalogue): LinkWriter {
   const readableParts = getReadableParts(scenario, catalogue);
-  let writeBlobLink: LinkWriter | undefined;
-  return (view) => {
-    const link = readableParts && fragment([...readableParts, ...viewParts(view), ['e', String(ENGINE_VERSION)]]);
-    if (link !== undefined && opensAs(link, scenario, catalogue)) return link;
-    writeBlobLink ??= packBlob(scenario, catalogue);
-    return writeBlobLink(view);
-  };
+  if (readableParts === undefined) return packBlob(scenario, catalogue);
+  const write: LinkWriter = (view) => fragment([...readableParts, ...viewParts(view), ['e', String(ENGINE_VERSION)]]);
+  return opensAs(write({}), scenario, catalogue) ? write : packBlob(scenario, catalogue);
 }
 
 /** The readable form is used only if it round-trips to the same scenario. */

@@ -19,7 +19,7 @@ const SLICE_MICROS = 1_000_000;
 export const tellCommand: CliCommand = {
   name: 'tell',
   usage: 'tell SCENARIO [--short] [--seed N] [--until-ms N] [--set name=value …] [--side first|second]',
-  description: 'the run as sentences, with counts at the end; --short: only the captions that the stage shows',
+  description: 'the run as sentences, with counts at the end; --short: only the captions that the page shows',
   options: [...SCENARIO_OPTIONS, '--short', '--side'],
   async run(context) {
     const loaded = await loadScenarioOperand(context);

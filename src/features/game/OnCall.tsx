@@ -96,7 +96,7 @@ function StartScreen({ onClose }: OnCallProps) {
         <p>
           Something is about to go wrong. Protect this guarantee: <strong>{title}</strong>.
         </p>
-        <p>{`You can act ${formatTimes(MAX_ON_CALL_ACTIONS)}: with the buttons, with a setting under What if, or by a press on somebody on the stage.`}</p>
+        <p>{`You can act ${formatTimes(MAX_ON_CALL_ACTIONS)}: with the buttons, with a setting in Details › What if, or with a tool on the picture.`}</p>
         <div className={styles.row}>
           <Button kind="primary" size="large" icon={<PlayIcon size={20} />} data-next onClick={session.getState().play}>
             Start

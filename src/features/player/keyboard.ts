@@ -27,7 +27,7 @@ export type KeyboardCommands = {
   readonly isGame: boolean;
 };
 
-const NOTHING_TO_EXPLAIN = 'Nothing is wrong here. Select a worker, a server or a job to ask about it.';
+const NOTHING_TO_EXPLAIN = 'Nothing is wrong here. Inspect a worker, a server or a job to ask about it.';
 
 /** Runs the shortcut for a key event, and prevents the browser's default action. */
 export function handleShortcut(

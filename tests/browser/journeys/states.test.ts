@@ -23,7 +23,7 @@ import {
 } from '../../support/journey.ts';
 import { expectSameRun, liveTest } from '../../support/liveSession.ts';
 
-const chart = (page: Page) => page.getByRole('region', { name: 'States', exact: true });
+const chart = (page: Page) => page.getByRole('region', { name: 'State machine', exact: true });
 const state = (page: Page, name: string) => chart(page).getByRole('group', { name, exact: true });
 const token = (page: Page, name: string | RegExp) => chart(page).getByRole('button', { name });
 const clickView = (page: Page, name: string) => page.getByRole('radiogroup').getByText(name, { exact: true }).click();

@@ -15,7 +15,7 @@ function open(query: string) {
   };
 }
 const radio = (name: string) => screen.findByRole('radio', { name });
-const chart = () => screen.findByRole('region', { name: 'States' });
+const chart = () => screen.findByRole('region', { name: 'State machine' });
 const picture = () => screen.findByRole('region', { name: 'Who is doing what?' });
 
 const result = () => screen.findByRole('region', { name: 'Result' });
@@ -112,7 +112,7 @@ describe('the view in a link', () => {
     const link = await getSharedLink();
     expect(link).not.toHaveDisplayValue(/view=/);
     expect(screen.queryByRole('radio', { name: 'States' })).toBeNull();
-    expect(screen.queryByRole('region', { name: 'States' })).toBeNull();
+    expect(screen.queryByRole('region', { name: 'State machine' })).toBeNull();
   });
 
   it('gives an error if unknown, and the link back keeps the previous view', async () => {

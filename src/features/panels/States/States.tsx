@@ -29,7 +29,7 @@ export default function States({ insets, onController, canSeek = true }: StatesP
   return (
     <section
       ref={section}
-      aria-label="States"
+      aria-label="State machine"
       className={styles.states}
       style={{ paddingBlock: `${insets.top}px ${insets.bottom}px` }}
     >

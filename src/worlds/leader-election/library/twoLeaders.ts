@@ -21,7 +21,7 @@ export const twoLeaders = leaderElectionScenario('two-leaders', {
       text: 'Both think so, and both act.',
       right: true,
       because:
-        'The lock service knows who holds the lease, but coordinator 1 can’t hear it, and storage doesn’t ask. So jobs are assigned twice. Open What if, let storage check fencing tokens, and play it again: after the new leader’s first write, storage refuses those of the old one.',
+        'The lock service knows who holds the lease, but coordinator 1 can’t hear it, and storage doesn’t ask. So jobs are assigned twice. Open Details › What if, let storage check fencing tokens, and play it again: after the new leader’s first write, storage refuses those of the old one.',
     },
     { text: 'The one that the lock service names.' },
   ],

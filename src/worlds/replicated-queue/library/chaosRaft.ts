@@ -35,7 +35,7 @@ export const chaosRaft = bareScenario('chaos-raft', {
       text: 'None.',
       right: true,
       because:
-        'The faults cost time, but all guarantees hold. Now open What if, switch off one of the rules, and try other seeds until a guarantee is violated.',
+        'The faults cost time, but all guarantees hold. Now open Details › What if, switch off one of the rules, and try other seeds until a guarantee is violated.',
     },
   ],
   expects: [

@@ -38,7 +38,7 @@ const deploy: Step = {
           minutes: 2,
           sections: ['errors-at-deploy'],
           notes:
-            'Raise the routing delay to 5 seconds, and jobs fail again. Then set a grace period that is shorter than the hook: the worker is killed.',
+            'In *Details › What if*, raise the routing delay to 5 seconds, and jobs fail again. Then set a grace period that is shorter than the hook: the worker is killed.',
         },
         {
           kind: 'run',

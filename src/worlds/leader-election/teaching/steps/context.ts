@@ -85,6 +85,6 @@ The circles are **coordinators**. The one with the crown is the **leader**: it a
       },
     ],
     notes:
-      'In all three runs the leader loses its links to the standbys, and to the lock service if there is one. The lock service is one more process, small and careful. If the leader disappears, its lease simply expires: nobody has to detect a crash first. Press *Tools*, switch to the picture, and point at the lease’s bar, and at the rings: each ring runs on its owner’s clock. The key shows who holds the lease, and the crown who thinks that it leads.',
+      'In all three runs the leader loses its links to the standbys, and to the lock service if there is one. The lock service is one more process, small and careful. If the leader disappears, its lease simply expires: nobody has to detect a crash first. Press *Tools*, switch to *Picture*, and point at the lease’s bar, and at the rings: each ring runs on its owner’s clock. The key shows who holds the lease, and the crown who thinks that it leads.',
   },
 ];

@@ -37,7 +37,7 @@ export const observe: readonly Step[] = [
     sections: ['kill-the-coordinator'],
     say: 'That was [leader election](leader-election). Now the leader really fails, and you choose the moment. Two healthy standbys are ready, and the lease is {leaseDurationMs}.\n\nWatch their rings: each runs on its owner’s clock.',
     notes:
-      'Let the room call out the moment. Many bet on “less than a second”, because a standby is ready. Ask: “What would the standbys have to know to be faster?” They would have to tell *crashed* from *silent*, and they can’t. No job is lost, because every coordinator had them all on its list. Then switch on “Everyone may break it” for two minutes.',
+      'Let the room call out the moment. Many bet on “less than a second”, because a standby is ready. Ask: “What would the standbys have to know to be faster?” They would have to tell *crashed* from *silent*, and they can’t. No job is lost, because every coordinator had them all on its list. After the verdict, switch on “Everyone may break it” for two minutes.',
     slack: 'Leave out “Everyone may break it”.',
     more: [{ label: 'Why wait for a crashed leader?', steps: [whyWait] }],
   },
@@ -65,7 +65,7 @@ export const observe: readonly Step[] = [
             sections: ['timeout-too-long'],
             say: `The [φ accrual detector](https://doi.org/10.1109/RELDIS.2004.1353004) (Hayashibara and others) learns how regular heartbeats are, and rates its suspicion as a number, φ. It still can’t tell crashed from silent.
 
-To try it, change *Failure detector* in *What if*.`,
+To try it, change *Failure detector* in *Details › What if*.`,
           },
         ],
       },

@@ -87,7 +87,7 @@ export const twoCrowns: AskStep = {
   answer:
     'Believing that you lead is harmless; acting is not. With fencing, the second crown appears just as early. But after the new leader’s first write, storage refuses the old one, which steps down. Only earlier writes still cause duplicates.',
   notes:
-    'Let them find the first job that was assigned twice: it comes later than the second crown. Then turn on *Storage checks fencing tokens* in *What if*, and play it again. Ask which of their leader’s actions would be harmless if they happened twice.',
+    'Let them find the first job that was assigned twice: it comes later than the second crown. Then turn on *Storage checks fencing tokens* in *Details › What if*, and play it again. Ask which of their leader’s actions would be harmless if they happened twice.',
 };
 
 export const threeLockServices: AskStep = {

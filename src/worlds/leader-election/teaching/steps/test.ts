@@ -37,7 +37,7 @@ const badDayFenced: Step = {
 
 Watch storage.`,
           notes:
-            'We searched for a seed on which this goes wrong. Try another seed, and another: most days are good. That is why it takes so long until someone notices.',
+            'We searched for a seed on which this goes wrong. Try another seed in *Details › What if*, and another: most days are good. That is why it takes so long until someone notices.',
         },
       ],
     },
@@ -83,7 +83,7 @@ export const test: readonly Step[] = [
             skipsBet: true,
             minutes: 2,
             sections: ['coordinator-states'],
-            say: `The same pause, in the *States* view. Each box is a state, and each circle a coordinator. Messages and timers move it, unless it is paused.
+            say: `The same pause, in the *State machine* view. Each box is a state, and each circle a coordinator. Messages and timers move it, unless it is paused.
 
 Count the circles in the box *Leader*.`,
             after:
@@ -159,7 +159,7 @@ Watch storage.`,
             minutes: 2,
             say: `If two grants share a fencing token, storage can’t tell the leaders apart. It must rise with **every** grant, even after the lock service restarts.
 
-Try it: turn off *New fencing token per grant* in *What if*.`,
+Try it: turn off *New fencing token per grant* in *Details › What if*.`,
           },
           {
             kind: 'read',

@@ -10,7 +10,7 @@ export const faultSweep: Detour = {
       preset: 'kill-the-leader',
       atMs: 600,
       minutes: 2,
-      say: 'Under *Explore*, open *Guarantees*, press *Fault sweep* and choose *Freeze*. The page freezes each server at each moment of this run, and marks in red where that violates a guarantee.',
+      say: 'Open *Details › Guarantees*, press *Fault sweep* and choose *Freeze*. The page freezes each server at each moment of this run, and marks in red where that violates a guarantee.',
       sections: ['weak'],
     },
     {
@@ -20,7 +20,7 @@ export const faultSweep: Detour = {
       preset: 'kill-the-leader',
       atMs: 600,
       minutes: 2,
-      say: 'Now open *What if*, then *Rules of Raft*, and switch off *Refuse messages from old terms*. Followers then obey a replaced leader. Sweep again, and compare.',
+      say: 'Now open *Details › What if*, then *Rules of Raft*, and switch off *Refuse messages from old terms*. Followers then obey a replaced leader. Sweep again, and compare.',
       sections: ['weak'],
     },
   ],

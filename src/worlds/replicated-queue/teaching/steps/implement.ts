@@ -13,7 +13,7 @@ const stressTest: Step = {
   exercise: 'grant-vote',
   say: 'Now your rule meets a hundred runs with random delays, crashes and network partitions. Surviving *most* of them is the dangerous result: data is lost only on some days. If a run fails, watch which entry disappears.',
   notes:
-    'Everyone first says how many runs their rule will survive. Watch one run that failed, and press the entry that disappeared.\n\n“A new leader is elected soon” is *liveness*: it depends on settings and on luck. “No acknowledged job is lost” is *safety*: with the rules of Raft it holds in **every** run, with any timeouts. Under *What if*, open *Rules of Raft* and let a pair switch one off: which guarantee is violated?',
+    'Everyone first says how many runs their rule will survive. Watch one run that failed, and press the entry that disappeared.\n\n“A new leader is elected soon” is *liveness*: it depends on settings and on luck. “No acknowledged job is lost” is *safety*: with the rules of Raft it holds in **every** run, with any timeouts. Under *Details › What if*, open *Rules of Raft* and let a pair switch one off: which guarantee is violated?',
   more: [
     {
       label: 'If you used the sliders',

@@ -45,7 +45,7 @@ export const observe: readonly Step[] = [
     say: 'Client 1 keeps writing to {servers} servers. Kill one at a time, and watch whether the newest cells in the logs still fill.',
     goal: stopTheCluster,
     notes:
-      'Everyone tries it on their own phone. Then show a solution, and count the copies aloud as an entry fills: three of five. Without a quorum a leader still appends, but no client gets an OK. Ask: no answer, or a wrong one, which would you rather have? Let the solution play on: one server returns, and the waiting entries commit. However the network splits, at most one side has a quorum. Then switch on “Everyone may break it” for two minutes.',
+      'Everyone tries it on their own phone. Then show a solution, and count the copies aloud as an entry fills: three of five. Without a quorum a leader still appends, but no client gets an OK. Ask: no answer, or a wrong one, which would you rather have? Let the solution play on: one server returns, and the waiting entries commit. However the network splits, at most one side has a quorum. Then press *Tools* and *Keep playing*, and switch on “Everyone may break it” for two minutes.',
     slack: 'Leave out “Everyone may break it”.',
     sections: ['two-copies', 'kill-two-kill-three'],
     more: [
@@ -148,7 +148,7 @@ export const observe: readonly Step[] = [
               'As long as a retry can arrive, which has no upper bound. Real systems set a window: 5 minutes in SQS FIFO queues, 10 for DynamoDB transactions. A later retry counts as a new request.',
             misconception: 'For ever; or five minutes, because everyone does.',
             notes:
-              'The keys are state: they need space, and are replicated like everything else ([dissertation, section 6.3](https://github.com/ongardie/dissertation#readme)). If only the leader kept them, its crash would erase them: under *What if*, open “Rules of Raft” and switch off “Replicate client sessions”.',
+              'The keys are state: they need space, and are replicated like everything else ([dissertation, section 6.3](https://github.com/ongardie/dissertation#readme)). If only the leader kept them, its crash would erase them: under *Details › What if*, open “Rules of Raft” and switch off “Replicate client sessions”.',
           },
         ],
       },

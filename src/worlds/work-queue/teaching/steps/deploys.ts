@@ -23,7 +23,7 @@ export const deploys: Detour = {
       minutes: 2,
       say: 'In a [graceful shutdown](graceful-shutdown), the worker finishes its job, which needs a longer grace period. Or it releases the job just before the end, as Sidekiq does: the job returns at once, but the work so far is wasted.',
       notes:
-        'Let the room choose, try both under *What if*, and name the price: slow deploys, or repeated work. A released job can go to the worker that is stopped next, and be interrupted again. For a job of an hour, neither is good: split it, or save its progress. A crash gives no warning, so the result must still be idempotent.',
+        'Let the room choose, try both under *Details › What if*, and name the price: slow deploys, or repeated work. A released job can go to the worker that is stopped next, and be interrupted again. For a job of an hour, neither is good: split it, or save its progress. A crash gives no warning, so the result must still be idempotent.',
       sections: ['deploy-mid-job'],
     },
     {

@@ -1,0 +1,168 @@
+import { act, screen, waitFor } from '@testing-library/react';
+import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { readPins } from '../../../scripts/pins/store.ts';
+import { createParticipantClient } from '../../../src/features/live/participantClient.ts';
+import { LiveSession } from '../../../src/live-protocol/liveSession.ts';
+import { parsePresenterUpdate } from '../../../src/live-protocol/messages.ts';
+import { createSession } from '../../../src/playback/session.ts';
+import { getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
+import { createLink } from '../../../src/state/links.ts';
+import { getShownView } from '../../../src/state/offeredViews.ts';
+import { usePositionStore } from '../../../src/state/positionStore.ts';
+import { applyTheme } from '../../../src/ui/theme.ts';
+import { preset } from '../panels/testSession.tsx';
+import { finishSeek, getRun, open, setUpPlayer } from './player.tsx';
+
+/* What the player shows for each released link key. `tests/released` pins that they parse, and `embed.test.ts` covers `ui=stage`. */
+
+beforeAll(() => Promise.all(['work-queue', 'replicated-queue', 'distribution', 'shared-state'].map(loadCatalogue)));
+setUpPlayer();
+
+const COMPARISON = 's=naive&vs=exponential';
+const STEP = 'lesson=04-consensus&stage=context&step=kill-the-leader';
+const PANE = /^State machine of/;
+
+const findAside = (name: string | RegExp) => screen.findByRole('complementary', { name });
+
+async function visit(query: string): Promise<void> {
+  open(query);
+  await finishSeek();
+}
+
+describe('the run', () => {
+  it.each([
+    ['s=sandbox-raft', 'Controls', { playing: true, scenario: { preset: 'sandbox-raft' } }],
+    ['s=sandbox-raft&t=900', 'Controls', { playing: false, viewMicros: 900_000 }],
+    ['s=naive', 'Guide', { playing: false, scenario: { preset: 'naive' } }],
+    ['s=naive&ui=full', 'Guide', { scenario: { preset: 'naive' } }],
+    ['s=naive&p=desk', 'Controls', { playing: true, scenario: { preset: 'naive' } }],
+    [`${COMPARISON}&p=desk`, 'Guide', { scenario: { compare: expect.anything() } }],
+    [`${COMPARISON}&side=second&both=off`, 'Guide', { selectedSide: 'second', showsBoth: false }],
+    ['lesson=04-consensus&step=sandbox', 'Controls', { playing: true, scenario: { preset: 'sandbox-raft' } }],
+  ])('%s opens beside the %s', async (query, name, state) => {
+    await visit(query);
+    await screen.findByRole('region', { name });
+    expect(getRun()).toMatchObject({ ...state, hasDesk: name === 'Controls' });
+  });
+
+  it('has the link’s seed, end, settings, actions and moment', async () => {
+    await visit('s=naive&r=9&until=50000&set=workers:4&do=crash:worker-2@2000&t=3000&e=5');
+    const script = [{ atMs: 2_000, do: 'crash', target: 'worker-2' }, ...preset('naive').script];
+    expect(getRun().scenario).toMatchObject({ seed: 9, untilMs: 50_000, parameters: { workers: 4 }, script });
+    expect(getRun().viewMicros).toBe(3_000_000);
+  });
+
+  it.each(['be-the-dispatcher', 'on-call-square-2017'])('%s stays a round despite p=desk', async (preset) => {
+    await visit(`s=${preset}&p=desk`);
+    expect(getRun()).toMatchObject({ hasDesk: false, scenario: { preset } });
+  });
+});
+
+it.each([
+  ['controls', 'What if'],
+  ['actions', 'What if'],
+  ['promises', 'Guarantees'],
+  ['log', 'Events'],
+  ['inspector', 'Events'],
+  ['charts', 'Charts'],
+  ['leadership', 'Charts'],
+  ['log-grid', 'Charts'],
+  ['operations', 'Charts'],
+  ['jobs', 'Jobs'],
+  ['editor', 'Lesson editor'],
+])('p=%s opens %s', async (panel, name) => {
+  await visit(`s=kill-the-leader&p=${panel}`);
+  expect(await findAside(name)).toBeVisible();
+});
+
+it.each([
+  ['s=naive&view=picture', 'picture'],
+  ['s=naive&view=messages', 'messages'],
+  ['s=sandbox-raft&view=states', 'states'],
+  [`${COMPARISON}&view=result`, 'result'],
+  [`${COMPARISON}&view=states`, 'picture'],
+])('%s shows the view %s', async (query, view) => {
+  await visit(query);
+  expect(getShownView(getRun())).toBe(view);
+});
+
+describe('sel', () => {
+  it('opens a process’s pane', async () => {
+    await visit('s=sandbox-raft&sel=server-2');
+    expect(await findAside(PANE)).toHaveAccessibleName(/2$/);
+  });
+
+  it('opens no pane beside a panel', async () => {
+    await visit('s=sandbox-raft&sel=server-2&p=inspector');
+    await findAside('Events');
+    expect(screen.queryByRole('complementary', { name: PANE })).toBeNull();
+  });
+
+  it.each([
+    ['sel=worker-2&view=states', { kind: 'address', id: 'worker-2' }],
+    ['sel=worker-2&view=messages', { kind: 'address', id: 'worker-2' }],
+    ['sel=1&t=5000', { kind: 'item', id: 1 }],
+  ])('%s selects %o', async (keys, selection) => {
+    await visit(`s=naive&${keys}`);
+    expect(getRun().selection).toEqual(selection);
+  });
+});
+
+it.each([
+  [STEP, 'light', false],
+  [STEP, 'projector', true],
+  ['s=naive', 'projector', false],
+] as const)('%s in the %s theme is a wall: %s', async (query, theme, isWall) => {
+  // The app applies the link's theme, outside the player.
+  applyTheme(theme);
+  onTestFinished(() => applyTheme('light'));
+  await visit(`${query}&theme=${theme}`);
+  await screen.findByRole('region', { name: 'Guide' });
+  await waitFor(() => expect(document.querySelector('[data-wall]') !== null).toBe(isWall));
+});
+
+it('opens the step that a link names', async () => {
+  await visit(STEP);
+  await waitFor(() => expect(usePositionStore.getState().shown?.step).toBe('kill-the-leader'));
+  expect(getRun()).toMatchObject({ hasDesk: false, scenario: { preset: 'kill-the-leader-no-pre-vote' } });
+});
+
+describe('hasDesk, as 1.5.0 wrote it', () => {
+  it('keeps a playground through every stored undo step', async () => {
+    const releases = new Map(readPins<{ sessionStorage: { 'lockstep.steps': string } }>('surface'));
+    const stored = releases.get('1.5.0')!.sessionStorage['lockstep.steps'];
+    sessionStorage.setItem('lockstep.steps', stored);
+    await visit(createLink(JSON.parse(stored).scenario)!.split('?')[1]!);
+    while (getRun().canUndo) {
+      act(getRun().undo);
+      expect(getRun().hasDesk).toBe(true);
+    }
+    expect(getRun()).toMatchObject({ canRedo: true, scenario: { script: [] } });
+    await screen.findByRole('region', { name: 'Controls' });
+  });
+
+  it('opens a presenter’s scenario as a playground on a phone', async () => {
+    const message =
+      '{"sinceMs":1,"run":{"opened":"#/play?s=naive&r=3&e=5","hasDesk":true},"place":{"lesson":"","stage":"","step":"","phase":"run"}}';
+    const server = new LiveSession('boot', 0);
+    server.updateFromPresenter(parsePresenterUpdate(message)!);
+    const start = (stream: ReadableStreamDefaultController) => {
+      const send = (line: string) => {
+        stream.enqueue(new TextEncoder().encode(`${line}\n`));
+        return true;
+      };
+      server.subscribe({ role: 'phone', lastVersion: 0, send }, 'id', 0);
+    };
+    vi.stubGlobal('fetch', async (url: string) =>
+      url.endsWith('/say') ? Response.json({}) : new Response(new ReadableStream({ start })),
+    );
+    const session = createSession({
+      world: getLoadedWorld('work-queue')!,
+      scenario: preset('exponential'),
+      hash: true,
+    });
+    onTestFinished(createParticipantClient('workshop', 'key').attach(session));
+    await expect.poll(() => location.hash).toMatch(/s=naive&.*p=desk/);
+    expect(session.getState()).toMatchObject({ hasDesk: true, scenario: { preset: 'naive' } });
+  });
+});

@@ -68,8 +68,7 @@ async function benchClicks(browser, url) {
   const slider = page.getByRole('slider', { name: 'Moment of the run' });
   for (let press = 0; press < CLICK_COUNT; press++) {
     await page.waitForTimeout(500);
-    await page.getByRole('button', { name: /^Time and speed/ }).click();
-    await page.getByRole('menuitem', { name: /^Next event/ }).click();
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
     await slider.press('End');
     await slider.fill('40000000');
   }

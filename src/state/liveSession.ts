@@ -28,8 +28,8 @@ export type PresenterSession = LiveSessionBase & {
   readonly VoteCount: ComponentType;
   /** Replaces a lesson's text field with the participants' sentences that the presenter has chosen to show. */
   readonly Sentences: ComponentType<{ readonly field: string; readonly hasCount?: boolean }>;
-  /** What participants last did to the run: beside the stage's actions, or as a row of its own. */
-  readonly RecentActions: ComponentType<{ readonly isRow?: boolean }>;
+  /** What participants last did to the run. */
+  readonly RecentActions: ComponentType;
 };
 
 export type ParticipantSession = LiveSessionBase & {

@@ -8,6 +8,8 @@ export type SegmentedProps<Value extends string> = {
   readonly value: Value;
   readonly options: readonly { readonly value: Value; readonly label: string; readonly icon?: ReactNode }[];
   readonly onChange: (value: Value) => void;
+  /** Called for every click, also on the option that is already chosen. */
+  readonly onClick?: () => void;
   readonly hideLabel?: boolean;
   /** Shows only the icons. The labels remain as accessible names and tooltips. */
   readonly iconsOnly?: boolean;
@@ -20,6 +22,7 @@ export function Segmented<Value extends string>({
   value,
   options,
   onChange,
+  onClick,
   hideLabel,
   iconsOnly,
   disabled,
@@ -38,6 +41,7 @@ export function Segmented<Value extends string>({
               name={name}
               value={option.value}
               checked={option.value === value}
+              onClick={onClick}
               onChange={() => onChange(option.value)}
             />
             {option.icon}

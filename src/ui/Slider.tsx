@@ -51,9 +51,7 @@ export type SliderProps = {
    * value is plain text.
    */
   readonly Field?: ComponentType<NumberFieldProps>;
-  /** Compact layout for a toolbar: label, value and a short track in one row, with no number field. */
-  readonly inline?: true;
-  /** Dense layout for a control that is dragged a lot: label and value directly above a thick track. */
+  /** Dense layout for a control that is dragged a lot: one row, if its container `slider` is wide enough. */
   readonly wide?: true;
 };
 
@@ -80,7 +78,6 @@ export function Slider({
   disabled,
   changed,
   Field,
-  inline,
   wide,
 }: SliderProps) {
   const id = useId();
@@ -169,8 +166,7 @@ export function Slider({
       step={isLog ? 'any' : step}
       value={isLog ? valueToPosition(shown, range) : Math.min(shown, max)}
       aria-valuetext={valueText}
-      title={inline && description}
-      aria-describedby={description && !inline ? `${id}-about` : undefined}
+      aria-describedby={description ? `${id}-about` : undefined}
       disabled={disabled}
       onPointerDown={pointer.onPointerDown}
       onChange={(event: ChangeEvent<HTMLInputElement>) => {
@@ -185,21 +181,6 @@ export function Slider({
       onBlur={commit}
     />
   );
-  if (inline) {
-    // Reserve enough width that the neighbours don't shift during a drag.
-    const widthCh = Math.max(formatValue(min).length, formatValue(max).length);
-    return (
-      <div className={cx(styles.inline, disabled && styles.disabled)}>
-        <label className={styles.name} htmlFor={id}>
-          {label}
-        </label>
-        <span className={styles.value} style={{ minWidth: `${widthCh}ch` }} aria-hidden="true">
-          {valueText}
-        </span>
-        {track}
-      </div>
-    );
-  }
   return (
     <div className={cx(styles.slider, wide && styles.wide, disabled && styles.disabled)}>
       <div className={styles.head}>

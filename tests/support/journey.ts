@@ -137,9 +137,25 @@ export const node = (page: Page, address: string, state: string | RegExp = '') =
 /** The first button whose name starts with `name`. */
 export const button = (page: Page, name: string) => page.getByRole('button', { name: new RegExp(`^${name}`) }).first();
 
-/** An action button, on the stage or in a phone's bottom bar. */
+/** An action button, in the side panel. During a question or a verdict, it needs `unfoldActions`. */
 export const action = (page: Page, name: string) =>
   page.getByRole('group', { name: 'What you can do' }).getByRole('button', { name: new RegExp(`^${name}`) });
+
+export const unfoldActions = (page: Page): Promise<void> =>
+  page.getByRole('button', { name: 'What you can do', expanded: false }).click();
+
+/** Picks a tool from the row, or from the menu that it is folded into. */
+export async function pickTool(page: Page, name: 'Kill' | 'Freeze' | 'Slow' | 'Cut' | 'Inspect'): Promise<void> {
+  const row = page.getByRole('radiogroup', { name: 'What a click does' });
+  await row.getByText(name, { exact: true }).or(button(page, 'What a click does')).click();
+  if ((await row.count()) === 0) await page.getByRole('menuitemradio', { name }).click();
+}
+
+/** Chooses a command from the top bar's ⋯. */
+export async function chooseFromMenu(page: Page, name: RegExp): Promise<void> {
+  await button(page, 'Menu$').click();
+  await menuItem(page, name).click();
+}
 
 export const menuItem = (page: Page, name: RegExp) => page.getByRole('menuitem', { name }).first();
 
@@ -151,16 +167,11 @@ export const primaryButton = (page: Page) => page.locator('[data-primary]');
 /** Starts or resumes the run, without a bet. */
 export const play = (page: Page): Promise<void> =>
   page
-    .getByRole('button', { name: /^(Play|Play again|Resume|Run it|Run it without a bet)$/, disabled: false })
+    .getByRole('button', { name: /^(Play|Play again|Resume|Run it|Run it without a bet|No bet)$/, disabled: false })
     .first()
     .click();
 
-export const pause = (page: Page): Promise<void> =>
-  page
-    .locator('[aria-label="Transport"] button, [data-primary]')
-    .filter({ hasText: /^Pause$/ })
-    .first()
-    .click();
+export const pause = (page: Page): Promise<void> => button(page, 'Pause$').click();
 
 /** Steps a run by hand with the primary button, until its verdict. */
 export async function stepToVerdict(page: Page): Promise<void> {
@@ -197,8 +208,8 @@ export async function pressPageDown(wall: Page, label: string): Promise<void> {
 }
 
 /** Selects a view from the menu in a phone's toolbar. */
-export async function tapView(page: Page, name: 'Picture' | 'Messages' | 'States'): Promise<void> {
-  await button(page, 'The stage shows').tap();
+export async function tapView(page: Page, name: 'Picture' | 'Messages' | 'State machine' | 'Result'): Promise<void> {
+  await button(page, 'Menu$').tap();
   await page.getByRole('menuitemradio', { name }).tap();
 }
 
@@ -216,15 +227,15 @@ export async function waitForSeek(page: Page): Promise<void> {
 
 /** Waits until the stage and the page's buttons are rendered and seeking has finished. Playback is still paused. */
 export async function waitUntilPlayable(page: Page): Promise<void> {
-  await page.locator('header, [aria-label="Transport"]').first().waitFor();
+  await page.locator('header h1, a[title$="in Lockstep"]').first().waitFor();
   await page.locator('[data-address]').first().waitFor();
   await waitForSeek(page);
 }
 
-/** Like `waitUntilPlayable`, but also waits for the drawers. */
+/** Like `waitUntilPlayable`, but also waits for the top bar. */
 export async function waitForPlayground(page: Page): Promise<void> {
   await waitUntilPlayable(page);
-  await page.locator('nav[aria-label="Drawers"]').waitFor({ state: 'attached' });
+  await page.locator('header h1').waitFor({ state: 'attached' });
 }
 
 /** The current playback position, in simulated microseconds. */
@@ -243,13 +254,21 @@ export async function scrubTo(page: Page, ms: number): Promise<void> {
   await expect.poll(() => getPositionMicros(page)).toBe(ms * 1_000);
 }
 
+/** Opens a tab of *Details*, which a phone has in its menu. */
+export async function openDetails(page: Page, tab: string): Promise<void> {
+  const tabs = page.getByRole('tablist', { name: 'Details' });
+  await button(page, 'Menu$').waitFor();
+  const opener = button(page, 'Details$');
+  if (!(await opener.isVisible())) {
+    if (!(await tabs.isVisible())) await chooseFromMenu(page, /^Details/);
+  } else if ((await opener.getAttribute('aria-expanded')) === 'false') await opener.click();
+  await tabs.getByRole('tab', { name: new RegExp(`^${tab}`) }).click();
+}
+
 /** Opens a drawer and returns its text once that is stable. Drawers update less often than the stage. */
 export async function readDrawer(page: Page, name: string, part = ''): Promise<string> {
   const drawer = page.getByRole('complementary', { name, exact: true });
-  const isPhone = await button(page, 'Explore').isVisible();
-  if (isPhone && !(await page.getByRole('navigation', { name: 'Drawers' }).isVisible()))
-    await button(page, 'Explore').click();
-  if (!(await drawer.isVisible())) await button(page, name).click();
+  await openDetails(page, name);
   const box = part === '' ? drawer : drawer.getByRole('region', { name: part });
   await box.waitFor();
   let last = '';

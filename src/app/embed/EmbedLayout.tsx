@@ -1,9 +1,6 @@
-import { type CSSProperties, useCallback, useEffect, useMemo, useState } from 'react';
-import { useToolInstruction } from '../../features/desk/Hint.tsx';
-import { Pane, usePaneAddress } from '../../features/desk/Pane.tsx';
-import { Tools, UndoButton } from '../../features/desk/Tools.tsx';
+import { type CSSProperties, useCallback, useState } from 'react';
+import { BreakControls } from '../../features/desk/Controls.tsx';
 import { CanRevealAnswersContext } from '../../features/panels/answerReveal.ts';
-import { bottomRowRef } from '../../features/panels/overlayRows.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import type { SceneController } from '../../features/panels/Stage/index.ts';
 import { Transport } from '../../features/panels/Transport/index.ts';
@@ -11,28 +8,29 @@ import { useToolReset } from '../../features/panels/toolStore.ts';
 import { useSecondSession } from '../../features/panels/useSecondSession.ts';
 import { useSession } from '../../features/panels/useSession.ts';
 import { useWhyQuery } from '../../features/panels/whyStore.ts';
-import { useResumeAfterAnswer } from '../../features/player/desk/useResumeAfterAnswer.ts';
-import { ActionRow } from '../../features/player/overlay/ActionRow.tsx';
 import { Caption } from '../../features/player/overlay/Caption.tsx';
 import { Why } from '../../features/player/overlay/lazyWhy.ts';
-import type { PlaygroundLayoutProps } from '../../features/player/PlaygroundLayout.tsx';
+import type { PlayerProps } from '../../features/player/Player.tsx';
+import { ACTIONS_TITLE, RecordedRule, useScenarioControls } from '../../features/player/panel/ScenarioActions.tsx';
+import { getPlayerParts } from '../../features/player/playerParts.ts';
+import { SelectedPane } from '../../features/player/stage/SelectedPane.tsx';
+import { StageOverlay } from '../../features/player/stage/StageOverlay.tsx';
 import { ComparisonView, STAGE_COMPONENTS } from '../../features/player/stageViews.ts';
+import { ToolPicker } from '../../features/player/tools/ToolPicker.tsx';
+import { useToolInstruction } from '../../features/player/tools/useToolInstruction.ts';
 import { useFontScale } from '../../features/player/useFontScale.ts';
 import { useKeyboardShortcuts } from '../../features/player/useKeyboardShortcuts.ts';
-import { getComparison } from '../../playback/comparison.ts';
-import { createPlayer } from '../../playback/player.ts';
+import { usePlayback } from '../../features/player/usePlayback.ts';
 import type { StageChoice } from '../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { createLink } from '../../state/links.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { hasBegun } from '../../state/runProgress.ts';
-import { cx, useMediaQuery } from '../../ui/index.ts';
+import { PopoverButton, useMediaQuery } from '../../ui/index.ts';
 import styles from './EmbedLayout.module.css';
 import { OpenInPlaygroundLink } from './OpenInPlaygroundLink.tsx';
 
-/** Heights of the overlay's rows, before scaling by `unit`. */
-const ACTIONS_PX = 52;
-const CAPTION_PX = 48;
+const NO_INSETS = { top: 0, bottom: 0 };
 
 /** These commands exist only in the full playground. */
 const NO_OP_COMMANDS = {
@@ -47,35 +45,27 @@ const NO_OP_COMMANDS = {
 
 const neverRevealAnswers = () => false;
 
-/** Layout of an iframe embed: actions or the desk's tools, stage, caption and timeline. It persists nothing. */
-export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
+/** The player's parts in an iframe: tools and actions, caption, stage and timeline. It persists nothing. */
+export function EmbedLayout({ session, link }: PlayerProps) {
   const unit = useFontScale();
-  const isNarrow = useMediaQuery('(max-width: 46rem)');
-  const isShort = useMediaQuery('(max-height: 22rem)');
-  const isSmall = isNarrow || isShort;
+  const isSmall = useMediaQuery('(max-width: 46rem), (max-height: 22rem)');
+  const isTiny = useMediaQuery('(max-width: 26rem), (max-height: 22rem)');
+  const mode = useSession(({ hasDesk }) => (hasDesk ? 'playground' : 'scenario'));
+  const { tools, actions } = getPlayerParts({ mode, phase: 'run', screen: isTiny ? 'phone' : 'laptop', role: 'embed' });
   const whyQuery = useWhyQuery();
-  const hasDesk = useSession((state) => state.hasDesk);
   const instruction = useToolInstruction();
-  const paneAddress = usePaneAddress();
-  const comparison = getComparison(session);
   const second = useSecondSession(session);
   // An embed has no switch: its author chose the view.
   const stageView = useSession(getShownView);
-  const showsComparison = second !== undefined && stageView === 'picture';
+  const hasPicture = stageView === 'picture';
   const StageComponent = STAGE_COMPONENTS[stageView];
-  // Load the caption chunk only when there is something to show.
-  const needsCaption =
-    useSession((state) => hasBegun(state) || state.notice !== undefined) || link.notice !== undefined;
+  // The narration's worker loads only when there is something to show.
+  const needsCaption = useSession(hasBegun) || instruction !== undefined;
   const [sceneController, setSceneController] = useState<Pick<SceneController, 'findFreeArea'>>();
 
-  useEffect(() => {
-    const player = createPlayer(comparison.playable);
-    return () => player.destroy();
-  }, [comparison]);
-
-  useKeyboardShortcuts(session, NO_OP_COMMANDS);
-  useResumeAfterAnswer(session);
+  usePlayback(session);
   useToolReset(session, false);
+  useKeyboardShortcuts(session, NO_OP_COMMANDS);
 
   const { theme, ui } = link.view;
   const onOpen = useCallback(
@@ -89,43 +79,35 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
     },
     [session, theme, ui, stageView],
   );
-  const insets = useMemo(() => ({ top: isShort ? 0 : ACTIONS_PX * unit, bottom: CAPTION_PX * unit }), [isShort, unit]);
 
   return (
     <CanRevealAnswersContext value={neverRevealAnswers}>
       <div className={styles.layout} style={{ '--unit': unit } as CSSProperties}>
-        <div className={cx(styles.stage, showsComparison && styles.sides)}>
+        <div className={styles.tools}>
+          {hasPicture && <ToolPicker isFolded={tools === 'folded'} />}
+          {actions !== 'none' && <Actions isSmall={isSmall} />}
+          <RecordedRule />
+        </div>
+        <div className={styles.caption}>
+          {needsCaption && <Caption hint={hasPicture ? instruction : undefined} hasPicture={hasPicture} canResume />}
+        </div>
+        <div className={styles.stage}>
           <PanelBoundary name="the stage">
-            {!showsComparison ? (
-              <StageComponent insets={insets} onController={setSceneController} />
-            ) : (
+            {second !== undefined && hasPicture ? (
               <ComparisonView second={second} isPhone={isSmall} />
+            ) : (
+              <StageComponent insets={NO_INSETS} onController={setSceneController} />
             )}
           </PanelBoundary>
-          {paneAddress !== undefined && <Pane address={paneAddress} className={styles.pane} />}
-          <div className={styles.layer}>
-            <div ref={bottomRowRef} className={styles.caption}>
-              {needsCaption && <Caption link={link} hasPicture={stageView === 'picture'} />}
-            </div>
-            {whyQuery && (
-              <Why
-                query={whyQuery}
-                sceneController={sceneController}
-                place={isSmall ? 'sheet' : 'card'}
-                onOpen={onOpen}
-              />
-            )}
-          </div>
-        </div>
-        <div className={cx(styles.actions, isSmall && styles.small)}>
-          {hasDesk ? (
-            <>
-              <Tools />
-              <UndoButton />
-              <p className={styles.hint}>{`${instruction}.`}</p>
-            </>
-          ) : (
-            <ActionRow place={isSmall ? 'bottom' : 'stage'} />
+          <SelectedPane className={styles.pane} />
+          <StageOverlay link={link} />
+          {whyQuery && (
+            <Why
+              query={whyQuery}
+              sceneController={sceneController}
+              place={isSmall ? 'sheet' : 'card'}
+              onOpen={onOpen}
+            />
           )}
         </div>
         <div className={styles.transport}>
@@ -136,5 +118,25 @@ export function EmbedLayout({ session, link }: PlaygroundLayoutProps) {
         <OpenInPlaygroundLink />
       </div>
     </CanRevealAnswersContext>
+  );
+}
+
+/** A small embed has room for one button, and the other actions are in a popover. */
+function Actions({ isSmall }: { readonly isSmall: boolean }) {
+  const { buttons, sliders } = useScenarioControls();
+  if (!isSmall) return <BreakControls buttons={buttons} sliders={sliders} />;
+  return (
+    <>
+      <BreakControls buttons={buttons.slice(0, 1)} sliders={[]} />
+      {(buttons.length > 1 || sliders.length > 0) && (
+        <PopoverButton label="More" title={ACTIONS_TITLE}>
+          {() => (
+            <div className={styles.more}>
+              <BreakControls buttons={buttons.slice(1)} sliders={sliders} />
+            </div>
+          )}
+        </PopoverButton>
+      )}
+    </>
   );
 }

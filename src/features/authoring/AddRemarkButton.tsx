@@ -2,7 +2,6 @@ import { isOnCall } from '../../simulation/scenarios/onCall.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { Button } from '../../ui/index.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
-import styles from './AddRemarkButton.module.css';
 import { useIsAuthoring } from './authoringStore.ts';
 import { findRemarkAt, openRemarkEditor } from './remarks.ts';
 
@@ -15,7 +14,7 @@ export function AddRemarkButton() {
   const isAuthoring = useIsAuthoring();
   if (!isAuthoring || !canAddRemark || isFollowing) return null;
   return (
-    <Button size="small" kind="quiet" className={styles.add} onClick={() => openRemarkEditor(session)}>
+    <Button size="small" kind="quiet" onClick={() => openRemarkEditor(session)}>
       {hasRemark ? 'Change the remark' : 'Add a remark'}
     </Button>
   );

@@ -6,9 +6,9 @@ import type { DeskSlider } from '../../worlds/shared/picture/desk.ts';
 import { setCutPreview } from '../panels/cutPreviewStore.ts';
 import { isShallowEqual, useSession, useSessionStore } from '../panels/useSession.ts';
 import styles from './Controls.module.css';
-import { readSlider } from './controls.ts';
+import { moveSlider, readSlider } from './controls.ts';
 
-/** A slider acts on release, or when it has rested for this long. */
+/** A slider acts on release, and in a playground also when it has rested for this long. */
 const DEBOUNCE_MS = 300;
 /** How long a participant's slider shows the value that it has asked the presenter for. */
 const REQUEST_SHOWN_MS = 1_000;
@@ -45,9 +45,7 @@ export function BreakSlider({ slider }: { readonly slider: DeskSlider }) {
     clearTimeout(timer.current);
     setCutPreview();
     setRequested(undefined);
-    const command = value === slider.read(getView())?.value ? undefined : slider.command(value, getView());
-    if (command === undefined) return;
-    session.getState().performAll([command], { continuesGesture: hasActed.current });
+    if (!moveSlider(session, slider, value, hasActed.current)) return;
     hasActed.current = true;
     if (!isFollowing) return;
     setRequested(value);
@@ -73,8 +71,8 @@ export function BreakSlider({ slider }: { readonly slider: DeskSlider }) {
           setCutPreview(value === state.value ? undefined : slider.preview?.(value, getView()));
           clearTimeout(timer.current);
           setRequested(undefined);
-          // A participant has one action per cooldown, which must go to the value at release.
-          if (!isFollowing) timer.current = setTimeout(() => act(value), DEBOUNCE_MS);
+          // A participant has one action per cooldown, and a scenario's slider may restart the run.
+          if (!isFollowing && session.getState().hasDesk) timer.current = setTimeout(() => act(value), DEBOUNCE_MS);
         }}
         onCommit={(value) => {
           act(value);

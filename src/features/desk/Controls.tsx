@@ -1,74 +1,95 @@
+import { type ReactNode, useState } from 'react';
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
-import { cx, Switch } from '../../ui/index.ts';
+import { useFollowing } from '../../state/liveSession.ts';
+import { Button, ChevronDownIcon, Switch } from '../../ui/index.ts';
 import type { DeskSwitch } from '../../worlds/shared/picture/desk.ts';
 import { ACTION_ICONS } from '../panels/actionIcons.tsx';
 import { getSwitchCommands, readSwitch } from '../panels/deskSwitches.ts';
+import { deferPanelUpdates } from '../panels/sessionThrottle.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { BreakSlider } from './BreakSlider.tsx';
 import styles from './Controls.module.css';
-import { type DeskButton, getButtons } from './controls.ts';
+import { type Controls, type DeskButton, pressButton } from './controls.ts';
 import { useDesk } from './useDesk.ts';
 
-/** The buttons of *Break it*. With `isShort`, two of them fit the width of one. */
-export function BreakButtons({ isShort = false }: { readonly isShort?: boolean }) {
-  const world = useSession((state) => state.world);
-  const buttons = getButtons(useDesk(), world);
+type ControlGroupProps = {
+  readonly title: string;
+  /** Only the title shows until it is pressed. */
+  readonly isFoldable?: boolean;
+  readonly children: ReactNode;
+};
+
+export function ControlGroup({ title, isFoldable = false, children }: ControlGroupProps) {
+  const { canAct } = useFollowing();
+  const [isOpen, setOpen] = useState(false);
   return (
-    <div className={styles.buttons} data-count={buttons.length}>
-      {buttons.map((action) => (
-        <BreakButton key={action.id} action={action} isShort={isShort && buttons.length > 1} />
-      ))}
-    </div>
+    <fieldset className={styles.group} aria-label={title} disabled={!canAct} data-controls="">
+      <h2 className={styles.title}>
+        {isFoldable ? (
+          <Button kind="plain" size="small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            {title} <ChevronDownIcon size={14} />
+          </Button>
+        ) : (
+          title
+        )}
+      </h2>
+      {(isOpen || !isFoldable) && children}
+    </fieldset>
   );
 }
 
-function BreakButton({ action, isShort }: { readonly action: DeskButton; readonly isShort: boolean }) {
+/** The buttons and sliders of a playground's *Break it*, or of a scenario. */
+export function BreakControls({ buttons, sliders }: Controls) {
+  return (
+    <>
+      <div className={styles.buttons}>
+        {buttons.map((action) => (
+          <BreakButton key={action.id} action={action} />
+        ))}
+      </div>
+      {sliders.map((slider) => (
+        <BreakSlider key={slider.id} slider={slider} />
+      ))}
+    </>
+  );
+}
+
+function BreakButton({ action }: { readonly action: DeskButton }) {
   const session = useSessionStore();
   const verb = useSession(({ frame }) => action.command(frame.view)?.do);
   const label = useSession(({ world, frame }) =>
     applyTerms(world, action.getCurrentLabel?.(frame.view) ?? action.label),
   );
-  const press = () => {
-    const { frame, perform } = session.getState();
-    const command = action.command(frame.view);
-    if (command !== undefined) perform(command);
-  };
   return (
-    <button
-      type="button"
-      className={cx(styles.button, verb === 'crash' && styles.kill)}
+    <Button
+      kind={verb === 'crash' ? 'danger' : 'quiet'}
+      icon={ACTION_ICONS[action.icon]}
       title={action.key === undefined ? action.sentence : `${action.sentence} (${action.key})`}
-      aria-label={isShort ? label : undefined}
       aria-keyshortcuts={action.key}
       aria-disabled={verb === undefined}
-      onClick={press}
+      onClick={() => deferPanelUpdates(() => pressButton(session, action))}
     >
-      {ACTION_ICONS[action.icon]}
-      {isShort ? (action.shortLabel ?? label) : label}
-    </button>
+      {label}
+    </Button>
   );
 }
 
-export function BreakSliders() {
-  return useDesk().sliders.map((slider) => <BreakSlider key={slider.id} slider={slider} />);
-}
-
-export function FixSwitches({ isStacked = false }: { readonly isStacked?: boolean }) {
+export function FixSwitches() {
   const { switches } = useDesk();
   const hasAny = useSession(({ world, frame }) =>
     switches.some((fix) => readSwitch(fix, world, frame.view) !== undefined),
   );
-  if (!hasAny) return <p className={styles.empty}>This run’s fixes are under “All settings”.</p>;
-  return switches.map((fix) => <FixSwitch key={fix.id} fix={fix} isStacked={isStacked} />);
+  if (!hasAny) return <p className={styles.empty}>This run’s fixes are under Details › What if.</p>;
+  return switches.map((fix) => <FixSwitch key={fix.id} fix={fix} />);
 }
 
-function FixSwitch({ fix, isStacked }: { readonly fix: DeskSwitch; readonly isStacked: boolean }) {
+function FixSwitch({ fix }: { readonly fix: DeskSwitch }) {
   const session = useSessionStore();
   const world = useSession((state) => state.world);
   const isOn = useSession(({ frame }) => readSwitch(fix, world, frame.view));
   if (isOn === undefined) return null;
   return (
-    <div className={cx(styles.fix, isStacked && styles.stacked)}>
+    <div className={styles.fix}>
       <Switch
         label={
           <>

@@ -2,7 +2,6 @@ import type { Address, ProcessView } from '../../simulation/kernel/types.ts';
 import { getMachineProcess, hasStatechart } from '../../simulation/machines/machineProcess.ts';
 import { withDisplayNames } from '../../simulation/scenarios/names.ts';
 import { useFollowing } from '../../state/liveSession.ts';
-import { getShownView } from '../../state/offeredViews.ts';
 import {
   BoltIcon,
   Button,
@@ -25,12 +24,6 @@ import { useFrame, useSession, useSessionStore } from '../panels/useSession.ts';
 import styles from './Pane.module.css';
 
 const StatesColumn = lazyExport('the state machine', secondaryViews, (views) => views.StatesColumn);
-
-/** The process that the pane shows: the selected one, beside the picture. */
-export const usePaneAddress = (): Address | undefined =>
-  useSession((state) =>
-    state.selection?.kind === 'address' && getShownView(state) === 'picture' ? state.selection.id : undefined,
-  );
 
 type PaneProps = {
   readonly address: Address;

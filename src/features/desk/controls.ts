@@ -1,10 +1,17 @@
+import type { Session } from '../../playback/session.ts';
 import type { WorldView } from '../../simulation/kernel/types.ts';
+import { formatParameterValue } from '../../simulation/scenarios/formatParameter.ts';
+import { getSliderMax } from '../../simulation/scenarios/parameters.ts';
 import type { StageAction, World } from '../../simulation/scenarios/types.ts';
 import type { Desk, DeskSlider, SliderState } from '../../worlds/shared/picture/desk.ts';
+import { parameterSlider, partitionSlider } from '../../worlds/shared/picture/deskControls.ts';
+import { ensurePlaying } from '../panels/actions.ts';
 
-/* What a desk's controls show at one moment of a run. Outside a sandbox, those that don't suit the run are left out. */
+/* What buttons and sliders show and do. In a scenario they start a paused run, and in a playground they don't. */
 
 export type DeskButton = Extract<StageAction, { readonly kind: 'press' }>;
+
+export type Controls = { readonly buttons: readonly DeskButton[]; readonly sliders: readonly DeskSlider[] };
 
 const isUsed = (world: World, view: WorldView, parameter: string): boolean =>
   world.isParameterUsed?.(parameter, view.parameters) ?? true;
@@ -16,4 +23,43 @@ export const getButtons = (desk: Desk, world: World): readonly DeskButton[] =>
 export function readSlider(slider: DeskSlider, world: World, view: WorldView): SliderState | undefined {
   const state = slider.parameter === undefined || isUsed(world, view, slider.parameter) ? slider.read(view) : undefined;
   return state && { ...state, min: Math.min(state.min, state.value), max: Math.max(state.max, state.value) };
+}
+
+/** A scenario's actions, as the controls that a playground has. */
+export const toControls = (world: World, actions: readonly StageAction[]): Controls => ({
+  buttons: actions.filter((action) => action.kind === 'press'),
+  sliders: actions.flatMap((action) => toSlider(world, action) ?? []),
+});
+
+function toSlider(world: World, action: StageAction): DeskSlider | undefined {
+  if (action.kind === 'press') return undefined;
+  if (action.kind === 'cutOff') return partitionSlider([action]);
+  const parameter = world.parameters.find(({ name }) => name === action.parameter);
+  if (parameter?.kind !== 'number') return undefined;
+  const { id, label, max } = action;
+  const { name, min, step, scale, words } = parameter;
+  return parameterSlider(
+    { id, label, parameter: name, format: (value) => words?.[value] ?? formatParameterValue(parameter, value) },
+    max === undefined ? { min, step, scale, max: getSliderMax(parameter) } : { min, step, max },
+  );
+}
+
+export function pressButton(session: Session, button: DeskButton): void {
+  const { frame, hasDesk, perform } = session.getState();
+  const command = button.command(frame.view);
+  if (command === undefined) return;
+  if (!hasDesk) ensurePlaying(session);
+  perform(command);
+}
+
+/** Returns false if there was nothing to change. With `continuesGesture`, the change joins the last undo step. */
+export function moveSlider(session: Session, slider: DeskSlider, value: number, continuesGesture: boolean): boolean {
+  const { frame, hasDesk, performAll, setParameter } = session.getState();
+  const command = value === slider.read(frame.view)?.value ? undefined : slider.command(value, frame.view);
+  if (command === undefined) return false;
+  if (!hasDesk) ensurePlaying(session);
+  // A scenario's parameter may apply only from the start of the run, which `setParameter` knows.
+  if (!hasDesk && slider.parameter !== undefined) setParameter(slider.parameter, value);
+  else performAll([command], { continuesGesture });
+  return true;
 }

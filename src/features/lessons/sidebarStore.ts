@@ -19,19 +19,20 @@ export type PanelAction = {
 };
 
 /**
- * How a phone shares its screen. `text`: the picture above the panel's text. `run`: a large picture above the timeline.
- * `goal`: that picture and its caption above a goal's controls, without the timeline.
+ * How a phone shares its screen. `text`: the picture above the panel's text. `run`: the picture above the readout and the controls.
  * `full`: the panel alone, for an editor or a table. `page`: the panel alone on every screen.
  */
-type PanelLayout = 'text' | 'run' | 'goal' | 'full' | 'page';
+type PanelLayout = 'text' | 'run' | 'full' | 'page';
 
 /** The buttons at the foot of the panel. They outlive its content, so they keep their place and the focus. */
 export type PanelControls = {
   readonly layout: PanelLayout;
   readonly primary?: PanelAction | undefined;
   readonly back?: PanelAction | undefined;
-  /** The panel's content has the run's actions, so the page doesn't repeat them. */
-  readonly hasActions?: boolean;
+  /** Leads on without an answer. */
+  readonly skip?: PanelAction | undefined;
+  /** The step's own controls decide its run, in place of the scenario's actions. */
+  readonly task?: 'goal' | 'choice';
   /** The open run is a step's own variant of its preset, so it is neither a user's text nor a user's change. */
   readonly isStepVariant?: boolean;
 };
@@ -53,9 +54,6 @@ export function usePanelControls(controls: PanelControls): void {
   useLayoutEffect(() => setControls(controls));
   useLayoutEffect(() => () => setControls(NO_CONTROLS), []);
 }
-
-export const usePanelHasActions = (): boolean =>
-  usePanelStore(({ hasActions = false, uncover }) => hasActions && uncover === undefined);
 
 /** What a button does now. Nobody should answer or go on without seeing what the panel says. */
 export function getPanelButton(button: 'primary' | 'back', state = usePanelStore.getState()): PanelAction | undefined {

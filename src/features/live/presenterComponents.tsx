@@ -16,7 +16,7 @@ import type { AnswerOption } from '../../simulation/scenarios/types.ts';
 import { JOIN_HELP_HREF } from '../../state/liveSession.ts';
 import { hasBegun } from '../../state/runProgress.ts';
 import { copyText } from '../../ui/clipboard.ts';
-import { Button, cx, Dialog, LinkIcon, StatusLine, Switch } from '../../ui/index.ts';
+import { Button, Dialog, LinkIcon, StatusLine, Switch } from '../../ui/index.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { countBets } from '../presenter/scores.ts';
@@ -173,13 +173,13 @@ export function Bets({ answers }: { readonly answers: readonly AnswerOption[] })
   );
 }
 
-export function RecentActions({ isRow = false }: { readonly isRow?: boolean }) {
+export function RecentActions() {
   const { areActionsAllowed, recentActions } = useStore(useClient().store);
   const session = useSessionStore();
   const isBreakable = useSession(() => acceptsParticipantActions(session));
   if (!(areActionsAllowed && isBreakable) && recentActions.length === 0) return null;
   return (
-    <section className={cx(styles.recentActions, isRow && styles.row)} aria-label="What people do">
+    <section className={styles.recentActions} aria-label="What people do">
       {recentActions.length === 0 && <p>Everyone may break it.</p>}
       {recentActions.map((action, index) => (
         <p key={recentActions.length - index + action}>{action}</p>

@@ -1,9 +1,13 @@
 import { create } from 'zustand';
 
-export type DrawerId = 'lesson' | 'what-if' | 'promises' | 'story' | 'charts' | 'jobs' | 'editor';
+export type DrawerId = 'what-if' | 'promises' | 'story' | 'charts' | 'jobs' | 'editor';
 
 /** An open drawer, and the panel to scroll to in it. */
-export type OpenDrawer = { readonly drawer: DrawerId; readonly panel?: string | undefined };
+export type OpenDrawer = {
+  readonly drawer: DrawerId;
+  readonly panel?: string | undefined;
+  readonly takesFocus?: boolean;
+};
 
 const useDrawerStore = create<{ readonly open: OpenDrawer | undefined }>(() => ({ open: undefined }));
 

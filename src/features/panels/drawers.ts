@@ -5,28 +5,26 @@ import { capitalize } from '../../utils/text.ts';
 import type { DrawerId } from './drawerStore.ts';
 import { findPanel, getWorldPanels, type PanelEntry } from './registry.tsx';
 
-/** An entry of the side rail, and the panels in its drawer from top to bottom. */
+/** A tab of *Details*, and the panels in its drawer from top to bottom. */
 export type Drawer = {
   readonly id: DrawerId;
   readonly label: string;
-  readonly icon: 'book' | 'sliders' | 'lamp' | 'list' | 'chart' | 'stack' | 'pencil';
-  /** Empty only for the lesson and its editor, which the playground fills itself. */
+  /** Empty only for the lesson editor, which the player fills itself. */
   readonly panels: readonly PanelEntry[];
 };
 
 const DRAWERS: readonly Omit<Drawer, 'panels'>[] = [
-  { id: 'lesson', label: 'Guide', icon: 'book' },
-  { id: 'what-if', label: 'What if', icon: 'sliders' },
-  { id: 'promises', label: 'Guarantees', icon: 'lamp' },
-  { id: 'story', label: 'Events', icon: 'list' },
-  { id: 'charts', label: 'Charts', icon: 'chart' },
-  { id: 'jobs', label: 'Jobs', icon: 'stack' },
+  { id: 'what-if', label: 'What if' },
+  { id: 'promises', label: 'Guarantees' },
+  { id: 'story', label: 'Events' },
+  { id: 'charts', label: 'Charts' },
+  { id: 'jobs', label: 'Jobs' },
 ];
 
-/** The rail shows it only to an author. */
-export const EDITOR_DRAWER: Drawer = { id: 'editor', label: 'Lesson editor', icon: 'pencil', panels: [] };
+/** *Details* shows it only to an author. */
+export const EDITOR_DRAWER: Drawer = { id: 'editor', label: 'Lesson editor', panels: [] };
 
-/** A world's drawers, in the order of the rail. */
+/** A world's drawers, in the order of their tabs. */
 export function getDrawers(world: World): readonly Drawer[] {
   const offered = getWorldPanels(world);
   return DRAWERS.map((drawer) => ({

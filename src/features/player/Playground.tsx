@@ -39,7 +39,7 @@ import { getViewKeys } from '../../state/viewLink.ts';
 import { ErrorBoundary, Lazy, lazyComponent, useUpdateForLink } from '../../ui/index.ts';
 import { lessonDefaults } from '../../worlds/registry/workshops/lessonDefaults.prepared.ts';
 import { SessionContext } from '../panels/useSession.ts';
-import { PlaygroundLayout, type PlaygroundLayoutProps } from './PlaygroundLayout.tsx';
+import { Player, type PlayerProps } from './Player.tsx';
 import { StartupError } from './StartupError.tsx';
 import { useIsProjected } from './useIsProjected.ts';
 
@@ -50,8 +50,8 @@ export type PlaygroundProps = {
   readonly query: URLSearchParams;
   /** The site's navigation menu. */
   readonly siteMenu?: ReactNode;
-  /** The layout component. Defaults to `PlaygroundLayout`. */
-  readonly Layout?: ComponentType<PlaygroundLayoutProps>;
+  /** The layout component. Defaults to `Player`. */
+  readonly Layout?: ComponentType<PlayerProps>;
 };
 
 /** Opens the scenario in the URL, with its lesson if the URL names one. */
@@ -76,7 +76,7 @@ export default function Playground(props: PlaygroundProps) {
 function PlaygroundContent({
   query,
   siteMenu,
-  Layout = PlaygroundLayout,
+  Layout = Player,
   session,
 }: PlaygroundProps & {
   /** The session outlives the error boundary, so it survives a run that fails to start. */

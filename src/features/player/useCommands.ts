@@ -2,20 +2,23 @@ import { type RefObject, useCallback, useMemo } from 'react';
 import type { Session } from '../../playback/session.ts';
 import { useSession } from '../panels/useSession.ts';
 import type { ShareDialogHandle } from './ShareDialogHost.tsx';
+import { useFocusManagement } from './useFocusManagement.ts';
 import { useKeyboardShortcuts } from './useKeyboardShortcuts.ts';
-import type { Mode } from './useMode.ts';
+import type { Round } from './useRound.ts';
 
 type CommandOptions = {
   readonly session: Session;
-  readonly mode: Mode;
+  readonly round: Round['kind'];
   readonly root: RefObject<HTMLElement | null>;
   readonly shareDialog: RefObject<ShareDialogHandle | null>;
   readonly nextView: () => void;
-  readonly toggleDrawerFocus: () => void;
 };
 
-/** Binds the playground's keyboard shortcuts, and returns the commands that also have a button. */
-export function useCommands({ session, mode, root, shareDialog, nextView, toggleDrawerFocus }: CommandOptions) {
+export type Commands = ReturnType<typeof useCommands>;
+
+/** Binds the player's keyboard shortcuts, and returns the commands that also have a button. */
+export function useCommands({ session, round, root, shareDialog, nextView }: CommandOptions) {
+  const toggleDrawerFocus = useFocusManagement(root);
   const share = useCallback(() => shareDialog.current?.open('link'), [shareDialog]);
   const showQrCode = useCallback(() => shareDialog.current?.open('qr'), [shareDialog]);
   const toggleFullscreen = useCallback(() => {
@@ -23,8 +26,8 @@ export function useCommands({ session, mode, root, shareDialog, nextView, toggle
     else root.current?.requestFullscreen?.().catch(() => {});
   }, [root]);
 
-  const isGame = mode === 'game';
-  const isTimed = useSession((state) => state.playing && (isGame || mode === 'onCall'));
+  const isGame = round === 'game';
+  const isTimed = useSession((state) => state.playing && round !== undefined);
   const keys = useMemo(
     () => ({
       share,
@@ -39,5 +42,5 @@ export function useCommands({ session, mode, root, shareDialog, nextView, toggle
   );
   useKeyboardShortcuts(session, keys);
 
-  return { share, showQrCode, toggleFullscreen };
+  return useMemo(() => ({ share, showQrCode, toggleFullscreen }), [share, showQrCode, toggleFullscreen]);
 }

@@ -1,4 +1,6 @@
 import { useEffect, useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import type { SessionState } from '../../playback/types.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
@@ -6,9 +8,11 @@ import { useIsPhone } from '../../ui/index.ts';
 import { type OpenDrawer, setOpenDrawer, useOpenDrawer } from '../panels/drawerStore.ts';
 import { findDrawerOfPanel } from '../panels/drawers.ts';
 import { useRunAnalysisQuery } from '../panels/RunAnalysis/runAnalysisStore.ts';
-import { useWhyQuery } from '../panels/whyStore.ts';
+import { useSecondSession } from '../panels/useSecondSession.ts';
+import { useSessionStore } from '../panels/useSession.ts';
+import { closeWhy, useWhyQuery } from '../panels/whyStore.ts';
 
-/** Returns the drawer that covers the lesson's panel. None does at first, unless the URL names one of their panels. */
+/** Returns the drawer that *Details* shows. None is open at first, unless the URL names one of their panels. */
 export function useDrawer({ view: { panel } }: OpenedLink): OpenDrawer | undefined {
   const isPhone = useIsPhone();
   const { isFollowing } = useFollowing();
@@ -31,6 +35,21 @@ export function useDrawer({ view: { panel } }: OpenedLink): OpenDrawer | undefin
     if (hasAnswer) setOpenDrawer(undefined);
   }, [hasAnswer]);
 
-  const open = useOpenDrawer();
-  return open?.drawer === 'lesson' ? undefined : open;
+  return useOpenDrawer();
+}
+
+/** Opens or closes *Details*. An open answer to *Why?* would cover it. */
+export function openDrawer(drawer: OpenDrawer | undefined): void {
+  closeWhy();
+  setOpenDrawer(drawer);
+}
+
+const hasViolation = ({ frontier }: SessionState): boolean =>
+  frontier.invariants.some(({ verdict }) => verdict.kind === 'broken');
+
+/** Whether the run, or either side of a comparison, has violated a guarantee. */
+export function useIsViolated(): boolean {
+  const first = useSessionStore();
+  const second = useSecondSession(first) ?? first;
+  return [useStore(first, hasViolation), useStore(second, hasViolation)].includes(true);
 }

@@ -5,11 +5,13 @@ import { ANSWER_BUTTONS } from './sidebar/answerButtons.ts';
 export function useFocusManagement(root: RefObject<HTMLElement | null>) {
   const lastFocusedInDrawer = useRef<HTMLElement>(undefined);
 
-  /** Focuses the question while it waits for an answer, and otherwise the primary button. */
+  /** Focuses the question while it waits for an answer, and otherwise the primary button, or else Play. */
   const focusNext = useCallback(() => {
     const answers = [...(root.current?.querySelectorAll<HTMLElement>(ANSWER_BUTTONS) ?? [])];
     const isWaiting = answers.length > 0 && answers.every((answer) => answer.getAttribute('aria-pressed') !== 'true');
-    (isWaiting ? answers[0] : root.current?.querySelector<HTMLElement>('[data-next]'))?.focus();
+    const candidates = [...(root.current?.querySelectorAll<HTMLElement>('[data-next]') ?? [])];
+    const next = candidates.find((candidate) => !candidate.closest('[data-time-row]')) ?? candidates[0];
+    (isWaiting ? answers[0] : next)?.focus();
   }, [root]);
 
   useEffect(() => {

@@ -5,8 +5,8 @@ import { afterEach, beforeEach, expect, vi } from 'vitest';
 import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import { useRoute } from '../../../src/app/useRoute.ts';
 import { createAnalysisWebWorker, setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
+import { Player, type PlayerProps } from '../../../src/features/player/Player.tsx';
 import Playground from '../../../src/features/player/Playground.tsx';
-import { PlaygroundLayout, type PlaygroundLayoutProps } from '../../../src/features/player/PlaygroundLayout.tsx';
 import type { Session } from '../../../src/playback/session.ts';
 import { tabRuns } from '../../../src/state/playgroundTabs.ts';
 import buttonStyles from '../../../src/ui/Button.module.css';
@@ -14,9 +14,9 @@ import { getWorld } from '../../../src/worlds/registry/worlds.ts';
 
 let session: Session;
 
-function Layout(props: PlaygroundLayoutProps) {
+function Layout(props: PlayerProps) {
   session = props.session;
-  return <PlaygroundLayout {...props} />;
+  return <Player {...props} />;
 }
 
 function Page() {

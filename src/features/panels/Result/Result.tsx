@@ -1,15 +1,15 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef } from 'react';
 import { MIN_FONT_PX } from '../../../scene/painter.ts';
 import type { Box } from '../../../scene/parts/box.ts';
 import { drawResult } from '../../../scene/result/drawResult.ts';
 import type { Viewport } from '../../../scene/scene.ts';
 import { Lazy, VisuallyHidden } from '../../../ui/index.ts';
 import type { MessagesProps } from '../Messages/Messages.tsx';
-import { useOverlayRows } from '../overlayRows.ts';
+import { useOverlayHeight } from '../overlayHeight.ts';
 import stage from '../Stage/Stage.module.css';
 import { SvgMarks } from '../Stage/SvgMarks.tsx';
 import { useViewport } from '../Stage/useViewport.ts';
-import { useIsPlaying, useSession } from '../useSession.ts';
+import { useSession } from '../useSession.ts';
 import { getResultContentModule, type ResultContent } from './resultContent.ts';
 import { useResultModel } from './useResultModel.ts';
 
@@ -26,7 +26,7 @@ export default function Result(props: MessagesProps) {
 function WorldResult({ content, insets, onController }: MessagesProps & { readonly content: ResultContent }) {
   const section = useRef<HTMLElement>(null);
   const ruler = useRef<HTMLElement>(null);
-  const viewport = useViewport(section, ruler, useClearInsets(insets));
+  const viewport = useViewport(section, ruler, { ...insets, bottom: Math.max(insets.bottom, useOverlayHeight()) });
   const model = useResultModel(content);
   // The drawing leaves no free place for the question's card.
   useEffect(() => onController?.({ findFreeArea: () => undefined }), [onController]);
@@ -67,15 +67,4 @@ function getDrawingBox({ size, insets, unit, isPhone }: Viewport): Box {
   const x = SIDE_MARGIN[isPhone ? 'phone' : 'wide'] * unit;
   const height = Math.max(0, size.height - insets.top - insets.bottom);
   return { x, y: insets.top, width: size.width - 2 * x, height };
-}
-
-/** Insets that clear whatever lies over the stage. During playback they only grow, so that captions don't shake it. */
-function useClearInsets(insets: Viewport['insets']): Viewport['insets'] {
-  const rows = useOverlayRows();
-  const isPlaying = useIsPlaying();
-  const [held, setHeld] = useState(insets);
-  const getInset = (edge: 'top' | 'bottom') => Math.max(insets[edge], rows[edge], isPlaying ? held[edge] : 0);
-  const clear = { top: getInset('top'), bottom: getInset('bottom') };
-  if (clear.top !== held.top || clear.bottom !== held.bottom) setHeld(clear);
-  return clear;
 }

@@ -17,15 +17,13 @@ export type ComparisonViewProps = {
   readonly second: Session;
   /** There is room for one side only. */
   readonly isPhone: boolean;
-  /** Leaves a row free for the caption. */
-  readonly hasCaption?: boolean;
 };
 
 /** From this width on, each of two pictures is about as large as one picture on a laptop. */
 const WIDE_WINDOW = '(min-width: 110rem)';
 
 /** Two runs on one clock. The tabs show both sides' numbers, and the stage shows the selected side, or both. */
-export default function ComparisonView({ second, isPhone, hasCaption = true }: ComparisonViewProps) {
+export default function ComparisonView({ second, isPhone }: ComparisonViewProps) {
   useDivergenceNotice(second);
   const first = useSessionStore();
   const sessions = { first, second };
@@ -50,7 +48,7 @@ export default function ComparisonView({ second, isPhone, hasCaption = true }: C
   }
 
   return (
-    <div className={cx(styles.comparison, isPhone && styles.phone, !hasCaption && styles.withoutCaption)}>
+    <div className={styles.comparison}>
       <SideTabs sessions={sessions} panelId={panelId}>
         {!isPhone && (
           <Button size="small" pressed={showsBoth} onClick={toggleBoth}>

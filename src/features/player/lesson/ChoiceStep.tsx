@@ -129,7 +129,7 @@ function Problem(props: PartProps) {
   const { list, primary } = useOptionPicker(props);
   const reportPhase = useEffectEvent(onPhase);
   useEffect(() => reportPhase('bet'), []);
-  usePanelControls({ layout: 'text', hasActions: true, ...(!isFollowing && { primary, back: moves.back }) });
+  usePanelControls({ layout: 'text', task: 'choice', ...(!isFollowing && { primary, back: moves.back }) });
   return (
     <>
       {step.kind === 'run' && step.say !== '' && (
@@ -195,7 +195,7 @@ function Option(props: PartProps & { readonly open: number }) {
   usePanelControls({
     layout: showsTimeline ? 'run' : 'text',
     // An action would change the run, and the comparison of the fixes would no longer be fair.
-    hasActions: true,
+    task: 'choice',
     isStepVariant: true,
     ...(!isFollowing && { primary, back: moves.restart }),
   });
@@ -203,7 +203,7 @@ function Option(props: PartProps & { readonly open: number }) {
   function getContent(): ReactNode {
     if (phase === 'run' || showsTimeline)
       return (
-        <div className={showsTimeline ? styles.overTimeline : styles.step}>
+        <div data-optional={showsTimeline || undefined} className={showsTimeline ? styles.overTimeline : styles.step}>
           {!showsTimeline && <p className={styles.muted}>{choice.question}</p>}
           <h2 className={styles.question}>{`Trying: ${option.say}`}</h2>
           {presenter && picker.list}

@@ -9,9 +9,9 @@ import { adaptCustomLesson, getCustomContent } from '../../authoring/lessons/ada
 import { type CustomContent, getCardOfStep } from '../../authoring/lessons/customSteps.ts';
 import { useLoadedLesson } from '../../authoring/lessons/useLoadedLesson.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
-import { LessonPlayer, type LessonPlayerProps } from './LessonPlayer.tsx';
+import { LessonPlayer } from './LessonPlayer.tsx';
 
-type CustomLessonProps = Pick<LessonPlayerProps, 'menuSlot'> & { readonly position: LessonPosition };
+type CustomLessonProps = { readonly position: LessonPosition };
 
 const FINISH = { label: 'Next: the workshops', leadsOn: true, onPress: () => location.assign(to.workshops) };
 
@@ -39,7 +39,6 @@ function SavedCustomLesson({ latest, ...props }: CustomLessonProps & { readonly 
 
 function LoadedCustomLesson({
   position: { card = 0 },
-  menuSlot,
   saved,
   content,
 }: CustomLessonProps & { readonly saved: SavedLesson; readonly content: CustomContent }) {
@@ -52,7 +51,6 @@ function LoadedCustomLesson({
     <LessonPlayer
       content={content}
       placed={placed}
-      menuSlot={menuSlot}
       lesson={adaptCustomLesson(saved)}
       getOwner={({ step }) => ({ key: saved.key, card: getCardOfStep(step.id) })}
       finish={FINISH}

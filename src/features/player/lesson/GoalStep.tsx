@@ -173,8 +173,8 @@ function Attempt(props: AttemptProps) {
   const isLocked = goal.isTuned ? !canChooseValues : isPressPlaying;
   const hasHelpLink = isProjected ? !hasHint : canSkip;
   usePanelControls({
-    layout: showsCaption ? 'goal' : 'text',
-    hasActions: !showsVerdict,
+    layout: showsCaption ? 'run' : 'text',
+    task: 'goal',
     isStepVariant: true,
     primary: !isFollowing || isRoomTrying ? getPrimary() : undefined,
     back: isFollowing ? undefined : getBack(),

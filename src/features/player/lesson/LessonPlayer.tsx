@@ -1,5 +1,4 @@
 import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react';
-import { createPortal } from 'react-dom';
 import type { Lesson } from '../../../curriculum/lesson.ts';
 import { getLessonPath, type PlacedStep } from '../../../curriculum/lessonPath.ts';
 import { getReplacedRuns, isPlayed, type Phase } from '../../../curriculum/step.ts';
@@ -31,7 +30,7 @@ import { getFirstRun } from './stepOpening.ts';
 import { forgetOtherGoal } from './useGoalProgress.ts';
 import { useStepMoves } from './useStepMoves.tsx';
 
-export type LessonPlayerProps = {
+type LessonPlayerProps = {
   readonly lesson: Lesson;
   readonly content: WorkshopContent;
   readonly placed: PlacedStep;
@@ -40,12 +39,10 @@ export type LessonPlayerProps = {
   readonly finish: PanelAction;
   /** The link, if it named the step but not its run. */
   readonly bareLink?: OpenLesson | undefined;
-  /** On a phone, the step menu is in the top bar. */
-  readonly menuSlot: HTMLElement | null | undefined;
 };
 
 /** Shows one step of a lesson in the panel: to a learner alone, on the wall, and on the phones that follow it. */
-export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLink, menuSlot }: LessonPlayerProps) {
+export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLink }: LessonPlayerProps) {
   const session = useSessionStore();
   const { openScenario, deferGame } = useNavigationContext();
   const { isFollowing } = useFollowing();
@@ -91,14 +88,8 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   const onPhase = (phase: Phase) => setShownPlace({ lesson: lesson.id, stage, step: step.id, phase });
   const host = useMemo<LessonHost>(() => ({ onOpen: openScenario }), [openScenario]);
 
-  const menu = <StepMenu lesson={lesson} path={path} placed={placed} moves={moves} interlude={interlude} />;
-  if (hasDesk)
-    return (
-      <>
-        {menu}
-        <DeskStep next={moves.next} onPhase={onPhase} />
-      </>
-    );
+  const menu = { lesson, path, placed, moves, interlude };
+  if (hasDesk) return <StepMenu {...menu} next={<DeskStep next={moves.next} onPhase={onPhase} />} />;
   const shared = { placed, scenario, moves, onPhase };
   function getContent(): ReactNode {
     if (interlude) return <InterludeRun interlude={interlude} onLeave={moves.restart.onPress} onPhase={onPhase} />;
@@ -123,7 +114,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   }
   return (
     <LessonHostContext value={host}>
-      {menuSlot === undefined ? menu : menuSlot && createPortal(menu, menuSlot)}
+      <StepMenu {...menu} />
       {getContent()}
     </LessonHostContext>
   );

@@ -1,12 +1,16 @@
-import type { CSSProperties } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
+import { createPortal } from 'react-dom';
 import type { Lesson } from '../../../curriculum/lesson.ts';
 import type { LessonPath, PlacedStep } from '../../../curriculum/lessonPath.ts';
 import { getStages } from '../../../curriculum/stages.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
-import { ChevronDownIcon, MenuButton, type MenuItem } from '../../../ui/index.ts';
+import { ChevronDownIcon, MenuButton, type MenuItem, useIsPhone } from '../../../ui/index.ts';
 import { clamp } from '../../../utils/math.ts';
+import { getForWorld } from '../../../worlds/registry/ids.ts';
+import { SANDBOXES } from '../../../worlds/registry/sandboxes.ts';
 import { WallMenu } from '../../presenter/lazyWall.ts';
 import type { Interlude } from '../../presenter/notesProtocol.ts';
+import { useTitleSlot } from '../bar/titleSlot.ts';
 import { useIsProjected } from '../useIsProjected.ts';
 import styles from './StepMenu.module.css';
 import { BACK_TO_STEP, type StepMoves } from './useStepMoves.tsx';
@@ -17,10 +21,14 @@ type StepMenuProps = {
   readonly placed: PlacedStep;
   readonly moves: StepMoves;
   readonly interlude: Interlude | undefined;
+  /** The way on from a step that has no guide. */
+  readonly next?: ReactNode;
 };
 
-/** Says where in the lesson the step is, and lists the others. */
-export function StepMenu({ lesson, path, placed, moves, interlude }: StepMenuProps) {
+/** Puts the lesson's title into the top bar, says where in the lesson the step is, and lists the others. */
+export function StepMenu({ lesson, path, placed, moves, interlude, next }: StepMenuProps) {
+  const slot = useTitleSlot();
+  const isInBar = useIsPhone() || next !== undefined;
   const { isFollowing } = useFollowing();
   const isProjected = useIsProjected();
   const { main } = path;
@@ -50,19 +58,16 @@ export function StepMenu({ lesson, path, placed, moves, interlude }: StepMenuPro
       })),
     ]),
   ];
-  return (
+  const title = isProjected ? (
+    <WallMenu className={styles.facilitator} lesson={lesson} placed={placed} interlude={interlude} goTo={moves.goTo} />
+  ) : (
+    <span className={styles.lesson}>
+      {lesson.own ? lesson.title : `Workshop ${lesson.number}`}
+      {!lesson.own && !isInBar && `: ${getForWorld(SANDBOXES, lesson.world).name}`}
+    </span>
+  );
+  const steps = (
     <nav className={styles.head} aria-label="Steps">
-      {isProjected ? (
-        <WallMenu
-          className={styles.facilitator}
-          lesson={lesson}
-          placed={placed}
-          interlude={interlude}
-          goTo={moves.goTo}
-        />
-      ) : (
-        <span className={styles.lesson}>{lesson.own ? lesson.title : `Workshop ${lesson.number}`}</span>
-      )}
       {isFollowing ? (
         <span className={styles.place}>{place}</span>
       ) : (
@@ -77,5 +82,18 @@ export function StepMenu({ lesson, path, placed, moves, interlude }: StepMenuPro
         })}
       </div>
     </nav>
+  );
+  const bar = (
+    <>
+      {title}
+      {isInBar && steps}
+      {next}
+    </>
+  );
+  return (
+    <>
+      {slot && createPortal(bar, slot)}
+      {!isInBar && steps}
+    </>
   );
 }

@@ -12,9 +12,9 @@ import { getLessonSteps } from '../../lessons/lessonSteps.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { findLinkedStep } from './findStep.ts';
-import { LessonPlayer, type LessonPlayerProps } from './LessonPlayer.tsx';
+import { LessonPlayer } from './LessonPlayer.tsx';
 
-type WorkshopProps = Pick<LessonPlayerProps, 'menuSlot'> & { readonly link: OpenLesson };
+type WorkshopProps = { readonly link: OpenLesson };
 
 /** The built-in workshop that the URL names. */
 export function Workshop(props: WorkshopProps) {
@@ -28,7 +28,6 @@ export function Workshop(props: WorkshopProps) {
 
 function LoadedWorkshop({
   link,
-  menuSlot,
   lesson,
   content,
 }: WorkshopProps & { readonly lesson: Lesson; readonly content: WorkshopContent }) {
@@ -69,7 +68,6 @@ function LoadedWorkshop({
         lesson={lesson}
         content={content}
         placed={placed}
-        menuSlot={menuSlot}
         finish={finish}
         getOwner={({ stage }) => ({ id: lesson.id, stage })}
         bareLink={stepId === undefined && link.isBare ? link : undefined}

@@ -1,16 +1,14 @@
-import { useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { useEffect, useLayoutEffect, useState } from 'react';
+import type { WhySubject } from '../../../narration/why.ts';
 import { getComparison } from '../../../playback/comparison.ts';
 import { PAUSED_WHILE_AWAY } from '../../../playback/player.ts';
 import type { Session } from '../../../playback/session.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import { DAY_MS } from '../../../simulation/scenarios/commands.ts';
-import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
 import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
-import { sideBySide } from '../../../simulation/scenarios/sideBySide.ts';
 import type { SideName } from '../../../simulation/scenarios/types.ts';
-import { describeUnusedSettings } from '../../../simulation/scenarios/unusedSettings.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
-import { CloseIcon, cx, VisuallyHidden } from '../../../ui/index.ts';
+import { Button, cx, VisuallyHidden } from '../../../ui/index.ts';
 import { useIsPlainWall } from '../../lessons/wallContext.ts';
 import { ensurePlaying } from '../../panels/actions.ts';
 import { highlightStore } from '../../panels/highlightStore.ts';
@@ -26,128 +24,81 @@ import { DeskCaptionTrack } from './deskCaptionTrack.ts';
 const MIN_SPOKEN_INTERVAL_MS = 3_000;
 
 export type CaptionProps = {
-  readonly link?: OpenedLink | undefined;
-  /** A lesson may pick a setting because it has no effect, and then explains that itself. */
-  readonly isInLesson?: boolean;
+  /** An instruction, which takes the narration's place. */
+  readonly hint?: string | undefined;
   /** The stage shows the picture view. */
   readonly hasPicture?: boolean;
-  /** Hides the caption while the remark editor takes its place. */
   readonly isHidden?: boolean;
-  /** False while the layout has room for notices only. */
-  readonly showsNarration?: boolean;
-  /** False if the page's primary button resumes a run that has stopped by itself. */
+  /** No primary button resumes a run that has stopped by itself, so the caption offers that. */
   readonly canResume?: boolean;
 };
 
-/**
- * Shows one sentence at a time at the bottom of the stage: a notice if there is one (an edit in the past, an automatic
- * pause, a link from another engine version), or else the run's narration.
- */
-export function Caption({
-  link,
-  isInLesson = false,
-  hasPicture = true,
-  isHidden = false,
-  showsNarration = true,
-  canResume = true,
-}: CaptionProps) {
+/** The run's narration, one sentence at a time. */
+export function Caption({ hint, hasPicture = true, isHidden = false, canResume = false }: CaptionProps) {
   const session = useSessionStore();
-  const isPlaying = useSession((state) => state.playing);
-  const hasPreviousRun = useSession((state) => state.previousRun !== undefined);
-  const notice = useNotice(link, isInLesson);
   const soleSide = useSession(getSoleSide);
-  // With both sides shown, *Why?* is offered only for the first.
-  const narrated = getSideSession(session, soleSide ?? 'first');
-  const latest = useCaptionLine(showsNarration, soleSide);
+  const latest = useCaptionLine(!isHidden && hint === undefined, soleSide);
   const watch = useSession(({ scenario }) => scenario.watch);
-  // The `watch` hint refers to the picture view, so hide it in the others.
-  const line = !hasPicture && latest?.text === watch ? undefined : latest;
   // An announcement about the run replaces any earlier notice.
   useEffect(() => {
-    if (line?.isAnnouncement) session.setState({ notice: undefined });
-  }, [session, line]);
-  const { isFollowing } = useFollowing();
+    if (latest?.isAnnouncement) session.setState({ notice: undefined });
+  }, [session, latest]);
   const hasDesk = useSession((state) => state.hasDesk);
+  // A playground's instruction can last, so it gives way to what the user has asked for.
+  const showsHint = hint !== undefined && !(hasDesk && latest?.isAnnouncement);
+  // The `watch` hint refers to the picture view, so hide it in the others.
+  const line = isHidden || showsHint || (!hasPicture && latest?.text === watch) ? undefined : latest;
+  const { isFollowing } = useFollowing();
   const hasEnded = useSession((state) => !state.playing && state.viewMicros >= state.untilMicros) && !hasDesk;
   const canContinue = useSession(hasStoppedByItself) && !hasDesk && !isFollowing && (canResume || hasEnded);
-  const text = notice?.text ?? line?.text ?? (hasEnded ? 'The run ends here.' : undefined);
+  const text = showsHint ? hint : (line?.text ?? (hasEnded ? 'The run ends here.' : undefined));
   const world = useSession((state) => state.world);
-  const { pause, swapRunA } = session.getState();
-  const pauseUnlessFollowing = () => isFollowing || pause();
-  const isEarlier = notice === undefined && line?.isEarlier;
+  const names = line?.highlightedAddresses?.map((address) => withDisplayNames(world, address)) ?? [];
   const hasLinks = !useIsPlainWall();
-  const about = hasLinks && notice === undefined ? line?.about : undefined;
-  const isCompared = useSession(({ scenario }) => scenario.compare !== undefined);
-  const canSwapRuns = hasLinks && hasPreviousRun && (notice !== undefined || (!isPlaying && !hasDesk));
-  useHighlight(showsNarration && !isHidden && !hasDesk && notice === undefined ? line?.text : undefined);
+  useHighlight(hasDesk ? undefined : line?.text);
   if (isHidden) return null;
   return (
-    <div className={styles.container} role="status" aria-live={notice || line?.isSpoken ? 'polite' : 'off'}>
-      {(text !== undefined || canSwapRuns) && (
-        <div
-          key={notice?.text ?? line?.id}
-          className={cx(styles.caption, notice && styles.notice)}
-          data-notice={notice && ''}
-        >
-          {text !== undefined && (
-            <p className={styles.text}>
-              {notice === undefined && line?.highlightedAddresses && line.highlightedAddresses.length > 0 && (
-                <VisuallyHidden>{`About ${line.highlightedAddresses.map((address) => withDisplayNames(world, address)).join(' and ')}: `}</VisuallyHidden>
-              )}
-              {isEarlier && <span className={styles.earlier}>Earlier: </span>}
-              {withNonBreakingHyphens(text)}
-            </p>
-          )}
-          {about !== undefined && hasDesk && (
-            // It asks on the press: the run must not pause for anything less than the question.
-            <button
-              type="button"
-              className={styles.linkButton}
-              onPointerDown={() => askWhy(narrated, about)}
-              onClick={({ detail }) => detail === 0 && askWhy(narrated, about)}
-            >
-              Why?
-            </button>
-          )}
-          {about !== undefined && !hasDesk && (
-            <button
-              type="button"
-              className={styles.linkButton}
-              // Pause first, or the next caption could take the button away before it is clicked.
-              onPointerDown={({ currentTarget, pointerId }) => {
-                // Pausing may move the button.
-                currentTarget.setPointerCapture?.(pointerId);
-                pauseUnlessFollowing();
-              }}
-              onFocus={pauseUnlessFollowing}
-              onClick={() => askWhy(narrated, about)}
-            >
-              Why?
-            </button>
-          )}
-          {canContinue && (
-            <button type="button" className={styles.continue} onClick={() => ensurePlaying(session)}>
-              {hasEnded ? 'Run longer' : 'Continue'}
-            </button>
-          )}
-          {canSwapRuns && (
-            <button type="button" className={styles.linkButton} onClick={swapRunA} title="Press it again to come back">
-              The other run
-            </button>
-          )}
-          {canSwapRuns && !isCompared && (
-            <button type="button" className={styles.linkButton} onClick={() => openBesideRunA(session)}>
-              Side by side
-            </button>
-          )}
-          {notice && (
-            <button type="button" className={styles.linkButton} aria-label="Close this notice" onClick={notice.close}>
-              <CloseIcon />
-            </button>
-          )}
-        </div>
+    <div className={styles.caption} role="status" aria-live={line?.isSpoken ? 'polite' : 'off'} data-caption="">
+      {text !== undefined && (
+        <p key={line?.id} className={cx(styles.text, showsHint && styles.muted)}>
+          {names.length > 0 && <VisuallyHidden>{`About ${names.join(' and ')}: `}</VisuallyHidden>}
+          {line?.isEarlier && <span className={styles.muted}>Earlier: </span>}
+          {withNonBreakingHyphens(text)}
+        </p>
+      )}
+      {/* With both sides shown, *Why?* is offered only for the first. */}
+      {hasLinks && line?.about && <WhyButton about={line.about} side={soleSide ?? 'first'} />}
+      {canContinue && !showsHint && (
+        <Button kind="plain" onClick={() => ensurePlaying(session)}>
+          {hasEnded ? 'Run longer' : 'Continue'}
+        </Button>
       )}
     </div>
+  );
+}
+
+/** It acts on the press, because the next caption could take the button away before the click. */
+function WhyButton({ about, side }: { readonly about: WhySubject; readonly side: SideName }) {
+  const session = useSessionStore();
+  const { isFollowing } = useFollowing();
+  const { hasDesk, pause } = session.getState();
+  const ask = () => askWhy(getSideSession(session, side), about);
+  // A playground must not pause for anything less than the question.
+  const hold = () => isFollowing || hasDesk || pause();
+  return (
+    <Button
+      kind="plain"
+      onFocus={hold}
+      onPointerDown={({ currentTarget, pointerId }) => {
+        // Pausing may move the button.
+        currentTarget.setPointerCapture?.(pointerId);
+        if (hasDesk) ask();
+        else hold();
+      }}
+      onClick={({ detail }) => (detail === 0 || !hasDesk) && ask()}
+    >
+      Why?
+    </Button>
   );
 }
 
@@ -159,17 +110,6 @@ function useHighlight(caption: string | undefined): void {
 
 /** Uses a non-breaking hyphen in file names. */
 const withNonBreakingHyphens = (text: string): string => text.replace(/\b-(?=\d+\.)/g, '\u2011');
-
-/** Opens run A next to the run that replaced it, at the same time. */
-function openBesideRunA(session: Session): void {
-  const { previousRun, scenario, viewMicros, open } = session.getState();
-  if (previousRun !== undefined)
-    open(sideBySide(previousRun.scenario, scenario, { first: 'Before', second: 'Now' }), {
-      viewMicros,
-      selectedSide: 'second',
-      showsBoth: true,
-    });
-}
 
 /** The sentence for the moment in view. It isn't throttled, so that it changes in the same frame as the picture. */
 function useCaptionLine(
@@ -223,30 +163,4 @@ function hasStoppedByItself({ playing, stoppedBecause, notice, scenario, viewMic
   if (playing) return false;
   if (viewMicros >= untilMicros) return scenario.untilMs < DAY_MS;
   return stoppedBecause !== undefined || notice === PAUSED_WHILE_AWAY;
-}
-
-/** During playback, a notice is dismissed after this time to make way for captions. */
-const NOTICE_TIMEOUT_MS = 6_000;
-
-/** Returns the session's notice or else the link's, until it is closed or the user acts. */
-function useNotice(link: OpenedLink | undefined, isInLesson: boolean) {
-  const session = useSessionStore();
-  const notice = useSession((state) => state.notice);
-  const isPlaying = useSession((state) => state.playing);
-  const isAsOpened = useSession((state) => state.scenario === state.opened);
-  const world = useSession((state) => state.world);
-  const unused = useMemo(
-    () => (!isInLesson && link?.scenario.world === world.id ? describeUnusedSettings(link.scenario, world) : undefined),
-    [isInLesson, link, world],
-  );
-  const [dismissedLink, setDismissedLink] = useState<OpenedLink>();
-  useEffect(() => {
-    if (!isPlaying) return;
-    const dismiss = () => (notice === undefined ? setDismissedLink(link) : session.setState({ notice: undefined }));
-    const timer = setTimeout(dismiss, NOTICE_TIMEOUT_MS);
-    return () => clearTimeout(timer);
-  }, [session, isPlaying, notice, link]);
-  if (notice !== undefined) return { text: notice, close: () => session.setState({ notice: undefined }) };
-  const text = dismissedLink === link || !isAsOpened ? undefined : (link?.notice ?? unused);
-  return text === undefined ? undefined : { text, close: () => setDismissedLink(link) };
 }

@@ -62,7 +62,12 @@ export function ReplayPanel({ kind, watchAgain, onPhase }: ReplayPanelProps) {
     back: phase === 'run' ? backAction : watchAgain,
   });
 
-  if (stage.showsTimeline) return <p className={cx(styles.muted, styles.overTimeline)}>{title}</p>;
+  if (stage.showsTimeline)
+    return (
+      <p className={cx(styles.muted, styles.overTimeline)} data-optional="">
+        {title}
+      </p>
+    );
   if (verdict === undefined)
     return (
       <>

@@ -113,7 +113,9 @@ export function RunPanel(props: RunPanelProps) {
     if (live?.role === 'participant') live.stepAside();
     resumeGame();
   }
+  const canSkipBet = phase === 'bet' && betting === 'optional' && !isFollowing && !isProjected;
   usePanelControls({
+    skip: canSkipBet && isPhone ? { label: 'No bet', onPress: playback.toggle } : undefined,
     layout: showsTimeline ? 'run' : 'text',
     ...(isFollowing
       ? { primary: isGame ? { label: 'Play the game', leadsOn: true, onPress: playAlone } : undefined }
@@ -133,7 +135,11 @@ export function RunPanel(props: RunPanelProps) {
   };
   function getContent(): ReactNode {
     if (showsTimeline)
-      return <p className={cx(styles.muted, styles.overTimeline)}>{isBetValid ? opened.question : title}</p>;
+      return (
+        <p className={cx(styles.muted, styles.overTimeline)} data-optional="">
+          {isBetValid ? opened.question : title}
+        </p>
+      );
     switch (phase) {
       case 'read':
         return (
@@ -152,7 +158,7 @@ export function RunPanel(props: RunPanelProps) {
           <>
             {betting === 'required' && !isPhone && <p className={styles.eyebrow}>{title}</p>}
             <Bet scenario={opened} bet={bet} onBet={placeBet} />
-            {betting === 'optional' && !isFollowing && !isProjected && (
+            {canSkipBet && !isPhone && (
               <div className={styles.links}>
                 <PanelLink onPress={playback.toggle}>Run it without a bet</PanelLink>
               </div>
@@ -169,7 +175,7 @@ export function RunPanel(props: RunPanelProps) {
             {isPlainWall && hasPicture && !isGame && scenario.watch && <p className={styles.prose}>{scenario.watch}</p>}
             {!isBetValid && reading && <div className={styles.prose}>{reading}</div>}
             {chosen && !isGame && (
-              <p className={styles.muted}>
+              <p className={styles.ownBet}>
                 {isBetValid ? `Your bet: ${chosen.text}` : 'You changed this run, so your bet no longer counts.'}
               </p>
             )}

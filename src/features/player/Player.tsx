@@ -1,0 +1,146 @@
+import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { Session } from '../../playback/session.ts';
+import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
+import { useLessonPosition, usePlayedCustomLesson } from '../../state/lessonPosition.ts';
+import type { OpenLesson } from '../../state/lessonQuery.ts';
+import { useFollowing } from '../../state/liveSession.ts';
+import { startUrlSync, type UrlContext } from '../../state/urlSync.ts';
+import { afterPaint } from '../../ui/afterPaint.ts';
+import { lazyComponent, useIsPhone } from '../../ui/index.ts';
+import type { GameProps } from '../game/Game.tsx';
+import { useToolReset } from '../panels/toolStore.ts';
+import { useSession } from '../panels/useSession.ts';
+import { WallHost } from '../presenter/lazyWall.ts';
+import { FileDropHandler } from '../share/FileDropHandler.tsx';
+import { Announcer } from './Announcer.tsx';
+import { TopBar } from './bar/TopBar.tsx';
+import { PlayerLayout } from './PlayerLayout.tsx';
+import { PlayerProviders } from './PlayerProviders.tsx';
+import { Details, useCover } from './panel/Cover.tsx';
+import { PanelContent } from './panel/PanelContent.tsx';
+import { SidePanel } from './panel/SidePanel.tsx';
+import { getPlayerParts } from './playerParts.ts';
+import { Readout } from './readout/Readout.tsx';
+import { type ShareDialogHandle, ShareDialogHost } from './ShareDialogHost.tsx';
+import { StageArea } from './stage/StageArea.tsx';
+import { StageOverlay } from './stage/StageOverlay.tsx';
+import { useStageView } from './stage/useStageView.ts';
+import { TimeRow } from './TimeRow.tsx';
+import { ToolRow } from './tools/ToolRow.tsx';
+import { useClosePanels } from './useClosePanels.ts';
+import { useCommands } from './useCommands.ts';
+import { useDrawer } from './useDrawer.ts';
+import { useIsProjected } from './useIsProjected.ts';
+import { useNavigation } from './useNavigation.ts';
+import { usePlayback } from './usePlayback.ts';
+import { useRound } from './useRound.ts';
+import { useSituation } from './useSituation.ts';
+
+const Game = lazyComponent<GameProps>('the game', () => import('../game/Game.tsx'), { silent: true });
+
+export type PlayerProps = {
+  readonly session: Session;
+  readonly link: OpenedLink;
+  readonly lesson: OpenLesson | undefined;
+  readonly siteMenu: ReactNode;
+  /** The browser history entry that the current run belongs to. */
+  readonly urlContext: RefObject<UrlContext>;
+};
+
+/** Plays the session's run, and fills the layout's slots with what `getPlayerParts` chooses. */
+export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerProps) {
+  const root = useRef<HTMLDivElement>(null);
+  const shareDialog = useRef<ShareDialogHandle>(null);
+  const hasPainted = useHasPainted();
+  const isProjected = useIsProjected();
+  const isInLesson = usePlayedCustomLesson() !== undefined || lesson !== undefined;
+  const drawer = useDrawer(link);
+  const isSheetOpen = useIsPhone() && drawer !== undefined;
+  const { kind: round, dismiss, resume, deferGame } = useRound(isSheetOpen, isInLesson);
+  const isGame = round === 'game';
+  const cover = useCover(drawer, isGame);
+  const { situation, toggleTools } = useSituation({
+    round,
+    isInLesson,
+    isCovered: cover !== undefined,
+    hasDrawer: drawer !== undefined,
+  });
+  const parts = getPlayerParts(situation);
+  const view = useStageView(parts.views);
+
+  useClosePanels(session);
+  usePlayback(session);
+  useToolReset(session, isInLesson);
+  useUrlSync(session, urlContext, hasPainted);
+  useAuthoredScript(session, drawer?.drawer === 'editor');
+  const commands = useCommands({ session, round, root, shareDialog, nextView: view.selectNext });
+  const navigate = useNavigation(session, link, lesson, urlContext, resume);
+  const navigation = useMemo(
+    () => ({ ...navigate, deferGame, resumeGame: resume, isGameShown: isGame }),
+    [navigate, deferGame, resume, isGame],
+  );
+
+  const { title, hasMenus, toolRow, tools, hasCaption, hasStatus, figure, time, panel } = parts;
+  const isPlainWall = situation.role === 'wall';
+  const game = round && <Game onOpen={navigate.openScenario} onShare={commands.showQrCode} onClose={dismiss} />;
+  return (
+    <PlayerProviders navigation={navigation} isPlainWall={isPlainWall} canInjectFaults={tools !== 'none'}>
+      <PlayerLayout
+        ref={root}
+        attributes={{
+          'data-mode': situation.mode,
+          'data-screen': situation.screen,
+          'data-tool-row': toolRow,
+          'data-time': time,
+          'data-wall': isPlainWall ? '' : undefined,
+        }}
+        bar={hasPainted && <TopBar {...{ title, hasMenus, siteMenu, view, commands, round }} theme={link.view.theme} />}
+        tools={hasPainted && !isGame && <ToolRow {...{ toolRow, tools, hasCaption, hasMenus, view }} />}
+        stage={
+          <StageArea view={view} canSeek={time !== 'following' && time !== 'round'} hasSweep={!isGame}>
+            {hasPainted && (isGame ? game : <StageOverlay link={link} isInLesson={isInLesson} />)}
+          </StageArea>
+        }
+        readout={
+          (hasStatus || figure !== 'none') && (
+            <Readout hasStatus={hasStatus} figure={figure} hasLines={time !== 'track'} />
+          )
+        }
+        time={<TimeRow time={time} round={game} />}
+        panel={
+          <SidePanel parts={parts} cover={cover} onToggleTools={toggleTools}>
+            <PanelContent hasControls={panel === 'controls'} lesson={lesson} />
+          </SidePanel>
+        }
+      >
+        {isSheetOpen && <Details opened={drawer} />}
+        {isProjected && <WallHost />}
+        {hasPainted && <Announcer />}
+        {hasPainted && <FileDropHandler />}
+        <ShareDialogHost ref={shareDialog} session={session} />
+      </PlayerLayout>
+    </PlayerProviders>
+  );
+}
+
+/** False until after the first paint, so that the stage appears before everything else is rendered. */
+function useHasPainted(): boolean {
+  const [hasPainted, setHasPainted] = useState(false);
+  useLayoutEffect(() => afterPaint(() => setHasPainted(true)), []);
+  // A playground can be changed in its first frame, which needs the tools and the URL sync.
+  return useSession((state) => state.hasDesk) || hasPainted;
+}
+
+/** Writes the run to the URL and the drafts. The presenter's run is not a participant's draft. */
+function useUrlSync(session: Session, urlContext: RefObject<UrlContext>, isEnabled: boolean): void {
+  const { isFollowing } = useFollowing();
+  useEffect(() => {
+    if (isEnabled && !isFollowing) return startUrlSync(session, () => urlContext.current);
+  }, [isEnabled, isFollowing, session, urlContext]);
+}
+
+/** An author's script is the lesson, so the user's faults never replace it. */
+function useAuthoredScript(session: Session, isEditorOpen: boolean): void {
+  const isAuthored = useLessonPosition() !== undefined || isEditorOpen;
+  useEffect(() => session.setState({ keepsScript: isAuthored }), [session, isAuthored]);
+}

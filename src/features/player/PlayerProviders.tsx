@@ -1,0 +1,42 @@
+import { type ReactNode, useCallback } from 'react';
+import type { SessionState } from '../../playback/types.ts';
+import { isOnCall } from '../../simulation/scenarios/onCall.ts';
+import { hasBet } from '../../state/bets.ts';
+import { isAnswerRevealed } from '../../state/runProgress.ts';
+import { PlainWallContext } from '../lessons/wallContext.ts';
+import { CanRevealAnswersContext } from '../panels/answerReveal.ts';
+import { CanInjectFaultsContext } from '../panels/toolStore.ts';
+import { CanSwipeByTouchContext } from '../panels/touchSwipe.ts';
+import { useSessionStore } from '../panels/useSession.ts';
+import { type Navigation, NavigationContext } from './navigationContext.ts';
+
+type PlayerProvidersProps = {
+  readonly navigation: Navigation;
+  readonly isPlainWall: boolean;
+  readonly canInjectFaults: boolean;
+  readonly children: ReactNode;
+};
+
+/** Tells the features below the player what they may show and do. */
+export function PlayerProviders({ navigation, isPlainWall, canInjectFaults, children }: PlayerProvidersProps) {
+  const session = useSessionStore();
+  const canRevealAnswers = useCallback(() => isOutcomeKnown(session.getState()), [session]);
+  return (
+    <NavigationContext value={navigation}>
+      <PlainWallContext value={isPlainWall}>
+        <CanRevealAnswersContext value={canRevealAnswers}>
+          <CanInjectFaultsContext value={canInjectFaults}>
+            <CanSwipeByTouchContext value={true}>{children}</CanSwipeByTouchContext>
+          </CanInjectFaultsContext>
+        </CanRevealAnswersContext>
+      </PlainWallContext>
+    </NavigationContext>
+  );
+}
+
+/** False while an explanation would give away the answer to a bet or to an on-call round. */
+function isOutcomeKnown(state: SessionState): boolean {
+  const { opened, scenario, viewMicros, untilMicros } = state;
+  if (isOnCall(opened)) return viewMicros >= untilMicros || isAnswerRevealed(opened, state);
+  return !hasBet(opened, scenario) || isAnswerRevealed(opened, state);
+}

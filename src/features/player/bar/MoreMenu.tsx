@@ -1,0 +1,136 @@
+import { useState } from 'react';
+import type { Session } from '../../../playback/session.ts';
+import { getPermanentUrl, type LiveHost } from '../../../state/absoluteUrl.ts';
+import { isRound } from '../../../state/gameRound.ts';
+import { createLink } from '../../../state/links.ts';
+import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
+import { getRepositoryLinks } from '../../../state/repository.ts';
+import { getViewKeys } from '../../../state/viewLink.ts';
+import {
+  FullScreenIcon,
+  Menu,
+  MenuButton,
+  type MenuItem,
+  type MenuProps,
+  MoreIcon,
+  RestartIcon,
+  ShareIcon,
+  useIsPhone,
+} from '../../../ui/index.ts';
+import { findRemarkAt, openRemarkEditor } from '../../authoring/remarks.ts';
+import { RedoIcon } from '../../panels/actionIcons.tsx';
+import { startAgain } from '../../panels/startAgain.ts';
+import { TimeMenu } from '../../panels/Transport/TimeMenu.tsx';
+import { useSession, useSessionStore } from '../../panels/useSession.ts';
+import { QuestionDialog } from '../lazyAuthoring.ts';
+import { useOtherRunItems } from '../stage/useOtherRunItems.ts';
+import type { StageViewState } from '../stage/useStageView.ts';
+import type { Commands } from '../useCommands.ts';
+import { openDrawer } from '../useDrawer.ts';
+import { areSingleKeysEnabled, setSingleKeysEnabled } from '../useKeyboardShortcuts.ts';
+import type { Round } from '../useRound.ts';
+import { ScenarioMenu } from './ScenarioMenu.tsx';
+import { getViewItems } from './ViewSwitch.tsx';
+
+export type MoreMenuProps = {
+  readonly view: StageViewState;
+  readonly commands: Commands;
+  readonly round: Round['kind'];
+  readonly hasShare: boolean;
+  /** No title lists the related scenarios. */
+  readonly hasScenarios: boolean;
+};
+
+type Placement = Omit<MenuProps, 'items'>;
+type Next = 'time' | 'scenarios' | 'question';
+
+/** The ⋯ button: rare commands, and on a phone whatever the bar and the timeline have no room for. */
+export function MoreMenu(props: MoreMenuProps) {
+  const [next, setNext] = useState<{ readonly kind: Next; readonly menu: Placement }>();
+  const onClose = () => setNext(undefined);
+  return (
+    <span data-opens-details="">
+      <MenuButton
+        kind="plain"
+        label="Menu"
+        hideLabel
+        icon={<MoreIcon size={20} />}
+        menu={(menu) => <Items {...props} menu={menu} open={(kind) => setNext({ kind, menu })} />}
+      />
+      {next?.kind === 'time' && <TimeMenu menu={{ ...next.menu, label: 'Time and speed', onClose }} />}
+      {next?.kind === 'scenarios' && <ScenarioMenu menu={{ ...next.menu, label: 'Scenarios', onClose }} />}
+      {next?.kind === 'question' && <QuestionDialog onClose={onClose} />}
+    </span>
+  );
+}
+
+type ItemsProps = MoreMenuProps & { readonly menu: Placement; readonly open: (next: Next) => void };
+
+function Items({ menu, open, view, commands, round, hasShare, hasScenarios }: ItemsProps) {
+  const session = useSessionStore();
+  const live = useLiveSession();
+  const isPhone = useIsPhone();
+  const { isFollowing } = useFollowing();
+  const otherRunItems = useOtherRunItems();
+  const canRedo = useSession((state) => state.canRedo);
+  const { scenario, viewMicros, hasDesk, redo } = session.getState();
+  const controlsRun = !isFollowing && round === undefined && view.offered.length > 0;
+  const canAnnotate = !isFollowing && !hasDesk && scenario.compare === undefined && !isRound(scenario);
+  const areKeysOn = areSingleKeysEnabled();
+  const repository = getRepositoryLinks();
+
+  const groups: readonly (readonly (MenuItem | false | undefined)[])[] = [
+    isPhone ? getViewItems(view).map(({ sentence: _, ...item }) => item) : [],
+    [
+      isPhone && { id: 'details', label: 'Details', onSelect: () => openDrawer({ drawer: 'what-if' }) },
+      hasShare && { id: 'share', label: 'Share', icon: <ShareIcon />, onSelect: commands.share },
+      controlsRun && isPhone && { id: 'time', label: 'Time and speed …', onSelect: () => open('time') },
+      controlsRun &&
+        isPhone && { id: 'again', label: 'Start again', icon: <RestartIcon />, onSelect: () => startAgain(session) },
+      controlsRun && canRedo && { id: 'redo', label: 'Redo', icon: <RedoIcon />, onSelect: redo },
+      ...(controlsRun ? otherRunItems : []),
+      !isPhone && {
+        id: 'fullscreen',
+        label: 'Full screen',
+        icon: <FullScreenIcon />,
+        onSelect: commands.toggleFullscreen,
+      },
+      hasScenarios && { id: 'scenarios', label: 'Scenarios …', onSelect: () => open('scenarios') },
+    ],
+    [
+      canAnnotate && {
+        id: 'remark',
+        label: findRemarkAt(scenario, viewMicros) ? 'Change the remark' : 'Add a remark',
+        sentence: 'At the moment in view.',
+        onSelect: () => openRemarkEditor(session),
+      },
+      canAnnotate && { id: 'ask', label: 'Title and question …', onSelect: () => open('question') },
+      !isFollowing && { id: 'editor', label: 'Lesson editor', onSelect: () => openDrawer({ drawer: 'editor' }) },
+    ],
+    [
+      {
+        id: 'keys',
+        label: `Turn single-letter shortcuts ${areKeysOn ? 'off' : 'on'}`,
+        sentence: areKeysOn ? 'Press ? to see them all.' : 'Alt+K still plays and pauses.',
+        onSelect: () => setSingleKeysEnabled(!areKeysOn),
+      },
+      repository && {
+        id: 'report',
+        label: 'Report an issue with this scenario',
+        sentence: 'Opens GitHub, with a link to this moment filled in.',
+        onSelect: () => window.open(repository.newIssue(getCurrentRunUrl(session, live)), '_blank', 'noopener'),
+      },
+    ],
+  ];
+  const items = groups
+    .map((group) => group.filter((item) => !!item))
+    .flatMap((group) => (group.length === 0 ? [] : ['line' as const, ...group]));
+  return <Menu {...menu} items={items.slice(1)} />;
+}
+
+/** A link to the current run and playback time. Falls back to the page's URL if the run can't be encoded. */
+function getCurrentRunUrl(session: Session, live: LiveHost): string {
+  const state = session.getState();
+  const link = createLink(state.scenario, { ...getViewKeys(state), viewMs: Math.round(state.viewMicros) / 1000 });
+  return link === undefined ? location.href : getPermanentUrl(link, live);
+}

@@ -1,0 +1,101 @@
+import { memo, type ReactNode } from 'react';
+import { useLiveSession } from '../../../state/liveSession.ts';
+import { Button, cx, FullScreenIcon, IconButton, ShareIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
+import { useOpenDrawer } from '../../panels/drawerStore.ts';
+import { useSession } from '../../panels/useSession.ts';
+import { DeskWall } from '../../presenter/lazyWall.ts';
+import type { PlayerParts } from '../playerParts.ts';
+import { openDrawer, useIsViolated } from '../useDrawer.ts';
+import { useIsNarrowerThan } from '../useFontScale.ts';
+import { useIsProjected } from '../useIsProjected.ts';
+import { MoreMenu, type MoreMenuProps } from './MoreMenu.tsx';
+import { useRunTitle } from './ScenarioMenu.tsx';
+import styles from './TopBar.module.css';
+import { setTitleSlot } from './titleSlot.ts';
+import { ViewSwitch } from './ViewSwitch.tsx';
+import { TitleMenu, WorldTabs } from './WorldTabs.tsx';
+
+/** The width from which the bar has room for all four views: beside a title, and what tabs and a live badge add. */
+const MIN_WIDTH_REM = { title: 62, tabs: 14, badge: 9 };
+
+type TopBarProps = Pick<PlayerParts, 'title' | 'hasMenus'> &
+  Omit<MoreMenuProps, 'hasScenarios' | 'hasShare'> & {
+    readonly siteMenu: ReactNode;
+    /** The link's theme, which the tabs keep. */
+    readonly theme: string | undefined;
+  };
+
+/** The playgrounds' tabs or a title, then the views, *Details*, *Share* and ⋯. A phone has the first two in ⋯. */
+export const TopBar = memo(function TopBar({ title, hasMenus, siteMenu, theme, ...menu }: TopBarProps) {
+  const { view, commands, round } = menu;
+  const live = useLiveSession();
+  const isPhone = useIsPhone();
+  const isProjected = useIsProjected();
+  const hasDesk = useSession((state) => state.hasDesk);
+  const isNarrow = useIsNarrowerThan(
+    MIN_WIDTH_REM.title + (title === 'tabs' ? MIN_WIDTH_REM.tabs : 0) + (live ? MIN_WIDTH_REM.badge : 0),
+  );
+  // A live session's badge, or the button to the next workshop, takes the place of *Share* on a phone.
+  const isCrowded = isPhone && (live !== undefined || (title === 'lesson' && hasDesk));
+  return (
+    <>
+      {hasMenus && siteMenu}
+      <Heading />
+      <div className={styles.title}>
+        {title === 'tabs' && <WorldTabs theme={theme} />}
+        {title === 'menu' && <TitleMenu theme={theme} />}
+        {title === 'lesson' && <div ref={setTitleSlot} className={styles.title} />}
+      </div>
+      {isProjected && hasDesk && <DeskWall />}
+      {live && <live.Badge />}
+      {hasMenus && !isPhone && (
+        <>
+          <ViewSwitch {...view} isFolded={isNarrow} />
+          <DetailsButton />
+        </>
+      )}
+      {hasMenus && !isCrowded && (
+        <Button
+          kind="plain"
+          icon={<ShareIcon size={18} />}
+          aria-label="Share"
+          aria-keyshortcuts="S"
+          title="Share (S)"
+          onClick={commands.share}
+        >
+          {isPhone ? undefined : 'Share'}
+        </Button>
+      )}
+      {hasMenus ? (
+        <MoreMenu {...menu} hasShare={isCrowded} hasScenarios={title === 'lesson' || round === 'game' || hasDesk} />
+      ) : (
+        <IconButton label="Full screen" keys="F" icon={<FullScreenIcon />} onClick={commands.toggleFullscreen} />
+      )}
+    </>
+  );
+});
+
+function Heading() {
+  return (
+    <VisuallyHidden>
+      <h1>{useRunTitle()}</h1>
+    </VisuallyHidden>
+  );
+}
+
+function DetailsButton() {
+  const isOpen = useOpenDrawer() !== undefined;
+  const isMarked = useIsViolated();
+  return (
+    <Button
+      kind="plain"
+      className={cx(isMarked && styles.violated)}
+      title={isMarked ? 'A guarantee is violated' : undefined}
+      aria-expanded={isOpen}
+      data-opens-details=""
+      onClick={({ detail }) => openDrawer(isOpen ? undefined : { drawer: 'what-if', takesFocus: detail === 0 })}
+    >
+      Details
+    </Button>
+  );
+}

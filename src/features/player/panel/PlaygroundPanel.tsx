@@ -1,0 +1,98 @@
+import { type ReactNode, useId, useState } from 'react';
+import { useFollowing } from '../../../state/liveSession.ts';
+import { Button, ChevronRightIcon, useIsPhone } from '../../../ui/index.ts';
+import { TabList } from '../../../ui/TabList.tsx';
+import { BreakControls, ControlGroup, FixSwitches } from '../../desk/Controls.tsx';
+import { getButtons } from '../../desk/controls.ts';
+import { useDesk } from '../../desk/useDesk.ts';
+import { PlayButton, UndoButton } from '../../panels/Transport/index.ts';
+import { useSession } from '../../panels/useSession.ts';
+import styles from './PlaygroundPanel.module.css';
+
+type PlaygroundPanelProps = {
+  readonly hasDares: boolean;
+  /** A workshop's last step, which begins with all of its dares. */
+  readonly isStep: boolean;
+};
+
+/** A dare, *Break it* and *Fix it*. A phone shows one of them at a time. */
+export function PlaygroundPanel({ hasDares, isStep }: PlaygroundPanelProps) {
+  const desk = useDesk();
+  const world = useSession((state) => state.world);
+  const isPhone = useIsPhone();
+  const breakIt = (
+    <ControlGroup title="Break it">
+      <BreakControls buttons={getButtons(desk, world)} sliders={desk.sliders} />
+    </ControlGroup>
+  );
+  const fixIt = (
+    <ControlGroup title="Fix it">
+      <FixSwitches />
+    </ControlGroup>
+  );
+  const dares = hasDares && (isPhone || isStep ? <DareList /> : <DareCard />);
+  if (isPhone) return <Dock panels={{ breakIt, fixIt, dares }} first={isStep ? 'dares' : 'breakIt'} />;
+  return (
+    <>
+      {dares}
+      {breakIt}
+      {fixIt}
+    </>
+  );
+}
+
+const TABS = [
+  { id: 'breakIt', label: 'Break it' },
+  { id: 'fixIt', label: 'Fix it' },
+  { id: 'dares', label: 'Dares' },
+] as const;
+type TabId = (typeof TABS)[number]['id'];
+
+function Dock({ panels, first }: { readonly panels: Record<TabId, ReactNode>; readonly first: TabId }) {
+  const id = useId();
+  const { isFollowing } = useFollowing();
+  const [chosen, setChosen] = useState(first);
+  const current = panels[chosen] ? chosen : 'breakIt';
+  return (
+    <>
+      <div id={id} className={styles.tabPanel} role="tabpanel" aria-labelledby={`${id}-${current}`}>
+        {panels[current]}
+      </div>
+      <div className={styles.dock}>
+        {!isFollowing && <PlayButton kind="plain" />}
+        <TabList
+          label="Controls"
+          panelId={id}
+          tabs={TABS.filter((tab) => panels[tab.id])}
+          current={current}
+          onSelect={setChosen}
+        />
+        {!isFollowing && <UndoButton />}
+      </div>
+    </>
+  );
+}
+
+function DareCard() {
+  const { dares } = useDesk();
+  const [index, setIndex] = useState(0);
+  return (
+    <section className={styles.dare} aria-label="Dare">
+      <span>{`Dare ${index + 1} of ${dares.length}`}</span>
+      <Button kind="plain" size="small" onClick={() => setIndex((index + 1) % dares.length)}>
+        Next dare <ChevronRightIcon size={14} />
+      </Button>
+      <p aria-live="polite">{dares[index]}</p>
+    </section>
+  );
+}
+
+function DareList() {
+  return (
+    <ol className={styles.dares} aria-label="Dares">
+      {useDesk().dares.map((dare) => (
+        <li key={dare}>{dare}</li>
+      ))}
+    </ol>
+  );
+}

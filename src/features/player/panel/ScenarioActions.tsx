@@ -1,0 +1,70 @@
+import { memo, useMemo, useState } from 'react';
+import type { SessionState } from '../../../playback/types.ts';
+import { getStageActions } from '../../../simulation/scenarios/stageActions.ts';
+import { useIsCodeAllowed } from '../../../state/allowedCodeStore.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
+import { BreakControls, ControlGroup } from '../../desk/Controls.tsx';
+import { type Controls, type DeskButton, toControls } from '../../desk/controls.ts';
+import { usePanelStore } from '../../lessons/sidebarStore.ts';
+import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
+import { isShallowEqual, useSession } from '../../panels/useSession.ts';
+import { RuleNote } from '../overlay/lazyRuleNote.ts';
+import type { PlayerParts } from '../playerParts.ts';
+import { useRunKey } from '../sidebar/useRunKey.ts';
+
+export const ACTIONS_TITLE = 'What you can do';
+
+/** The open scenario's actions. A run that was recorded with a rule has none until the rule's code may run. */
+export function useScenarioControls(): Controls {
+  const world = useSession((state) => state.world);
+  const opened = useSession((state) => state.opened);
+  const parameters = useSession(({ scenario }) => scenario.parameters);
+  const canChange = useIsCodeAllowed(useSession(({ scenario }) => scenario.code)) || opened.rule === undefined;
+  return useMemo(
+    () => toControls(world, canChange ? getStageActions(world, { ...opened, parameters }) : []),
+    [world, opened, parameters, canChange],
+  );
+}
+
+/** Shows the code of the run's rule. It also records the rule's decisions again after an edit, so it is always mounted. */
+export function RecordedRule() {
+  const hasRule = useSession(({ opened }) => opened.rule !== undefined);
+  const code = useSession(({ scenario }) => scenario.code);
+  const isVote = useIsVoteRun();
+  const { isFollowing } = useFollowing();
+  return hasRule && !isVote && !isFollowing && <RuleNote code={code} />;
+}
+
+export const ScenarioActions = memo(function ScenarioActions({ actions }: Pick<PlayerParts, 'actions'>) {
+  const controls = useScenarioControls();
+  const runKey = useRunKey();
+  const hasTask = usePanelStore(({ task }) => task !== undefined);
+  if (actions === 'none' || hasTask || controls.buttons.length + controls.sliders.length === 0) return null;
+  if (actions === 'offered') return <OfferedActions key={runKey} buttons={controls.buttons} />;
+  return (
+    <ControlGroup key={runKey} title={ACTIONS_TITLE} isFoldable={actions === 'folded'}>
+      <BreakControls {...controls} />
+    </ControlGroup>
+  );
+});
+
+function isOffered(button: DeskButton, { opened, frame }: SessionState): boolean {
+  const verb = button.command(frame.view)?.do;
+  return opened.offers?.some((offer) => offer.do === verb) ?? false;
+}
+
+/** A button stays once it was offered, also while it has no target. */
+function OfferedActions({ buttons }: Pick<Controls, 'buttons'>) {
+  const [shown, setShown] = useState<readonly DeskButton[]>([]);
+  const offered = useSession(
+    (state) => buttons.filter((button) => shown.includes(button) || isOffered(button, state)),
+    isShallowEqual,
+  );
+  if (offered.length > shown.length) setShown(offered);
+  if (offered.length === 0) return null;
+  return (
+    <ControlGroup title={ACTIONS_TITLE}>
+      <BreakControls buttons={offered} sliders={[]} />
+    </ControlGroup>
+  );
+}

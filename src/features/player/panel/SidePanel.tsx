@@ -1,0 +1,170 @@
+import { type ReactNode, useCallback, useLayoutEffect, useRef } from 'react';
+import {
+  Button,
+  ChevronDownIcon,
+  ChevronLeftIcon,
+  ChevronRightIcon,
+  cx,
+  IconButton,
+  useIsPhone,
+} from '../../../ui/index.ts';
+import { getPanelButton, usePanelStore } from '../../lessons/sidebarStore.ts';
+import { useIsPlainWall } from '../../lessons/wallContext.ts';
+import { PanelBoundary } from '../../panels/PanelBoundary.tsx';
+import { closeRunAnalysis } from '../../panels/RunAnalysis/runAnalysisQueries.ts';
+import { useRunAnalysisQuery } from '../../panels/RunAnalysis/runAnalysisStore.ts';
+import { getSelectedSession } from '../../panels/sides.ts';
+import { useSessionStore } from '../../panels/useSession.ts';
+import type { PlayerParts } from '../playerParts.ts';
+import { usePanelDetails } from '../sidebar/panelDetailsStore.ts';
+import { useOverflowMark } from '../sidebar/useOverflowMark.ts';
+import { useScrollReset } from '../sidebar/useScrollReset.ts';
+import { openDrawer } from '../useDrawer.ts';
+import { Cover, type CoverState } from './Cover.tsx';
+import { RecordedRule, ScenarioActions } from './ScenarioActions.tsx';
+import styles from './SidePanel.module.css';
+
+type SidePanelProps = {
+  readonly parts: PlayerParts;
+  readonly cover: CoverState | undefined;
+  /** It stays mounted while it is hidden, because a guide holds the run's phase. */
+  readonly children: ReactNode;
+  /** Set on a wall, where *Tools* shows and hides the controls that the room doesn't need. */
+  readonly onToggleTools: (() => void) | undefined;
+};
+
+const setDetailsSlot = (slot: HTMLElement | null) => usePanelDetails.setState({ slot });
+
+/** A playground's controls, or a guide with the scenario's actions and the page's one primary button. */
+export function SidePanel({ parts: { panel, actions, time }, cover, children, onToggleTools }: SidePanelProps) {
+  const isPhone = useIsPhone();
+  const isCovered = cover !== undefined;
+  const uncover = useUncover(isCovered);
+  const showsDetails = usePanelDetails(({ isOpen }) => isOpen) && !isCovered;
+  const showsCover = isCovered || showsDetails;
+  const isHidden = panel === 'none' && !isCovered;
+  const hasControls = panel === 'controls';
+  const content = useScrollReset();
+  const coverElement = useRef<HTMLDivElement>(null);
+  useOverflowMark(content, isPhone);
+  useOverflowMark(coverElement, isPhone);
+  const more = isPhone && (
+    <div className={styles.more}>
+      <span className={styles.arrow}>
+        <ChevronDownIcon />
+      </span>
+    </div>
+  );
+  return (
+    <section
+      className={cx(styles.panel, isPhone && styles.phone)}
+      aria-label={hasControls ? 'Controls' : 'Guide'}
+      hidden={isHidden}
+      data-panel={panel}
+    >
+      <div ref={content} className={styles.content} hidden={showsCover} tabIndex={-1} data-panel-content="">
+        <PanelBoundary name={hasControls ? 'the controls' : 'the guide'}>{children}</PanelBoundary>
+      </div>
+      {more}
+      <div ref={coverElement} className={styles.cover} hidden={!showsCover} tabIndex={-1} data-panel-content="">
+        {cover && <Cover {...cover} />}
+        <div ref={setDetailsSlot} className={styles.details} hidden={!showsDetails} />
+      </div>
+      {more}
+      <div className={styles.actions} hidden={showsCover}>
+        <ScenarioActions actions={actions} />
+        <RecordedRule />
+      </div>
+      <div className={styles.foot}>
+        {hasControls ? (
+          isCovered &&
+          !isPhone && (
+            <Button className={styles.primary} onClick={uncover}>
+              Back to the controls
+            </Button>
+          )
+        ) : (
+          <GuideButtons hasPrimary={time !== 'round' && !isHidden} onToggleTools={onToggleTools} />
+        )}
+      </div>
+    </section>
+  );
+}
+
+/** Returns the function that closes every cover. While there is one, the primary button and a clicker call it too. */
+function useUncover(isCovered: boolean): () => void {
+  const session = useSessionStore();
+  const isPhone = useIsPhone();
+  const hasFixes = useRunAnalysisQuery()?.question === 'fixes';
+  const uncover = useCallback(() => {
+    openDrawer(undefined);
+    if (hasFixes) closeRunAnalysis();
+    if (isPhone) getSelectedSession(session).getState().select(undefined);
+  }, [session, isPhone, hasFixes]);
+  useLayoutEffect(() => {
+    if (!isCovered) return;
+    usePanelStore.setState({ uncover: { label: 'Back to the guide', onPress: uncover } });
+    return () => usePanelStore.setState({ uncover: undefined });
+  }, [isCovered, uncover]);
+  return uncover;
+}
+
+/** The buttons that the guide has set with `usePanelControls`. An on-call round has its own primary button. */
+function GuideButtons({
+  hasPrimary,
+  onToggleTools,
+}: Pick<SidePanelProps, 'onToggleTools'> & { readonly hasPrimary: boolean }) {
+  const isPlainWall = useIsPlainWall();
+  const state = usePanelStore();
+  const details = usePanelDetails();
+  const [action, back] = [getPanelButton('primary', state), getPanelButton('back', state)];
+  const isCovered = state.uncover !== undefined;
+  return (
+    <>
+      {back && (
+        <IconButton
+          kind="quiet"
+          label={back.label}
+          icon={back.icon ?? <ChevronLeftIcon size={20} />}
+          onClick={back.onPress}
+        />
+      )}
+      {onToggleTools && (
+        <Button kind="quiet" aria-pressed={!isPlainWall} onClick={onToggleTools}>
+          Tools
+        </Button>
+      )}
+      {details.isOffered && !isCovered && (
+        <Button
+          kind="quiet"
+          className={styles.toggle}
+          aria-expanded={details.isOpen}
+          onClick={() => usePanelDetails.setState({ isOpen: !details.isOpen })}
+        >
+          {details.isOpen ? 'Less' : 'More'}
+        </Button>
+      )}
+      {state.skip && !isCovered && (
+        <Button kind="plain" onClick={state.skip.onPress}>
+          {state.skip.label}
+        </Button>
+      )}
+      {action && hasPrimary && (
+        <Button
+          kind={action.isQuiet ? 'quiet' : 'primary'}
+          className={styles.primary}
+          icon={action.icon}
+          aria-disabled={action.isDisabled || undefined}
+          aria-keyshortcuts={action.isEnterOnly ? 'Enter' : undefined}
+          data-enter-only={action.isEnterOnly || undefined}
+          data-primary
+          data-next
+          onClick={() => action.isDisabled || action.onPress()}
+        >
+          {action.label}
+          {action.leadsOn && <ChevronRightIcon />}
+        </Button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,143 @@
+import { STAGE_VIEWS, type StageView } from '../../simulation/scenarios/stageView.ts';
+
+export type PlayerMode = 'playground' | 'scenario' | 'comparison' | 'text' | 'goal' | 'game' | 'onCall';
+
+/** Everything that decides which parts the player shows. */
+export type PlayerSituation = {
+  readonly mode: PlayerMode;
+  readonly phase: 'question' | 'run' | 'verdict';
+  /** A `tablet` is any window between a phone and a laptop. */
+  readonly screen: 'laptop' | 'tablet' | 'projector' | 'phone';
+  /** A `facilitator` is a wall after *Tools*. A `spectator` follows the presenter, and a `follower` may also act. */
+  readonly role: 'user' | 'wall' | 'facilitator' | 'follower' | 'spectator' | 'embed';
+  /** Set in a lesson. A step is `undecided` while a fault would spoil its verdict. */
+  readonly step?: 'undecided' | 'decided' | undefined;
+  /** The run is decided by a learner's rule or by votes, which its actions put to the test. */
+  readonly hasRule?: boolean;
+  readonly isPaused?: boolean;
+  /** The side panel has something to read: a question, a verdict, *Why?* or a phone's pane. */
+  readonly hasText?: boolean;
+};
+
+export type PlayerParts = {
+  readonly title: 'tabs' | 'menu' | 'lesson' | 'none';
+  /** The site's menu, the views, *Details*, *Share* and ⋯. */
+  readonly hasMenus: boolean;
+  /** With `onDemand`, the row takes no room until it has to lead back to the picture. */
+  readonly toolRow: 'shown' | 'onDemand' | 'none';
+  /** Without tools, the stage offers no fault menus either. */
+  readonly tools: 'all' | 'folded' | 'none';
+  readonly hasCaption: boolean;
+  readonly views: readonly StageView[];
+  readonly hasStatus: boolean;
+  readonly figure: 'meters' | 'headline' | 'none';
+  readonly time: 'full' | 'track' | 'round' | 'following' | 'none';
+  readonly panel: 'controls' | 'guide' | 'page' | 'none';
+  /** The scenario's actions. The `offered` ones keep its bet. */
+  readonly actions: 'all' | 'folded' | 'offered' | 'none';
+};
+
+type Changes = Partial<PlayerParts>;
+
+const SCENARIO: PlayerParts = {
+  title: 'tabs',
+  hasMenus: true,
+  toolRow: 'shown',
+  tools: 'all',
+  hasCaption: true,
+  views: STAGE_VIEWS,
+  hasStatus: true,
+  figure: 'headline',
+  time: 'full',
+  panel: 'guide',
+  actions: 'all',
+};
+
+const NO_FAULTS: Changes = { tools: 'none', actions: 'none' };
+const NO_READOUT: Changes = { hasStatus: false, figure: 'none' };
+const NO_ROWS: Changes = { ...NO_FAULTS, ...NO_READOUT, toolRow: 'none', hasCaption: false, time: 'none' };
+
+/** How each mode differs from a scenario. */
+const MODES: { readonly [mode in PlayerMode]: Changes } = {
+  scenario: {},
+  playground: { figure: 'meters', panel: 'controls', actions: 'none' },
+  comparison: { views: ['picture', 'result'], figure: 'none' },
+  text: { ...NO_ROWS, views: [], panel: 'page' },
+  goal: NO_FAULTS,
+  game: { ...NO_ROWS, views: ['picture'], panel: 'none' },
+  onCall: { time: 'round' },
+};
+
+type Restriction = (parts: PlayerParts, situation: PlayerSituation) => Changes;
+
+const fold = <Shown extends string>(shown: Shown) => (shown === 'all' ? 'folded' : shown);
+
+const byPhase: Restriction = ({ actions }, { mode, phase }) => ({
+  ...(phase !== 'run' && { actions: fold(actions) }),
+  ...(mode === 'onCall' && { hasStatus: phase === 'verdict' }),
+});
+
+const byLesson: Restriction = ({ tools, actions }, { step, mode, role, hasRule }) => {
+  if (step === undefined) return {};
+  if (mode === 'playground' || mode === 'onCall') return { title: 'lesson' };
+  if (step === 'decided' || role === 'facilitator') return { title: 'lesson', tools: fold(tools) };
+  const offered = actions === 'all' ? 'offered' : 'none';
+  return { title: 'lesson', tools: 'none', actions: hasRule ? actions : offered };
+};
+
+const byRole: Restriction = ({ title, tools, time, actions }, { role, mode, phase, isPaused, hasRule }) => {
+  const following: Changes = { title: title === 'lesson' ? title : 'menu', time: 'following' };
+  const isWatching = phase === 'run' || !isPaused;
+  switch (role) {
+    case 'user':
+    case 'facilitator':
+      return {};
+    case 'follower':
+      return { ...following, tools: fold(tools) };
+    case 'spectator':
+      return { ...following, ...NO_FAULTS };
+    case 'wall':
+      return {
+        hasMenus: false,
+        hasStatus: false,
+        tools: 'none',
+        actions: hasRule || mode === 'onCall' ? actions : 'none',
+        ...(!isWatching && time === 'full' && { time: 'none', hasCaption: false }),
+      };
+    case 'embed':
+      return {
+        ...NO_READOUT,
+        title: 'none',
+        hasMenus: false,
+        panel: 'none',
+        tools: mode === 'playground' ? tools : fold(tools),
+      };
+  }
+};
+
+const byWidth: Restriction = ({ title, tools }, { screen }) =>
+  screen === 'laptop' ? {} : { title: title === 'tabs' ? 'menu' : title, tools: fold(tools) };
+
+/** Below its picture, a phone has room either for text, or for the readout, the timeline and the controls. */
+const byPhoneHeight: Restriction = ({ time, actions }, { screen, role, mode, hasText, isPaused }) => {
+  if (screen !== 'phone' || role === 'embed') return {};
+  const withoutTimeline = time === 'full' ? 'none' : time;
+  if (hasText) {
+    const text: Changes = { ...NO_READOUT, time: withoutTimeline, actions: 'none' };
+    // The following bar, a goal's controls and a comparison's tabs each need the tool row's height.
+    if (time === 'following' && mode !== 'playground') return { ...text, toolRow: 'none', hasCaption: false };
+    if (mode === 'goal' || mode === 'comparison') return { ...text, toolRow: 'onDemand', hasCaption: false };
+    return text;
+  }
+  if (mode === 'goal') return { hasStatus: false, time: withoutTimeline };
+  if (mode === 'playground') return { time: time === 'full' && isPaused ? 'track' : withoutTimeline };
+  return { actions: actions === 'folded' ? 'all' : actions };
+};
+
+/** What the player shows. A mode may hide or fold a part, but never moves or renames it. */
+export function getPlayerParts(situation: PlayerSituation): PlayerParts {
+  let parts: PlayerParts = { ...SCENARIO, ...MODES[situation.mode] };
+  for (const restrict of [byPhase, byLesson, byRole, byWidth, byPhoneHeight])
+    parts = { ...parts, ...restrict(parts, situation) };
+  return parts;
+}

@@ -1,0 +1,32 @@
+import { useMemo } from 'react';
+import type { StageView } from '../../../simulation/scenarios/stageView.ts';
+import { getOfferedViews, getShownView } from '../../../state/offeredViews.ts';
+import { useIsPhone } from '../../../ui/index.ts';
+import { setOpenDrawer } from '../../panels/drawerStore.ts';
+import { isShallowEqual, useSession, useSessionStore } from '../../panels/useSession.ts';
+
+export type StageViewState = {
+  readonly current: StageView;
+  readonly offered: readonly StageView[];
+  readonly select: (view: StageView) => void;
+  readonly selectNext: () => void;
+};
+
+/** The view that the stage shows: the chosen one, or the picture if the mode or the run lacks it. */
+export function useStageView(views: readonly StageView[]): StageViewState {
+  const session = useSessionStore();
+  const isPhone = useIsPhone();
+  const offered = useSession((state) => getOfferedViews(state).filter((view) => views.includes(view)), isShallowEqual);
+  const current = useSession(({ stageView }) => (offered.includes(stageView) ? stageView : 'picture'));
+  return useMemo(() => {
+    function select(view: StageView): void {
+      session.getState().setStageView(view);
+      // On a phone an open sheet covers the stage.
+      if (isPhone) setOpenDrawer(undefined);
+    }
+    function selectNext(): void {
+      if (offered.length > 1) select(offered[offered.indexOf(getShownView(session.getState())) + 1] ?? 'picture');
+    }
+    return { current, offered, select, selectNext };
+  }, [session, isPhone, current, offered]);
+}

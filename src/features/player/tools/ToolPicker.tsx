@@ -1,0 +1,55 @@
+import type { ReactNode } from 'react';
+import {
+  BoltIcon,
+  ChevronDownIcon,
+  MenuButton,
+  PauseProcessIcon,
+  ScissorsIcon,
+  SearchIcon,
+  Segmented,
+  SlowIcon,
+} from '../../../ui/index.ts';
+import { setTool, useTool } from '../../panels/toolStore.ts';
+import type { Tool } from '../../panels/tools.ts';
+import { releasePointerFocus } from '../releasePointerFocus.ts';
+import styles from './ToolRow.module.css';
+import { showInstruction, useClickVerb } from './useToolInstruction.ts';
+
+const TOOLS: readonly { readonly value: Tool; readonly label: string; readonly icon: ReactNode }[] = [
+  { value: 'kill', label: 'Kill', icon: <BoltIcon /> },
+  { value: 'freeze', label: 'Freeze', icon: <PauseProcessIcon /> },
+  { value: 'slow', label: 'Slow', icon: <SlowIcon /> },
+  { value: 'cut', label: 'Cut', icon: <ScissorsIcon /> },
+  { value: 'inspect', label: 'Inspect', icon: <SearchIcon /> },
+];
+
+const LABEL = 'What a click does';
+
+function pick(tool: Tool): void {
+  setTool(tool);
+  showInstruction();
+  releasePointerFocus();
+}
+
+/** Sets what a click on the picture does. Folded, it is one button with a menu. */
+export function ToolPicker({ isFolded }: { readonly isFolded: boolean }) {
+  const tool = useTool();
+  const verb = useClickVerb();
+  const items = TOOLS.map(({ value, ...item }) => ({
+    ...item,
+    id: value,
+    checked: value === tool,
+    onSelect: () => pick(value),
+  }));
+  return (
+    <div className={styles.picker} data-tool={tool}>
+      {isFolded ? (
+        <MenuButton className={styles.folded} label={LABEL} items={items}>
+          {`${verb}: ${items.find(({ checked }) => checked)?.label}`} <ChevronDownIcon size={14} />
+        </MenuButton>
+      ) : (
+        <Segmented label={LABEL} hideLabel value={tool} options={TOOLS} onChange={pick} onClick={releasePointerFocus} />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,64 @@
+import { memo } from 'react';
+import { usePresenter } from '../../../state/liveSession.ts';
+import { usePositionStore } from '../../../state/positionStore.ts';
+import { hasBegun } from '../../../state/runProgress.ts';
+import { Button, ChevronLeftIcon, useIsPhone } from '../../../ui/index.ts';
+import { AddRemarkButton } from '../../authoring/AddRemarkButton.tsx';
+import { useRemarkTargets } from '../../panels/remarkStore.ts';
+import { useSession } from '../../panels/useSession.ts';
+import { Caption } from '../overlay/Caption.tsx';
+import type { PlayerParts } from '../playerParts.ts';
+import type { StageViewState } from '../stage/useStageView.ts';
+import { ToolPicker } from './ToolPicker.tsx';
+import styles from './ToolRow.module.css';
+import { useToolInstruction } from './useToolInstruction.ts';
+
+const REMARK_INSTRUCTION = 'Press whoever you mean. The run will stop here and say your sentence.';
+
+type ToolRowProps = Pick<PlayerParts, 'toolRow' | 'tools' | 'hasCaption' | 'hasMenus'> & {
+  readonly view: StageViewState;
+};
+
+/** The tools and the caption. It stays mounted while it is hidden, because the captions also set the slow motion. */
+export const ToolRow = memo(function ToolRow({ toolRow, tools, hasCaption, hasMenus, view }: ToolRowProps) {
+  const isPhone = useIsPhone();
+  const presenter = usePresenter();
+  const hasPicture = view.current === 'picture';
+  const isEditingRemark = useRemarkTargets() !== undefined;
+  const hasTools = hasPicture && tools !== 'none' && !isEditingRemark;
+  const toolInstruction = useToolInstruction();
+  const isBetting = usePositionStore(({ shown }) => shown?.phase === 'bet');
+  const watch = useSession(({ scenario }) => scenario.watch);
+  const canRemark = useSession((state) => !state.hasDesk && !state.playing && hasBegun(state));
+
+  function getHint(): string | undefined {
+    if (isEditingRemark) return REMARK_INSTRUCTION;
+    if (hasTools && toolInstruction !== undefined) return toolInstruction;
+    // A phone's question takes the room of the status line, which has this hint elsewhere.
+    return isPhone && isBetting && hasPicture ? watch : undefined;
+  }
+  return (
+    <>
+      <div className={styles.row} hidden={toolRow === 'none' || (toolRow === 'onDemand' && hasPicture)}>
+        {hasTools && <ToolPicker isFolded={tools === 'folded'} />}
+        {!hasPicture && hasMenus && (
+          <Button
+            kind="plain"
+            className={styles.back}
+            icon={<ChevronLeftIcon />}
+            onClick={() => view.select('picture')}
+          >
+            Back to the picture
+          </Button>
+        )}
+        <Caption
+          hint={getHint()}
+          hasPicture={hasPicture}
+          isHidden={!hasCaption || (isPhone && view.current === 'result')}
+        />
+        {canRemark && hasPicture && hasMenus && !isPhone && !isEditingRemark && <AddRemarkButton />}
+      </div>
+      {presenter && toolRow === 'shown' && <presenter.RecentActions />}
+    </>
+  );
+});

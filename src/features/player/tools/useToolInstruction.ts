@@ -1,0 +1,53 @@
+import { useEffect } from 'react';
+import { create } from 'zustand';
+import type { SessionState } from '../../../playback/types.ts';
+import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { useMediaQuery } from '../../../ui/index.ts';
+import { withArticle } from '../../../utils/text.ts';
+import { useTool } from '../../panels/toolStore.ts';
+import type { Tool } from '../../panels/tools.ts';
+import { useSession, useSessionStore } from '../../panels/useSession.ts';
+
+const INSTRUCTION_MS = 4_000;
+
+const PURPOSES: { readonly [tool in Tool]: string } = {
+  kill: 'to kill it, or a link to cut it',
+  freeze: 'to freeze it, or a link to cut it',
+  slow: 'to slow it down, or a link to cut it',
+  cut: 'to cut it off, or a link to cut only that',
+  inspect: 'to see its state machine',
+};
+
+/** How many tools were picked since the instruction last went. */
+const usePickCount = create<number>(() => 0);
+
+export const showInstruction = (): void => usePickCount.setState((count) => count + 1);
+const hideInstruction = (): void => usePickCount.setState(0);
+
+export const useClickVerb = (): string => (useMediaQuery('(pointer: coarse)') ? 'Tap' : 'Click');
+
+/** "Click a server to kill it": until a playground's first action, and for a while after a tool was picked. */
+export function useToolInstruction(): string | undefined {
+  const session = useSessionStore();
+  const pickCount = usePickCount();
+  useEffect(() => {
+    if (pickCount === 0) return;
+    const timer = setTimeout(hideInstruction, INSTRUCTION_MS);
+    const unsubscribe = session.subscribe((state, before) => {
+      if (state.scenario.script !== before.scenario.script) hideInstruction();
+    });
+    return () => {
+      clearTimeout(timer);
+      unsubscribe();
+    };
+  }, [session, pickCount]);
+  const isUntouched = useSession(({ hasDesk, scenario }) => hasDesk && scenario.script.length === 0);
+  const instruction = `${useClickVerb()} ${useSession(nameMainProcess)} ${PURPOSES[useTool()]}.`;
+  return isUntouched || pickCount > 0 ? instruction : undefined;
+}
+
+function nameMainProcess({ world, frame: { view } }: SessionState): string {
+  const main = world.processes.find(({ isMain }) => isMain);
+  const isPresent = view.addresses().some((address) => view.process(address)!.kind === main?.kind);
+  return withArticle(applyTerms(world, main && isPresent ? main.label : 'process'));
+}

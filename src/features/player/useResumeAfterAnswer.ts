@@ -1,0 +1,21 @@
+import { useEffect, useRef } from 'react';
+import type { Session } from '../../playback/session.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { useRunAnalysisQuery } from '../panels/RunAnalysis/runAnalysisStore.ts';
+import { useWhyQuery } from '../panels/whyStore.ts';
+
+/** Under the desk, a run that *Why?* has paused goes on when the answer closes, and any list of fixes that it led to. */
+export function useResumeAfterAnswer(session: Session): void {
+  const why = useWhyQuery();
+  const analysis = useRunAnalysisQuery();
+  const isOpen = why !== undefined || analysis !== undefined;
+  const wasPlaying = why?.wasPlaying === true;
+  const interrupted = useRef<Scenario>(undefined);
+  useEffect(() => {
+    const { opened, hasDesk, playing, play } = session.getState();
+    if (wasPlaying) interrupted.current = opened;
+    if (isOpen) return;
+    if (hasDesk && !playing && interrupted.current === opened) play();
+    interrupted.current = undefined;
+  }, [session, isOpen, wasPlaying]);
+}

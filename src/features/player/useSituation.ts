@@ -1,0 +1,106 @@
+import { useEffect, useState } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { hasBet } from '../../state/bets.ts';
+import { useStepState } from '../../state/lessonPosition.ts';
+import { useFollowing } from '../../state/liveSession.ts';
+import { usePositionStore } from '../../state/positionStore.ts';
+import { useIsPhone } from '../../ui/index.ts';
+import { usePanelStore } from '../lessons/sidebarStore.ts';
+import { setOpenDrawer } from '../panels/drawerStore.ts';
+import { useSession, useSessionStore } from '../panels/useSession.ts';
+import type { PlayerMode, PlayerSituation } from './playerParts.ts';
+import { useIsNarrowerThan } from './useFontScale.ts';
+import { useIsProjected } from './useIsProjected.ts';
+import type { Round } from './useRound.ts';
+
+/** The six tabs need this width, and so do the five tools beside a caption. */
+const MIN_LAPTOP_WIDTH_REM = 66;
+
+type PageState = {
+  readonly round: Round['kind'];
+  readonly isInLesson: boolean;
+  readonly isCovered: boolean;
+  readonly hasDrawer: boolean;
+};
+
+/** Gathers the input of `getPlayerParts`. On a wall, it also returns what *Tools* does. */
+export function useSituation({ round, isInLesson, isCovered, hasDrawer }: PageState) {
+  const isPhone = useIsPhone();
+  const isNarrow = useIsNarrowerThan(MIN_LAPTOP_WIDTH_REM);
+  const isProjected = useIsProjected();
+  const { isFollowing, canAct } = useFollowing();
+  const hasDesk = useSession((state) => state.hasDesk);
+  const isComparison = useSession(({ scenario }) => scenario.compare !== undefined);
+  const hasRule = useSession(({ opened }) => opened.rule !== undefined);
+  const isPaused = useSession(({ playing }) => !playing);
+  const { layout, task } = usePanelStore(useShallow(({ layout, task }) => ({ layout, task })));
+  const phase = usePhase();
+  const step = useStepDecision(task !== undefined);
+  const isWall = isProjected && isInLesson && !isPhone && !hasDesk;
+  const wallTools = useWallTools(hasDrawer);
+
+  function getMode(): PlayerMode {
+    if (hasDesk) return 'playground';
+    if (round !== undefined) return round;
+    const fillsPage = layout === 'page' || (isPhone && layout === 'full');
+    if (fillsPage && !isCovered && !hasDrawer) return 'text';
+    if (task === 'goal') return 'goal';
+    return isComparison ? 'comparison' : 'scenario';
+  }
+  function getScreen(): PlayerSituation['screen'] {
+    if (isPhone) return 'phone';
+    if (isProjected) return 'projector';
+    return isNarrow ? 'tablet' : 'laptop';
+  }
+  function getRole(): PlayerSituation['role'] {
+    if (isFollowing) return canAct ? 'follower' : 'spectator';
+    if (isWall) return wallTools.areShown ? 'facilitator' : 'wall';
+    return 'user';
+  }
+  const situation: PlayerSituation = {
+    mode: getMode(),
+    screen: getScreen(),
+    role: getRole(),
+    step: isInLesson ? step : undefined,
+    hasText: isCovered || (!hasDesk && layout !== 'run'),
+    phase,
+    hasRule,
+    isPaused,
+  };
+  return { situation, toggleTools: isWall ? wallTools.toggle : undefined };
+}
+
+function usePhase(): PlayerSituation['phase'] {
+  const phase = usePositionStore(({ shown }) => shown?.phase);
+  const isExerciseRun = useStepState()?.isOwnRun === true;
+  if (isExerciseRun) return 'run';
+  return phase === 'run' || phase === 'verdict' ? phase : 'question';
+}
+
+/** A step stays decided after its verdict, although the next fault withdraws that verdict. */
+function useStepDecision(hasTask: boolean): 'undecided' | 'decided' {
+  const session = useSessionStore();
+  const [decidedRun, setDecidedRun] = useState<Scenario>();
+  const shown = usePositionStore((state) => state.shown);
+  useEffect(() => {
+    if (shown?.phase !== 'run') setDecidedRun(shown?.phase === 'verdict' ? session.getState().opened : undefined);
+  }, [session, shown]);
+  const isUndecided = useSession(
+    ({ opened, scenario }) => opened !== decidedRun && (hasTask || hasBet(opened, scenario)),
+  );
+  return isUndecided ? 'undecided' : 'decided';
+}
+
+/** *Tools* shows everything on a wall until the next step, and so does *Details*. */
+function useWallTools(hasDrawer: boolean) {
+  const step = usePositionStore(({ shown }) => `${shown?.lesson} ${shown?.step}`);
+  const [tools, setTools] = useState({ step, areShown: false });
+  if (tools.areShown && tools.step !== step) setTools({ step, areShown: false });
+  const areShown = tools.areShown || hasDrawer;
+  function toggle(): void {
+    setTools({ step, areShown: !areShown });
+    setOpenDrawer(undefined);
+  }
+  return { areShown, toggle };
+}

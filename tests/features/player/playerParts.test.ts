@@ -1,0 +1,73 @@
+import { describe, expect, test } from 'vitest';
+import { getPlayerParts } from '../../../src/features/player/playerParts.ts';
+
+const FOUR_VIEWS = ['picture', 'messages', 'states', 'result'];
+const MODES = ['playground', 'scenario', 'comparison', 'text', 'goal', 'game', 'onCall'];
+
+const getParts = (situation: object) =>
+  getPlayerParts({ mode: 'scenario', phase: 'run', screen: 'laptop', role: 'user', ...situation });
+
+describe('each mode on a laptop', () => {
+  test.each([
+    ['playground', { mode: 'playground' }, ['tabs', 'all', FOUR_VIEWS, true, 'meters', 'full', 'controls']],
+    ['scenario', {}, ['tabs', 'all', FOUR_VIEWS, true, 'headline', 'full', 'guide']],
+    ['comparison', { mode: 'comparison' }, ['tabs', 'all', ['picture', 'result'], true, 'none', 'full', 'guide']],
+    ['lesson step', { step: 'undecided' }, ['lesson', 'none', FOUR_VIEWS, true, 'headline', 'full', 'guide']],
+    ['text-only step', { mode: 'text', step: 'decided' }, ['lesson', 'none', [], false, 'none', 'none', 'page']],
+    ['goal', { mode: 'goal', step: 'decided' }, ['lesson', 'none', FOUR_VIEWS, true, 'headline', 'full', 'guide']],
+    ['game', { mode: 'game' }, ['tabs', 'none', ['picture'], false, 'none', 'none', 'none']],
+    ['on-call', { mode: 'onCall' }, ['tabs', 'all', FOUR_VIEWS, false, 'headline', 'round', 'guide']],
+    ['embed', { role: 'embed' }, ['none', 'folded', FOUR_VIEWS, false, 'none', 'full', 'none']],
+    ['wall', { role: 'wall', step: 'decided' }, ['lesson', 'none', FOUR_VIEWS, false, 'headline', 'full', 'guide']],
+    ['follower', { role: 'follower' }, ['menu', 'folded', FOUR_VIEWS, true, 'headline', 'following', 'guide']],
+  ])('%s', (_, situation, [title, tools, views, hasStatus, figure, time, panel]) => {
+    expect(getParts(situation)).toMatchObject({ title, tools, views, hasStatus, figure, time, panel });
+  });
+});
+
+test('a scenario folds its actions during the question and the verdict', () => {
+  const actions = ['question', 'run', 'verdict'].map((phase) => getParts({ phase }).actions);
+  expect(actions).toEqual(['folded', 'all', 'folded']);
+});
+
+test('a lesson step has only the offered actions until its verdict, unless a rule needs the others', () => {
+  expect(getParts({ step: 'undecided', phase: 'question' }).actions).toBe('none');
+  expect(getParts({ step: 'undecided' }).actions).toBe('offered');
+  expect(getParts({ step: 'undecided', hasRule: true }).actions).toBe('all');
+  expect(getParts({ step: 'decided' })).toMatchObject({ tools: 'folded', actions: 'all' });
+});
+
+test('an on-call round gets its status line with its verdict', () => {
+  expect(getParts({ mode: 'onCall', phase: 'verdict' }).hasStatus).toBe(true);
+});
+
+test('a wall has a caption and a timeline only during a run, and everything after Tools', () => {
+  const bet = { step: 'undecided', screen: 'projector', phase: 'question', isPaused: true };
+  expect(getParts({ ...bet, role: 'wall' })).toMatchObject({ hasMenus: false, hasCaption: false, time: 'none' });
+  expect(getParts({ ...bet, role: 'wall', phase: 'run' })).toMatchObject({ hasCaption: true, time: 'full' });
+  expect(getParts({ ...bet, role: 'facilitator' })).toMatchObject({ hasMenus: true, tools: 'folded', time: 'full' });
+});
+
+test.each(['phone', 'projector', 'tablet'])('a %s folds the tabs and the tools', (screen) => {
+  expect(getParts({ mode: 'playground', screen })).toMatchObject({ title: 'menu', tools: 'folded', hasCaption: true });
+});
+
+test('a phone’s playground shows its timeline while it is paused, and keeps its controls', () => {
+  const phone = { mode: 'playground', screen: 'phone' };
+  expect(getParts(phone)).toMatchObject({ time: 'none', panel: 'controls' });
+  expect(getParts({ ...phone, isPaused: true })).toMatchObject({ time: 'track', panel: 'controls' });
+});
+
+test('a phone gives the room below the picture to text, and a goal never has its timeline', () => {
+  const parts = getParts({ screen: 'phone', hasText: true });
+  expect(parts).toMatchObject({ hasStatus: false, figure: 'none', time: 'none', actions: 'none' });
+  expect(getParts({ screen: 'phone', mode: 'goal' }).time).toBe('none');
+});
+
+test.each(MODES)('a spectator of a %s can change nothing, and can always stop following', (mode) => {
+  for (const screen of ['laptop', 'phone'])
+    for (const hasText of [true, false]) {
+      const parts = getParts({ mode, screen, hasText, role: 'spectator' });
+      expect(parts).toMatchObject({ tools: 'none', actions: 'none', time: 'following' });
+    }
+});

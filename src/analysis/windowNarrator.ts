@@ -71,6 +71,7 @@ export class WindowNarrator {
       run: this.context,
       fromMicros: leadInMicros,
       silentTimes: findSettingInstants(scenario),
+      omitsRoutine: true,
     });
     const { captions } = scheduleCaptions(candidates, microsToMs(horizonMicros - leadInMicros), {
       speed,

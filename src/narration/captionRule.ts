@@ -34,6 +34,8 @@ export type CaptionRule<W extends WorldTypes = WorldTypes, Kind extends EntryKin
   ): CaptionSentence | undefined;
   /** How many of its captions a run may show, not counting actions and violations. */
   readonly maxCount?: number;
+  /** Whether an entry only shows the system at its normal work. An endless run tells it only in answer to an action. */
+  isRoutine?(entry: EntryOf<W, Kind>, run: CaptionContext<W>): boolean;
   /** It describes a lasting state, so an entry from before the scenario opens is captioned at the opening. */
   readonly isPersistent?: true;
 };

@@ -26,6 +26,8 @@ export type CollectOptions = {
   readonly fromMicros?: Micros;
   /** The instants whose changes of settings get no caption. */
   readonly silentTimes?: ReadonlySet<Micros>;
+  /** Routine entries get no caption, unless they answer an action or violate an invariant. */
+  readonly omitsRoutine?: boolean;
 };
 
 /**
@@ -59,6 +61,8 @@ export function collectCandidates(
         if (entry.atMicros < fromMicros && !rule.isPersistent) continue;
         const priority = rule.priority(entry, run);
         if (priority === undefined) continue;
+        const isOptional = options.omitsRoutine && !actionIds.has(entry.id) && !isViolation(entry);
+        if (isOptional && rule.isRoutine?.(entry, run)) continue;
         const match = { entry, priority: isViolation(entry) ? Priority.Violation : priority };
         matchesByRule.set(rule, [...(matchesByRule.get(rule) ?? []), match]);
       }

@@ -57,6 +57,11 @@ describe.each(WORLD_IDS)('under random desk actions in %s', async (id) => {
     );
   });
 
+  test('normal work has no caption', () => {
+    const { scenario } = play([]).getState();
+    expect(narrateRun(scenario, scenario.speed)).toEqual([]);
+  });
+
   test('a window has the same captions after actions, Undo and rewinds as in a fresh narrator', () => {
     fc.assert(
       fc.property(arbitraryDeskSteps, (steps) => {

@@ -242,6 +242,7 @@ export const captionRules: readonly CaptionRule[] = [
   rule({
     id: 'committed',
     on: ['committed'],
+    isRoutine: () => true,
     maxCount: 1,
     priority: ({ address, data }, run) =>
       run.all('commandGiven').length === 0 &&
@@ -328,6 +329,7 @@ export const captionRules: readonly CaptionRule[] = [
   rule({
     id: 'read',
     on: ['operationReturned'],
+    isRoutine: (entry, run) => findMissedWrite(entry, run) === undefined,
     priority(entry, run) {
       if (entry.data.status !== 'ok' || findOperation(entry, run)?.op !== 'read') return undefined;
       if (findMissedWrite(entry, run) !== undefined) return Priority.Key;
@@ -344,6 +346,7 @@ export const captionRules: readonly CaptionRule[] = [
   rule({
     id: 'answered',
     on: ['operationReturned'],
+    isRoutine: () => true,
     maxCount: 2,
     priority(entry, run) {
       const op = findOperation(entry, run)?.op ?? 'register';
@@ -409,6 +412,7 @@ export const captionRules: readonly CaptionRule[] = [
   rule({
     id: 'snapshotTaken',
     on: ['snapshotTaken'],
+    isRoutine: () => true,
     maxCount: 1,
     priority: () => Priority.Normal,
     format({ address, data: { lastIndex, deletedTo = lastIndex } }, run) {

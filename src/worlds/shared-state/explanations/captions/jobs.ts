@@ -25,6 +25,7 @@ export const jobRules = [
   rule({
     id: 'uploadCommitted',
     on: ['rowCommitted'],
+    isRoutine: () => true,
     priority: ({ data }, run) =>
       data.by === WEB_APP && data.itemId === 1 && !run.view.parameters.byHand ? Priority.High : undefined,
     format: ({ data: { itemId } }, run, batch) =>
@@ -36,6 +37,7 @@ export const jobRules = [
   rule({
     id: 'jobQueued',
     on: ['jobQueued'],
+    isRoutine: ({ data }, run) => run.ofJob(data.itemId).all('jobQueued').length === 1,
     priority({ data: { itemId } }, run) {
       if (run.view.parameters.byHand || run.ofJob(itemId).all('jobQueued').length > 1) return Priority.Key;
       return itemId === 1 ? Priority.High : undefined;
@@ -143,6 +145,7 @@ export const jobRules = [
   rule({
     id: 'jobDone',
     on: ['effectApplied'],
+    isRoutine: () => true,
     priority({ data }, run) {
       if (data.times > 1) return undefined;
       return areAllDone(run) || isWebAppDown(run) ? Priority.Key : getPriority(run, data.itemId);

@@ -22,6 +22,7 @@ export const likeRules = [
   rule({
     id: 'likeCommitted',
     on: ['rowCommitted'],
+    isRoutine: (commit) => getRise(commit) >= 1,
     priority({ data }, run) {
       if (data.table !== 'counters') return undefined;
       return getCommitsOfTry(run).length === run.view.parameters.apps ? Priority.Key : getPriority(run);

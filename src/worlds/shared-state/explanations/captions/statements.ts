@@ -18,6 +18,7 @@ export const statementRules = [
   rule({
     id: 'statement',
     on: ['statementExecuted'],
+    isRoutine: ({ data }) => data.result.status === 'ok',
     priority({ data }, run) {
       if (!isTold(data, run)) return undefined;
       const { statement, itemId = 0 } = data;

@@ -142,6 +142,7 @@ export const commitRules: readonly CaptionRule[] = [
   rule({
     id: 'uncommitted',
     on: ['effectApplied'],
+    isRoutine: () => true,
     maxCount: 1,
     priority: (_, run) => (commitsAutomatically(run.parameters) && isOpening(run) ? Priority.Normal : undefined),
     format(_, run) {
@@ -162,6 +163,7 @@ export const commitRules: readonly CaptionRule[] = [
   rule({
     id: 'committed',
     on: ['offsetsCommitted'],
+    isRoutine: () => true,
     maxCount: 1,
     priority: ({ data }, run) => (data.offsets.length > 0 && isOpening(run) ? Priority.Normal : undefined),
     format: ({ data: { consumer, offsets } }, run) => ({
@@ -216,6 +218,7 @@ export const commitRules: readonly CaptionRule[] = [
   rule({
     id: 'allCommitted',
     on: ['offsetsCommitted'],
+    isRoutine: () => true,
     priority(_, run) {
       const count = run.all('recordAppended').length;
       const isComplete = count > 1 && count === run.parameters.itemCount && getTotalLag(run) === 0;

@@ -354,6 +354,7 @@ export const captionRules: readonly CaptionRule[] = [
   rule({
     id: 'prefetched',
     on: ['itemDelivered'],
+    isRoutine: () => true,
     maxCount: 1,
     // The queue also delivers to a worker that is down or cut off, which takes nothing.
     priority: ({ data }, run) => (run.isUp(data.to) && run.isConnected(BROKER, data.to) ? Priority.High : undefined),
@@ -368,6 +369,7 @@ export const captionRules: readonly CaptionRule[] = [
   rule({
     id: 'doneAtLast',
     on: ['effectApplied'],
+    isRoutine: () => true,
     maxCount: 2,
     priority(entry, run) {
       if (entry.data.times > 1) return undefined;

@@ -88,6 +88,7 @@ export const stopAndBatchRules: readonly CaptionRule[] = [
   rule({
     id: 'awaitsBatch',
     on: ['workFinished'],
+    isRoutine: () => true,
     maxCount: 1,
     priority: ({ data }) => (data.awaitsBatch ? Priority.Normal : undefined),
     format: ({ address, data: { itemId } }, run) => ({

@@ -6,6 +6,7 @@ import type {
   PresenterUpdate,
   PresenterVotes,
   QueuedAction,
+  Refusal,
   RemoteAction,
   ScoreboardEntry,
   SessionUpdate,
@@ -91,6 +92,7 @@ export class LiveSession {
   private isOpen = false;
   private votes: PresenterVotes = { servers: {} };
   private areAggregatesCurrent = true;
+  private refusals: readonly Refusal[] = [];
   private actionCount = 0;
   private pendingActions: readonly (QueuedAction & { readonly atMs: number })[] = [];
 
@@ -111,6 +113,8 @@ export class LiveSession {
     clock,
     isOpen,
     deed,
+    actors,
+    refusals,
     votes,
     notes,
     done,
@@ -136,6 +140,8 @@ export class LiveSession {
       this.set('isOpen', isOpen);
     }
     if (deed !== undefined) this.set('deed', deed);
+    if (actors !== undefined) this.set('actors', actors);
+    if (refusals !== undefined) this.refundTurns(refusals);
     if (votes !== undefined) {
       this.votes = votes;
       this.set('votes', votes);
@@ -144,6 +150,15 @@ export class LiveSession {
     if (done !== undefined) this.setPendingActions(this.pendingActions.filter(({ number }) => number > done));
     this.broadcast();
     return true;
+  }
+
+  /** Ends the senders' cooldowns and tells them. Only queued actions count, because the presenter may send a message twice. */
+  private refundTurns(refusals: readonly Refusal[]): void {
+    const fresh = refusals.filter(({ number }) => this.pendingActions.some((action) => action.number === number));
+    for (const participant of this.participants.values())
+      if (fresh.some(({ by }) => by === participant.name)) participant.cooldownEndsAtMs = 0;
+    this.refusals = [...this.refusals, ...fresh].slice(-LIVE_LIMITS.maxQueuedActions);
+    this.setIfChanged('refusals', this.refusals);
   }
 
   /** Publishes the join addresses (best first) and the key for the presenter's phone. */

@@ -86,6 +86,12 @@ const votes = v.strictObject({
   asked: v.optional(v.strictObject({ voter: v.string(), number: nonNegativeInteger, question: v.looseObject({}) })),
 });
 
+/** For each participant who has acted on the run: their name, and the simulated times of their actions in microseconds. */
+const actors = v.array(v.strictTuple([v.string(), v.array(nonNegativeInteger)]));
+
+/** A queued action that the presenter did not perform, with its sender's name and the notice for them. */
+const refusal = v.strictObject({ number: nonNegativeInteger, by: v.string(), notice: sanitizedText(200) });
+
 /** The presenter's state. `sinceMs` is when it began presenting: of two presenter pages, the newer one wins. */
 const presenterUpdate = v.strictObject({
   sinceMs: nonNegativeNumber,
@@ -100,6 +106,9 @@ const presenterUpdate = v.strictObject({
   isOpen: v.optional(v.boolean()),
   /** A sentence for display that describes the last participant action. */
   deed: v.optional(sanitizedText(200)),
+  actors: v.optional(actors),
+  /** The senders of these actions keep their turn. */
+  refusals: v.optional(v.array(refusal)),
   votes: v.optional(votes),
   /** Content for the notes on the presenter's phone; opaque to the server. */
   notes: v.optional(v.looseObject({})),
@@ -171,6 +180,8 @@ export const packGesture = (commands: readonly RemoteAction[]): RemoteAction =>
 export const unpackGesture = (action: RemoteAction): readonly RemoteAction[] =>
   v.is(gesture, action) ? action.commands : [action];
 
+export type Actors = v.InferOutput<typeof actors>;
+export type Refusal = v.InferOutput<typeof refusal>;
 export type PresenterRun = v.InferOutput<typeof run>;
 export type PresenterLocation = v.InferOutput<typeof lessonLocation>;
 export type Poll = v.InferOutput<typeof pollSchema>;
@@ -212,6 +223,9 @@ export type SessionUpdate = {
   readonly isOpen?: boolean;
   /** A sentence for display that describes the last participant action. */
   readonly deed?: string;
+  readonly actors?: Actors;
+  /** The latest refusals, oldest first. */
+  readonly refusals?: readonly Refusal[];
   readonly votes?: PresenterVotes;
   /** Presenter's page only: the names of the connected participants. */
   readonly people?: readonly string[];

@@ -15,7 +15,7 @@ import type { SessionState } from './types.ts';
 
 /* A run under the desk starts again from time to time, which bounds its memory and keeps it within the limits. */
 
-export const PLAYGROUND_RESTARTED = 'The playground has started again with your settings.';
+export const PLAYGROUND_RESTARTED = 'The playground has started again with the same settings.';
 
 const RESTART_AFTER_VIEWING_MS = 30 * 60_000;
 /** A busy run restarts earlier: at this share of the limits for captions, links and simulated time. */

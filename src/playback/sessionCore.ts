@@ -7,7 +7,7 @@ import { Recording, type RecordingOptions } from './recording.ts';
 import { toSpeedState } from './speed.ts';
 import { findStopAt } from './stops.ts';
 import { StopTracker } from './stopTracker.ts';
-import type { SessionActions, SessionState } from './types.ts';
+import type { GestureGuard, SessionActions, SessionState } from './types.ts';
 import { type UndoHistory, UndoStack } from './undoStack.ts';
 
 /** State patch that clears the stop explanation and its highlighted processes. */
@@ -37,6 +37,7 @@ export class SessionCore {
   readonly store: StoreApi<SessionState & SessionActions>;
   /** How many of the thresholds for a restart the loaded run had crossed when it began to play (`restart.ts`). */
   initiallyCrossedThresholds: number | undefined;
+  gestureGuard: GestureGuard | undefined;
 
   constructor(options: SessionOptions, createActions: (core: SessionCore) => SessionActions) {
     this.recording = new Recording(options);

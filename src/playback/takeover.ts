@@ -9,7 +9,8 @@ import { type EditableScenario, getEntryMicros, withEntriesDisabled } from './ed
 
 /* A user who causes a fault in a library scenario takes over from its script. */
 
-export const TAKEN_OVER = 'You have taken over. The scenario’s own faults are off.';
+export const describeTakeover = (actor?: string): string =>
+  `${actor === undefined ? 'You have' : `${actor} has`} taken over. The scenario’s own faults are off.`;
 
 /** The faults that don't last, so that their commands declare no end. */
 const ONE_OFF_FAULTS = ['wipeDisk', 'drop', 'delay'];

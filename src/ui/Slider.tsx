@@ -187,7 +187,7 @@ export function Slider({
         <label className={styles.label} htmlFor={id}>
           {label}
           {changed && (
-            <span className={styles.changed} title="You changed this">
+            <span className={styles.changed} title="Changed">
               <span aria-hidden="true">•</span>
             </span>
           )}

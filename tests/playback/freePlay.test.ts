@@ -100,7 +100,7 @@ describe('the restart', () => {
     expect(old.notice).toBeUndefined();
     session.getState().advance(16);
     const { scenario, notice, playing, viewMicros } = session.getState();
-    expect(notice).toBe('The playground has started again with your settings.');
+    expect(notice).toBe('The playground has started again with the same settings.');
     expect({ playing, viewMicros }).toEqual({ playing: true, viewMicros: scenario.opensAtMs! * 1_000 });
     expect(scenario.parameters).toEqual({ ...old.scenario.parameters, apps: 3, idempotent: true });
     expect(scenario.script).toEqual([

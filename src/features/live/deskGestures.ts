@@ -2,7 +2,7 @@ import type { SessionState } from '../../playback/types.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
 import { sortedJson } from '../../simulation/scenarios/json.ts';
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
-import { getDesk } from '../../state/worldModules.ts';
+import { findDesk, getDesk } from '../../state/worldModules.ts';
 import { snap } from '../../ui/decimals.ts';
 import type { SliderState } from '../../worlds/shared/picture/desk.ts';
 import { getButtons, readSlider } from '../desk/controls.ts';
@@ -43,20 +43,25 @@ function findSettingButton({ world, frame: { view } }: RunState, commands: reado
   return undefined;
 }
 
-/** The buttons, and for each process the tools, its menu and the buttons in its list of jobs. */
-function getClicks(state: RunState): readonly Gesture[] {
+/** For each process of any run: the commands of the tools, its menu and the buttons in its list of jobs. */
+export function getProcessCommands(state: RunState): readonly Command[] {
   const { world } = state;
   const { view } = state.frame;
-  const desk = getDesk(world.id);
-  const onProcesses = view.addresses().flatMap((address) => {
-    const locations = desk.queues?.kinds.includes(view.process(address)!.kind) ? desk.queues.list(address, view) : [];
+  const queues = findDesk(world.id)?.queues;
+  return view.addresses().flatMap((address) => {
+    const locations = queues?.kinds.includes(view.process(address)!.kind) ? queues.list(address, view) : [];
     return [
       ...(['kill', 'freeze', 'slow'] as const).map((tool) => getToolEffect(tool, state, address)),
       ...getNodeActions(world, view, address),
       ...locations.flatMap(({ actions = [], jobs }) => [...actions, ...jobs.map(({ action }) => action)]),
-    ].map((action) => action?.command);
+    ].flatMap((action) => action?.command ?? []);
   });
-  return [...getButtons(desk, world).map((button) => button.command(view)), ...onProcesses]
+}
+
+function getClicks(state: RunState): readonly Gesture[] {
+  const { world, frame } = state;
+  const buttons = getButtons(getDesk(world.id), world);
+  return [...buttons.map((button) => button.command(frame.view)), ...getProcessCommands(state)]
     .filter((command) => command !== undefined)
     .map((command) => ({ commands: [command], description: describeParticipantAction(command, world) }));
 }

@@ -3,12 +3,13 @@ import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
 import { getCommands } from '../../simulation/scenarios/commands.ts';
+import { formatTarget } from '../../simulation/scenarios/formatCommand.ts';
+import { isNetworkRecovery } from '../../simulation/scenarios/recoveries.ts';
 import { getStageActions } from '../../simulation/scenarios/stageActions.ts';
 import type { World } from '../../simulation/scenarios/types.ts';
 import { isRound } from '../../state/gameRound.ts';
-import { getNodeActions } from '../panels/NodeMenu/nodeActions.ts';
 import { describeParticipantAction } from './actionDescriptions.ts';
-import { findDeskGesture, type Gesture } from './deskGestures.ts';
+import { findDeskGesture, type Gesture, getProcessCommands } from './deskGestures.ts';
 
 /** Network commands that the stage offers through its menus and slider. */
 const NETWORK_COMMANDS: readonly string[] = ['partition', 'heal', 'cut', 'mend', 'drop', 'delay'];
@@ -38,33 +39,43 @@ function isNetworkCommand({ world, frame }: SessionState, command: Command): boo
   );
 }
 
-/** Whether the stage currently offers the command through a button, slider or a process's menu. */
-function isStageCommand({ world, scenario, frame: { view } }: SessionState, command: Command): boolean {
+/** Whether the stage currently offers the command through a button, a slider or a click on a process. */
+function isStageCommand(state: SessionState, command: Command): boolean {
+  const { world, scenario, frame } = state;
   const fields = ['parameter', ...getTextFields(world, command)];
   const matches = (candidate: Command | undefined) =>
     candidate?.do === command.do && fields.every((name) => candidate[name] === command[name]);
   return (
     getStageActions(world, scenario).some((action) =>
       action.kind === 'press'
-        ? matches(action.command(view))
+        ? matches(action.command(frame.view))
         : action.kind === 'parameter' && matches({ do: 'set', parameter: action.parameter }),
-    ) ||
-    view
-      .addresses()
-      .some((address) =>
-        getNodeActions(world, view, address).some(
-          (candidate) => matches(candidate.command) && candidate.command.target === command.target,
-        ),
-      )
+    ) || getProcessCommands(state).some((candidate) => matches(candidate) && candidate.target === command.target)
   );
 }
 
-/** A swipe cuts several links. Restoring a link takes a command for each direction that a rule of its own blocks. */
+/** A swipe cuts several links, and the Cut tool cuts or restores those of one process. */
 function describeLinkGesture(state: SessionState, commands: readonly Command[]): string | undefined {
   if (!commands.every((command) => isNetworkCommand(state, command))) return undefined;
-  if (commands.every((command) => command.do === 'cut')) return `cut ${commands.length} links`;
-  const isRestoring = commands.length === 2 && commands.every((command) => ['mend', 'heal'].includes(command.do));
-  return isRestoring ? 'restored a link' : undefined;
+  const isCutting = commands.every((command) => command.do === 'cut');
+  if (!isCutting && !commands.every(isNetworkRecovery)) return undefined;
+  if (commands.some((command) => command.do === 'heal')) return 'ended a network partition';
+  const verb = isCutting ? 'cut' : 'restored';
+  const commonEnds = state.frame.view
+    .addresses()
+    .filter((address) => commands.every(({ from, to }) => from === address || to === address));
+  const [first, second] = commonEnds.map((address) => formatTarget(address, state.world));
+  // Each direction of a link can have a rule of its own.
+  if (second !== undefined) return `${verb} the link between ${first} and ${second}`;
+  return `${verb} ${commands.length} links${first === undefined ? '' : ` of ${first}`}`;
+}
+
+/** Undefined if the message is no longer in flight, which a participant learns a moment later. */
+function describeMessageGesture({ world, frame }: SessionState, command: Command): string | undefined {
+  const flight = frame.view.inFlight().find(({ id }) => id === command.message);
+  if (flight === undefined) return undefined;
+  const [from, to] = [flight.from, flight.to].map((address) => formatTarget(address, world));
+  return `${describeParticipantAction(command, world)} from ${from} to ${to}`;
 }
 
 /** What the page does for a participant who asks for these commands. Undefined if it doesn't offer them now. */
@@ -78,21 +89,24 @@ export function findOfferedGesture(state: SessionState, commands: readonly Comma
 function describeStageGesture(state: SessionState, commands: readonly Command[]): string | undefined {
   const [command] = commands;
   if (command === undefined) return undefined;
-  if (commands.length > 1) return state.hasDesk ? describeLinkGesture(state, commands) : undefined;
+  if (commands.length > 1) return describeLinkGesture(state, commands);
   const isOffered = isNetworkCommand(state, command) || (!state.hasDesk && isStageCommand(state, command));
-  return isOffered ? describeParticipantAction(command, state.world) : undefined;
+  if (!isOffered) return undefined;
+  return command.message === undefined
+    ? describeParticipantAction(command, state.world)
+    : describeMessageGesture(state, command);
 }
 
 /**
  * Performs a participant's action on the presenter's run, as one undo step. Returns its description, or undefined if it
  * was rejected.
  */
-export function performParticipantAction(session: Session, action: RemoteAction): string | undefined {
+export function performParticipantAction(session: Session, action: RemoteAction, actor: string): string | undefined {
   const state = session.getState();
   if (!state.playing || state.pendingSeekMicros !== undefined || !acceptsParticipantActions(session)) return undefined;
   const gesture = findOfferedGesture(state, unpackGesture(action) as readonly Command[]);
   if (gesture === undefined) return undefined;
-  state.performAll(gesture.commands);
+  state.performAll(gesture.commands, { actor });
   if (session.getState().scenario !== state.scenario) return gesture.description;
   // Restore the notice: the audience doesn't need to see why it was rejected.
   session.setState({ notice: state.notice });

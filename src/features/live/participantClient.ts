@@ -1,6 +1,8 @@
 import { createStore, type StoreApi } from 'zustand';
+import { shallow } from 'zustand/vanilla/shallow';
 import { SANDBOX_STEP_ID } from '../../curriculum/lesson.ts';
 import type {
+  Actors,
   ParticipantUpdate,
   Poll,
   PresenterClock,
@@ -8,6 +10,7 @@ import type {
   PresenterRun,
   PresenterView,
   PresenterVotes,
+  Refusal,
   SessionUpdate,
   Submission,
 } from '../../live-protocol/messages.ts';
@@ -40,6 +43,7 @@ import { setPresentedPosition } from '../../state/positionStore.ts';
 import { lazyModule } from '../../ui/index.ts';
 import { retryWithBackoff } from '../../ui/retryWithBackoff.ts';
 import { sleep } from '../../ui/sleep.ts';
+import { getOtherActors } from './actors.ts';
 import { browserStorage } from './browserStorage.ts';
 import { getServerId, openLiveConnection } from './connection.ts';
 import { getRefusal, isRefusalOutdated, PAUSED_NOTICE } from './followerNotices.ts';
@@ -138,6 +142,11 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   let serverId = '';
   let run: PresenterRun | undefined;
   let presenterLocation: PresenterLocation | undefined;
+  let actors: Actors = [];
+  /** The commands of the latest request, unless the presenter has refused it. */
+  let requested: readonly Command[] | undefined;
+  /** The number of the last refusal that was received, whoever it was for. */
+  let lastRefusal = 0;
   let clock: PresenterClock | undefined;
   let view: PresenterView | undefined;
   /** The presenter's view as last applied. Until the presenter changes it, the participant may look at another one. */
@@ -264,12 +273,15 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       });
     }
     if (!store.getState().hasRun) store.setState({ hasRun: true });
-    if (attached !== undefined && original !== undefined && current !== undefined)
-      attached.show(
-        hasDesk
-          ? toDeskState(current, getLoadedWorld(current.world)!, getLoadedPreset(current.preset))
-          : toOwnedScenario(current, original),
-      );
+    if (attached === undefined || original === undefined || current === undefined) return;
+    const otherActors = getOtherActors(current, actors, store.getState().name);
+    for (const side of [attached.session, getComparison(attached.session).getState().second])
+      if (!shallow(side?.getState().otherActors, otherActors)) side?.setState({ otherActors });
+    attached.show(
+      hasDesk
+        ? toDeskState(current, getLoadedWorld(current.world)!, getLoadedPreset(current.preset))
+        : toOwnedScenario(current, original),
+    );
   }
 
   function sendBet(ask: string, answerIndex: number): void {
@@ -301,8 +313,20 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (!clock?.speed) return session.setState({ notice: PAUSED_NOTICE });
     if (store.getState().nextActionAtMs > Date.now()) return;
     store.setState({ nextActionAtMs: Date.now() + 1_000 });
+    requested = commands;
+    session.setState({ notice: undefined });
     const { reply } = await connection.post('act', packGesture(commands));
-    store.setState({ nextActionAtMs: Date.now() + (reply?.waitMs ?? 0) });
+    // The presenter's refusal can overtake the server's reply.
+    if (requested === commands) store.setState({ nextActionAtMs: Date.now() + (reply?.waitMs ?? 0) });
+  }
+
+  function onRefusals(refusals: readonly Refusal[]): void {
+    const refusal = refusals.findLast(({ number, by }) => number > lastRefusal && by === store.getState().name);
+    lastRefusal = refusals.at(-1)?.number ?? lastRefusal;
+    if (refusal === undefined || requested === undefined) return;
+    requested = undefined;
+    store.setState({ nextActionAtMs: 0 });
+    attached?.session.setState({ notice: refusal.notice });
   }
 
   /** Votes for the participant's server, and retries while the question is open. */
@@ -316,10 +340,14 @@ export function createParticipantClient(name: string, key: string): ParticipantC
 
   function onMessage(update: SessionUpdate): void {
     // A restarted server has lost all participants.
-    if (serverId !== getServerId(update)) submitter.resend();
+    if (serverId !== getServerId(update)) {
+      submitter.resend();
+      lastRefusal = 0;
+    }
     serverId = getServerId(update);
     run = update.run ?? run;
     presenterLocation = update.place ?? presenterLocation;
+    actors = update.actors ?? actors;
     view = update.view ?? view;
     clock = update.clock ?? clock;
     if (update.deed !== undefined) store.setState({ lastAction: update.deed });
@@ -336,6 +364,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     const hasGoalClosed = isTryingGoal && presenterLocation?.phase !== undefined && !isGoalOpen();
     if (hasGoalClosed || (leftStep !== undefined && leftStep !== getPresentedStep())) startFollowing();
     else sync();
+    onRefusals(update.refusals ?? []);
   }
 
   /** Outside a lesson, each run counts as a step. */

@@ -28,10 +28,12 @@ import { executeNotesCommand, getNotesUpdate, subscribeToWall } from '../present
 import type { LiveNotes } from '../presenter/notesContext.ts';
 import type { NotesCommand, NotesUpdate as ToldNotes } from '../presenter/notesProtocol.ts';
 import { getLessonClock, getProjectedLesson, subscribeToProjector } from '../presenter/projectorStore.ts';
+import { createActionArbiter } from './actionArbiter.ts';
+import { packActors, unpackActors } from './actors.ts';
 import { browserStorage } from './browserStorage.ts';
 import { getServerId, openLiveConnection } from './connection.ts';
 import { createLiveNotes } from './liveNotes.ts';
-import { acceptsParticipantActions, performParticipantAction } from './participantActions.ts';
+import { acceptsParticipantActions } from './participantActions.ts';
 import type { PresenterState } from './presenterState.ts';
 import { getAskedKey } from './questionKey.ts';
 import { createRecorder } from './recorder.ts';
@@ -132,6 +134,10 @@ export function createPresenterClient(
   let sentNotes: string | undefined;
   const votes = createVoteCoordinator();
   let sentVotes: string | undefined;
+  const arbiter = createActionArbiter(() => performance.now());
+  let sentActors: string | undefined = '[]';
+  /** Who acted before this page's session existed, as before a reload. */
+  let inheritedActors: SessionState['otherActors'];
   /** The number of the last remote action that was applied. */
   let lastAppliedAction = 0;
   let pending: Omit<PresenterUpdate, 'sinceMs' | 'tab'> = {};
@@ -194,6 +200,7 @@ export function createPresenterClient(
       if (canFollow) pending = { ...pending, run: links };
       else session.setState({ notice: TOO_LONG_NOTICE });
       sentClock = undefined;
+      sendActors(state);
     }
     sendQuestion(state.opened);
     const isOpen = canFollow && store.getState().areActionsAllowed && acceptsParticipantActions(session);
@@ -241,6 +248,14 @@ export function createPresenterClient(
     send();
   }
 
+  function sendActors(state: SessionState): void {
+    const actors = packActors(state);
+    const text = JSON.stringify(actors);
+    if (text === sentActors) return;
+    sentActors = text;
+    pending = { ...pending, actors };
+  }
+
   function setRecentActions(actions: readonly string[]): void {
     pending = { ...pending, deed: actions[0] ?? '' };
     store.setState({ recentActions: actions.slice(0, MAX_RECENT_ACTIONS) });
@@ -276,8 +291,9 @@ export function createPresenterClient(
       if (by === undefined) executeNotesCommand(press as unknown as NotesCommand, session, liveNotes);
       else if (session !== undefined && press.do === 'vote') votes.handleVote(session, press);
       else if (session !== undefined) {
-        const description = performParticipantAction(session, press);
-        if (description !== undefined) setRecentActions([`${by} ${description}.`, ...store.getState().recentActions]);
+        const outcome = arbiter.performForParticipant(session, press, by);
+        if ('deed' in outcome) setRecentActions([outcome.deed, ...store.getState().recentActions]);
+        else pending = { ...pending, refusals: [...(pending.refusals ?? []), { number, by, ...outcome }] };
       }
     }
     pending = { ...pending, done: lastAppliedAction };
@@ -287,6 +303,7 @@ export function createPresenterClient(
 
   function resendAll(): void {
     sentRun = undefined;
+    sentActors = undefined;
     sentAsk = undefined;
     sentPlace = undefined;
     sentView = undefined;
@@ -326,6 +343,12 @@ export function createPresenterClient(
 
   function onMessage(update: SessionUpdate): void {
     const { counts, total, people, board, ways, presses } = update;
+    // The page in control is the source of the actors, so it ignores their echo.
+    if (update.actors?.length && (serverId === '' || store.getState().isReplaced)) {
+      inheritedActors = unpackActors(update.actors);
+      sentActors = undefined;
+      session?.setState({ otherActors: inheritedActors });
+    }
     followControl(update);
     recorder.onUpdate(update);
     if (update.submissions !== undefined) showSubmissions();
@@ -366,13 +389,15 @@ export function createPresenterClient(
     getVoters: votes.getVoters,
     attach(next) {
       session = next;
+      next.setState({ otherActors: inheritedActors });
       const player = createPlayer(getComparison(next).playable);
-      const cleanups = [next.subscribe(sync), exposeRunDigest(next), player.destroy];
+      const cleanups = [next.subscribe(sync), exposeRunDigest(next), arbiter.guardPresenter(next), player.destroy];
       sync();
       return () => {
         // Stop the participants' playback when the presenter leaves the run.
         next.getState().pause();
         for (const stop of cleanups) stop();
+        inheritedActors = next.getState().otherActors;
         if (session === next) session = undefined;
         sendNotes();
       };

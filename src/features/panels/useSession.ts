@@ -103,3 +103,6 @@ export function useFrame(intervalMs = 200): Frame {
   // A frame's view reads the live run, so always return the session's current frame.
   return session.getState().frame;
 }
+
+/** Whether other people in a room may have changed the run, so that its changes can't be called the user's. */
+export const useIsSharedRun = (): boolean => useSession((state) => state.otherActors !== undefined);

@@ -78,7 +78,7 @@ test('phones follow the wall out of a workshop and into a playground, and break 
   await phone.mouse.down();
   await phone.mouse.move(top.x + 90, y, { steps: 8 });
   await phone.mouse.up();
-  await expectAction(/cut \d links\.$/);
+  await expectAction(/cut \d links( of server \d)?\.$/);
   expect(await getValue(wall, 'Network partition')).not.toBe('none');
   await button(wall, 'Undo').click();
   await expect.poll(() => getValue(wall, 'Network partition')).toBe('none');

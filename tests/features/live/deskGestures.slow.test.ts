@@ -26,7 +26,7 @@ async function openSandbox(name: string, change: Partial<Scenario> = {}): Promis
 
 /** Sends commands as a phone does. */
 const send = (session: Session, ...commands: Command[]) =>
-  performParticipantAction(session, JSON.parse(JSON.stringify(packGesture(commands))));
+  performParticipantAction(session, JSON.parse(JSON.stringify(packGesture(commands))), 'Otter');
 
 const set = (parameter: string, value: number | boolean): Command => ({ do: 'set', parameter, value });
 const cut = (from: number, to: number): Command => ({ do: 'cut', from: `server-${from}`, to: `server-${to}` });
@@ -75,7 +75,7 @@ describe.each(['queue', 'balancer', 'leader', 'raft', 'stream', 'database'])('in
 
 test('a swipe is one action and one undo step, and a tap restores a link', async () => {
   const session = await openSandbox('raft');
-  expect(send(session, cut(1, 2), cut(1, 3), cut(1, 4))).toBe('cut 3 links');
+  expect(send(session, cut(1, 2), cut(1, 3), cut(1, 4))).toBe('cut 3 links of server 1');
   expect(getView(session).rules()).toHaveLength(3);
   expect(send(session, ...getRestoreCommands(getView(session).rules(), 'server-1', 'server-2'))).toBeDefined();
   expect(getView(session).rules()).toHaveLength(2);

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { acceptsParticipantActions, performParticipantAction } from '../../../src/features/live/participantActions.ts';
 import type { Command } from '../../../src/simulation/kernel/types.ts';
+import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { createWorkQueueSession } from '../panels/Stage/support.ts';
+
+await loadCatalogue('work-queue');
 
 const crash: Command = { do: 'crash', target: 'worker-1' };
 
@@ -17,7 +20,7 @@ test.each<[Command, string]>([
   [{ do: 'partition', sides: [['worker-1'], ['rest']] }, 'caused a network partition'],
 ])('applies a participant’s command that the stage offers: %j', (command, description) => {
   const session = createPlayingSession();
-  expect(performParticipantAction(session, command)).toBe(description);
+  expect(performParticipantAction(session, command, 'Otter')).toBe(description);
   expect(session.getState().scenario.script).toMatchObject([command]);
 });
 
@@ -31,7 +34,7 @@ test.each<Command>([
 ])('rejects %j, so that no participant text gets into a link', (command) => {
   const session = createPlayingSession();
   const { scenario } = session.getState();
-  expect(performParticipantAction(session, command)).toBeUndefined();
+  expect(performParticipantAction(session, command, 'Otter')).toBeUndefined();
   expect(session.getState().scenario).toBe(scenario);
   // The presenter shows no notice for a rejected command.
   expect(session.getState().notice).toBeUndefined();
@@ -39,10 +42,10 @@ test.each<Command>([
 
 test('rejects commands while the presenter is paused or rewound', () => {
   const session = createWorkQueueSession({ atMs: 500 });
-  expect(performParticipantAction(session, crash)).toBeUndefined();
+  expect(performParticipantAction(session, crash, 'Otter')).toBeUndefined();
   session.getState().seek(100_000);
   session.getState().play();
   expect(acceptsParticipantActions(session)).toBe(false);
-  expect(performParticipantAction(session, crash)).toBeUndefined();
+  expect(performParticipantAction(session, crash, 'Otter')).toBeUndefined();
   expect(session.getState().scenario.script).toEqual([]);
 });

@@ -40,6 +40,17 @@ function join() {
   vi.stubGlobal('fetch', async (url: string, { body }: RequestInit) => {
     if (url.endsWith('/say'))
       return Response.json(server.updateParticipant('id', parseParticipantUpdate(`${body}`)!, 0));
+    if (url.endsWith('/act')) {
+      const reply = server.act('id', JSON.parse(`${body}`), 0)!;
+      // The presenter refuses before the server's reply has arrived.
+      server.updateFromPresenter({
+        sinceMs: 1,
+        done: 1,
+        refusals: [{ number: 1, by: reply.name, notice: 'Too late.' }],
+      });
+      await present({});
+      return { status: 200, headers: new Headers({ 'Content-Type': 'application/json' }), json: () => reply };
+    }
     const start = (stream: ReadableStreamDefaultController) => {
       const send = (line: string) => {
         stream.enqueue(new TextEncoder().encode(`${line}\n`));
@@ -68,8 +79,18 @@ function join() {
     await expect.poll(() => client.store.getState().lastAction, { interval: 1 }).toBe(deed);
   }
   const getState = client.store.getState;
-  return { client, session, present, getState, getBetsOnWall: () => submissions?.id?.bets };
+  return { server, client, session, present, getState, getBetsOnWall: () => submissions?.id?.bets };
 }
+
+test('a refused participant gets the notice, and may act again at once', async () => {
+  const { server, session, present, getState } = join();
+  server.updateFromPresenter({ sinceMs: 1, isOpen: true, clock: { viewMicros: 0, atMs: 0, speed: 0.01 } });
+  await present({});
+  await expect.poll(() => getState().name).not.toBe('');
+  session.getState().perform({ do: 'cut', from: 'server-1', to: 'server-2' });
+  await expect.poll(() => session.getState().notice).toBe('Too late.');
+  expect(getState().nextActionAtMs).toBe(0);
+});
 
 test('a press at an open goal starts the participant’s own run, until the wall’s run starts', async () => {
   const { client, session, present, getState, getBetsOnWall } = join();

@@ -102,10 +102,10 @@ describe('Controls', () => {
     expect(screen.queryByRole('button', { name: 'Undo all changes' })).toBeNull();
     await userEvent.selectOptions(screen.getByRole('combobox', { name: 'Retry strategy' }), 'requeue');
     expect(session.getState().edited).toBe(true);
-    screen.getByTitle('You changed this');
+    screen.getByTitle('Changed');
     await userEvent.click(screen.getByRole('button', { name: 'Undo all changes' }));
     expect(session.getState().edited).toBe(false);
-    expect(screen.queryByTitle('You changed this')).toBeNull();
+    expect(screen.queryByTitle('Changed')).toBeNull();
   });
 
   it('runs again with another seed, and keeps the old run', async () => {

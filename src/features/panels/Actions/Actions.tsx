@@ -3,7 +3,7 @@ import { formatCommand } from '../../../simulation/scenarios/formatCommand.ts';
 import { Button, Checkbox, cx, formatTime, Panel } from '../../../ui/index.ts';
 import { EventList } from '../parts/EventList.tsx';
 import shared from '../parts/shared.module.css';
-import { useFrame, useSession, useSessionStore } from '../useSession.ts';
+import { useFrame, useIsSharedRun, useSession, useSessionStore } from '../useSession.ts';
 import { getAvailableActions } from './availableActions.ts';
 
 /** The Actions panel: the available actions, and those performed so far. Unticking one replays the run without it. */
@@ -12,6 +12,7 @@ export function Actions() {
   const world = useSession((state) => state.world);
   const marks = useSession((state) => state.marks);
   const disabledMarks = useSession((state) => state.disabledMarks);
+  const isShared = useIsSharedRun();
   const { view } = useFrame();
   const all: (TimelineMark | DisabledMark)[] = [...marks];
   for (const disabledMark of disabledMarks) all.splice(disabledMark.place, 0, disabledMark);
@@ -53,7 +54,7 @@ export function Actions() {
       )}
       {own.length > 0 && (
         <section className={shared.section}>
-          <h3 className={shared.head}>Your actions</h3>
+          <h3 className={shared.head}>{isShared ? 'Actions of the room' : 'Your actions'}</h3>
           <EventList moments={own} />
         </section>
       )}

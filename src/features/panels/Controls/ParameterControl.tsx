@@ -95,7 +95,7 @@ function ChangeIndicator({ is, children }: { readonly is: boolean; readonly chil
     <div className={styles.changeable}>
       {children}
       {is && (
-        <span className={styles.changed} title="You changed this">
+        <span className={styles.changed} title="Changed">
           <span aria-hidden="true">•</span>
         </span>
       )}

@@ -8,7 +8,7 @@ type Level = 'worth' | 'trouble' | 'action' | 'all';
 const LEVELS: readonly { readonly value: Level; readonly label: string }[] = [
   { value: 'worth', label: 'Highlights' },
   { value: 'trouble', label: 'Problems' },
-  { value: 'action', label: 'Your actions' },
+  { value: 'action', label: 'Actions' },
   { value: 'all', label: 'Everything' },
 ];
 

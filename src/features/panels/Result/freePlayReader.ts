@@ -83,13 +83,17 @@ export function createFreePlayReader(sides: readonly Session[], { facts, harmRul
 }
 
 /** A role can mean another process on each side. Then the words keep the role. */
-function describeLatest(sides: readonly (readonly Action[])[], { world }: SessionState): FreePlay['latestAction'] {
+function describeLatest(
+  sides: readonly (readonly Action[])[],
+  { world, otherActors }: SessionState,
+): FreePlay['latestAction'] {
   const lastActions = sides.flatMap((actions) => actions.slice(-1));
   const latest = lastActions.toSorted((a, b) => b.atMicros - a.atMicros)[0];
   if (latest === undefined) return undefined;
   const { command, atMicros } = latest;
   const targets = new Set(lastActions.filter((action) => action.atMicros === atMicros).map(getActionTarget));
-  return { words: describeAction(command, targets.size === 1 ? getActionTarget(latest) : undefined, world), atMicros };
+  const words = describeAction(command, targets.size === 1 ? getActionTarget(latest) : undefined, world);
+  return { actor: otherActors?.get(atMicros) ?? 'You', words, atMicros };
 }
 
 /** The period's start, and then multiples of a power of two, so that most samples are reused as the period grows. */

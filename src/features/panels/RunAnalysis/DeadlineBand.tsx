@@ -2,7 +2,7 @@ import type { CSSProperties } from 'react';
 import type { Deadline } from '../../../narration/fix.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { cx, formatDuration } from '../../../ui/index.ts';
-import { useSession } from '../useSession.ts';
+import { useIsSharedRun, useSession } from '../useSession.ts';
 import styles from './DeadlineBand.module.css';
 
 export type DeadlineBandProps = {
@@ -16,6 +16,7 @@ export type DeadlineBandProps = {
 /** The period in which a fix works, in words and on the run's timeline. It fades out where the fix helps only partly. */
 export function DeadlineBand({ deadline, violationMicros, playerMicros }: DeadlineBandProps) {
   const endMicros = useSession((state) => state.untilMicros);
+  const player = useIsSharedRun() ? 'the room' : 'you';
   const span = (from: Micros, until = from) =>
     ({ '--from': Math.min(1, from / endMicros), '--until': Math.min(1, until / endMicros) }) as CSSProperties;
   return (
@@ -38,7 +39,7 @@ export function DeadlineBand({ deadline, violationMicros, playerMicros }: Deadli
           {violationMicros !== undefined && <span className={styles.violation} style={span(violationMicros)} />}
           {playerMicros !== undefined && (
             <span className={cx(styles.own, playerMicros > 0.8 * endMicros && styles.atEnd)} style={span(playerMicros)}>
-              you
+              {player}
             </span>
           )}
         </div>

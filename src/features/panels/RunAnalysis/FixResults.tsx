@@ -7,7 +7,7 @@ import { Button, CloseIcon, IconButton, useEscape, VisuallyHidden } from '../../
 import { isSwitch } from '../deskAnswers.ts';
 import { SideSwitch } from '../parts/SideSwitch.tsx';
 import { getSideSession, isViolated } from '../sides.ts';
-import { useSession, useSessionStore } from '../useSession.ts';
+import { useIsSharedRun, useSession, useSessionStore } from '../useSession.ts';
 import { compareWithFix, FIXED_SIDE } from './compareWithFix.ts';
 import { DeadlineBand } from './DeadlineBand.tsx';
 import { describeError } from './describeError.ts';
@@ -26,6 +26,7 @@ export function FixResults({ query, onOpen }: RunAnalysisProps & { readonly quer
   const { report, state, run, side, invariantId, attempt, askedMicros } = query;
   const session = useSessionStore();
   const world = useSession((state) => state.world);
+  const player = useIsSharedRun() ? 'The room' : 'You';
   const titleId = useId();
   const section = useRef<HTMLElement>(null);
   useEscape(closeRunAnalysis);
@@ -38,7 +39,7 @@ export function FixResults({ query, onOpen }: RunAnalysisProps & { readonly quer
   const [first, ...others] = failures;
   const played = [...playerFixes, ...actions.filter((fix) => attempt && findPlayerMicros(fix, attempt) !== undefined)];
   const otherActions = actions.filter((fix) => !played.includes(fix));
-  const outcome = attempt && describeAttempt(attempt, state === 'over' ? played : undefined, world);
+  const outcome = attempt && describeAttempt(attempt, state === 'over' ? played : undefined, world, player);
   const untilMicros = msToMicros(run.untilMs);
   const period = report?.period ?? { knownMicros: untilMicros, untilMicros };
   function tryFix(fix: Fix) {

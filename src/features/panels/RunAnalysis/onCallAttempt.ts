@@ -39,10 +39,11 @@ export function describeAttempt(
   attempt: OnCallAttempt,
   fixes: readonly Fix[] | undefined,
   world: World,
+  player = 'You',
 ): { readonly title: string; readonly sentence: string } {
   const { actions, end } = attempt;
   const done = actions.map((action) => `${formatCommand(action, world)}, at ${formatDuration(getEntryMicros(action))}`);
-  const sentence = done.length === 0 ? 'You did nothing.' : `You did this: ${done.join('; ')}.`;
+  const sentence = done.length === 0 ? `${player} did nothing.` : `${player} did this: ${done.join('; ')}.`;
   if (end === 'dear')
     return {
       title: 'It holds, but at too high a price',

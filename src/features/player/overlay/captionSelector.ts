@@ -110,7 +110,8 @@ function describeAction(state: SessionState): CaptionLine | undefined {
   const mark = state.marks.findLast(({ own, atMicros }) => own && atMicros <= state.viewMicros);
   if (mark === undefined || mark.missed || !isRecent(state, mark.atMicros, ACTION_MS)) return undefined;
   const { atMicros, command } = mark;
-  return { id: `action ${atMicros}`, text: `You chose “${formatCommand(command, state.world)}”.`, atMicros };
+  const actor = state.otherActors?.get(atMicros) ?? 'You';
+  return { id: `action ${atMicros}`, text: `${actor} chose “${formatCommand(command, state.world)}”.`, atMicros };
 }
 
 /** A violated invariant stays violated, so its sentence can outlast the caption and keep *Why?* within reach. */

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import type { AnswerOption, Scenario } from '../../../simulation/scenarios/types.ts';
+import { useIsSharedRun } from '../../panels/useSession.ts';
 import { BetResult } from './BetResult.tsx';
 import { KeepPlayingLink } from './KeepPlayingLink.tsx';
 import styles from './text.module.css';
@@ -18,6 +19,7 @@ type PlainVerdictProps = {
 
 /** For a run without a written verdict: the answer to its question, or else its violated guarantees. */
 export function PlainVerdict({ answered, isChanged, bet, after, links }: PlainVerdictProps) {
+  const changedTitle = useIsSharedRun() ? 'The changed run' : 'Your changed run';
   const right = answered?.answers?.find((answer) => answer.right);
   const titles = [...new Set(useViolations().map(({ title }) => title))];
   return (
@@ -35,7 +37,7 @@ export function PlainVerdict({ answered, isChanged, bet, after, links }: PlainVe
               {titles.length === 0 ? 'No guarantee violated' : `${titles.length} violated`}
             </Badge>
           </p>
-          <h2 className={styles.title}>{isChanged ? 'Your changed run' : 'The run has ended'}</h2>
+          <h2 className={styles.title}>{isChanged ? changedTitle : 'The run has ended'}</h2>
           {titles.length > 0 && (
             <div className={styles.prose}>
               {/* Alone, a title such as "No job is lost" reads as the result. */}

@@ -10,7 +10,7 @@ import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/sidebarStore.ts';
 import { useIsPlainWall } from '../../lessons/wallContext.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
-import { useSession } from '../../panels/useSession.ts';
+import { useIsSharedRun, useSession } from '../../panels/useSession.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { useIsProjected } from '../useIsProjected.ts';
 import { Bet } from './Bet.tsx';
@@ -66,6 +66,7 @@ export function RunPanel(props: RunPanelProps) {
   const hasPicture = useSession((state) => getShownView(state) === 'picture');
   const isGame = isRound(opened);
   const isVote = useIsVoteRun();
+  const change = useIsSharedRun() ? 'This run was changed' : 'You changed this run';
   const isBetValid = betting !== 'none' && !isGame && !isOnCall(opened) && hasBet(opened, scenario);
 
   const run = useRunPhase(reading && !props.opensAtBet ? 'read' : 'bet');
@@ -176,7 +177,7 @@ export function RunPanel(props: RunPanelProps) {
             {!isBetValid && reading && <div className={styles.prose}>{reading}</div>}
             {chosen && !isGame && (
               <p className={styles.ownBet}>
-                {isBetValid ? `Your bet: ${chosen.text}` : 'You changed this run, so your bet no longer counts.'}
+                {isBetValid ? `Your bet: ${chosen.text}` : `${change}, so your bet no longer counts.`}
               </p>
             )}
           </>

@@ -24,8 +24,8 @@ export type HarmCount = {
 /** What the user did in a run without evidence, and the harm so far. */
 export type FreePlay = {
   readonly period: AxisRange;
-  /** `words` follow "You". */
-  readonly latestAction: { readonly words: string; readonly atMicros: Micros } | undefined;
+  /** `words` follow `actor`, which is "You" or a name. */
+  readonly latestAction: { readonly actor: string; readonly words: string; readonly atMicros: Micros } | undefined;
   /** For each run. */
   readonly lanes: readonly (readonly ActionLane[])[];
   readonly count: HarmCount | undefined;
@@ -63,7 +63,8 @@ export function findWorstCount(
 /** The latest action and the harm, in a sentence each, because the one need not have caused the other. */
 export function getFreePlayHeadline(freePlay: FreePlay, runs: readonly ResultRun[]): string | undefined {
   const { latestAction } = freePlay;
-  const action = latestAction && `You ${latestAction.words} at ${formatActionTime(latestAction.atMicros)}.`;
+  const action =
+    latestAction && `${latestAction.actor} ${latestAction.words} at ${formatActionTime(latestAction.atMicros)}.`;
   return [action, describeHarm(freePlay, runs)].filter((sentence) => sentence !== undefined).join(' ') || undefined;
 }
 

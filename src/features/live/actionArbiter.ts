@@ -1,0 +1,54 @@
+import { type RemoteAction, unpackGesture } from '../../live-protocol/messages.ts';
+import type { Session } from '../../playback/session.ts';
+import type { Command } from '../../simulation/kernel/types.ts';
+import { describeParticipantAction } from './actionDescriptions.ts';
+import { PRESENTER_NAME } from './actors.ts';
+import { CONFLICT_WINDOW_MS, findConflict, type PerformedAction } from './conflicts.ts';
+import { findOfferedGesture, performParticipantAction } from './participantActions.ts';
+
+/** Either the sentence for the room, or the notice for the sender. */
+type Outcome = { readonly deed: string } | { readonly notice: string };
+
+const OUTDATED_NOTICE = 'The run had moved on, so nothing was changed. Try again.';
+
+/** Decides which actions reach the presenter's run: those of participants, and the presenter's own. */
+export function createActionArbiter(nowMs: () => number) {
+  let recent: (PerformedAction & { readonly atMs: number })[] = [];
+
+  function check(session: Session, commands: readonly Command[], actor?: string) {
+    const state = session.getState();
+    const { opened, viewMicros } = state;
+    const atMs = nowMs();
+    recent = recent.filter((action) => atMs - action.atMs < CONFLICT_WINDOW_MS);
+    const earlier = findConflict(state, { actor, commands }, recent);
+    return {
+      notice: earlier && `${earlier.actor ?? PRESENTER_NAME} ${earlier.description} a moment ago.`,
+      record: (description: string) => recent.push({ actor, commands, description, opened, viewMicros, atMs }),
+    };
+  }
+
+  return {
+    performForParticipant(session: Session, action: RemoteAction, name: string): Outcome {
+      const { notice, record } = check(session, unpackGesture(action) as readonly Command[], name);
+      if (notice !== undefined) return { notice };
+      const description = performParticipantAction(session, action, name);
+      if (description === undefined) return { notice: OUTDATED_NOTICE };
+      record(description);
+      return { deed: `${name} ${description}.` };
+    },
+
+    /** Holds the presenter to the same rule. Returns a function that ends this. */
+    guardPresenter(session: Session): () => void {
+      session.setGestureGuard((commands) => {
+        const state = session.getState();
+        const { notice, record } = check(session, commands);
+        if (notice !== undefined) return notice;
+        record(
+          findOfferedGesture(state, commands)?.description ?? describeParticipantAction(commands[0]!, state.world),
+        );
+        return undefined;
+      });
+      return () => session.setGestureGuard(undefined);
+    },
+  };
+}

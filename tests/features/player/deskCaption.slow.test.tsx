@@ -7,6 +7,7 @@ import { askWhy, closeWhy } from '../../../src/features/panels/whyStore.ts';
 import { Caption } from '../../../src/features/player/overlay/Caption.tsx';
 import { PLAYGROUND_RESTARTED } from '../../../src/playback/restart.ts';
 import type { Session } from '../../../src/playback/session.ts';
+import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getWorld } from '../../../src/worlds/registry/worlds.ts';
 import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
 
@@ -131,6 +132,7 @@ it('narrates the new run after a restart', async () => {
 });
 
 it('lets “Why?” go first while the worker catches up with a long run', async () => {
+  await loadCatalogue('work-queue');
   const session = await openSandbox();
   act(() => session.getState().advance(10 * MINUTE_MS));
   requests = [];

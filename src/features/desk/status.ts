@@ -18,6 +18,8 @@ export type Status =
   | { readonly kind: 'undecided' }
   /** Not known until a long seek has ended, or the harm rules have loaded. */
   | { readonly kind: 'seeking' | 'loading' }
+  /** The scenario's verdict names a harm that neither detector measures, so “No harm” would contradict it. */
+  | { readonly kind: 'unmeasured' }
   | ({ readonly kind: 'alarm' } & DeskStatus)
   | ({ readonly kind: 'harm' } & CurrentHarm)
   | { readonly kind: 'calm' };
@@ -27,8 +29,17 @@ export const harmFinders = new Map(
   Object.entries(worldLoaders).map(([worldId, { outcome }]) => [
     worldId,
     lazyModule(async () => {
-      const [{ harmRules }, { findCurrentHarms }] = await Promise.all([outcome(), import('../panels/currentHarms.ts')]);
-      return (session: Session) => findCurrentHarms(session, harmRules);
+      const [{ harmRules, verdicts }, { findCurrentHarms }] = await Promise.all([
+        outcome(),
+        import('../panels/currentHarms.ts'),
+      ]);
+      return (session: Session): Status => {
+        const [worst] = findCurrentHarms(session, harmRules);
+        if (worst !== undefined) return { kind: 'harm', ...worst };
+        const { opened, scenario, hasDesk } = session.getState();
+        const hasVerdict = !hasDesk && scenario.compare === undefined && !isChangedRun(opened, scenario);
+        return { kind: hasVerdict && verdicts[opened.preset ?? '']?.tone === 'bad' ? 'unmeasured' : 'calm' };
+      };
     }),
   ]),
 );
@@ -50,8 +61,7 @@ export function readStatus(side: Session, isUndecided: boolean): Status {
   if (status !== undefined) return { kind: 'alarm', ...status };
   const findHarms = harmFinders.get(state.world.id)?.get();
   if (findHarms === undefined) return { kind: isUntouchedPlayground(state) ? 'calm' : 'loading' };
-  const [worst] = findHarms(side);
-  return worst === undefined ? { kind: 'calm' } : { kind: 'harm', ...worst };
+  return findHarms(side);
 }
 
 /** Playgrounds are built to be healthy, so the first visit says so without waiting for a seek or the harm rules. */

@@ -23,8 +23,13 @@ const TURNS = 5;
 /** The tap latency goal, and the empty page's frame time on the machine where the goal was set. */
 const GOAL = { pressMs: 100, emptyPageMs: 4.4 };
 
-/** Tapped in order, each for the first time on its page. Whatever `opens` is closed with Escape. */
-const TAPS = [
+/** @typedef {{ label: string, selector?: string, name?: string, opens?: boolean }} Tap */
+
+/**
+ * Tapped in order, each for the first time on its page. Whatever `opens` is closed with Escape.
+ * @type {Tap[]}
+ */
+const SCENARIO_TAPS = [
   { label: 'a bet', selector: '[data-answers] button' },
   { label: 'Run it', selector: '[data-primary]', name: 'Run it' },
   { label: 'Kill', name: 'Kill' },
@@ -33,8 +38,27 @@ const TAPS = [
   { label: 'Share', name: 'Share', opens: true },
   // Resumed late, so that the verdict doesn't move the buttons between two taps.
   { label: 'Resume', name: 'Resume' },
-  { label: 'Explore', name: 'Explore' },
+  { label: 'Menu', name: 'Menu' },
+  { label: 'Details', name: 'Details' },
   { label: 'Events', name: 'Events' },
+];
+
+/** @type {Tap[]} */
+const PLAYGROUND_TAPS = [
+  { label: 'Kill', name: 'Kill' },
+  { label: 'a node', selector: '[data-address="worker-3"], [data-address="server-3"]' },
+  { label: 'slider', selector: '[data-controls] [type="range"]' },
+  { label: 'Fix it', name: 'Fix it' },
+  { label: 'a fix', selector: '[role="switch"]' },
+  { label: 'tools', name: 'What a click does', opens: true },
+  { label: 'Pause', name: 'Pause' },
+  { label: 'Undo', name: 'Undo' },
+  { label: 'Share', name: 'Share', opens: true },
+];
+
+const TAPPED_RUNS = [
+  { taps: SCENARIO_TAPS, presets: ['naive', 'kill-the-leader'] },
+  { taps: PLAYGROUND_TAPS, presets: ['sandbox-queue', 'sandbox-raft'] },
 ];
 
 /**
@@ -52,14 +76,15 @@ function findCentre({ selector = 'button', name = '' }) {
  * Main-thread CPU milliseconds for each tap, from pointerup to the next rendered frame.
  * @param {import('playwright').Browser} browser
  * @param {string} url
+ * @param {Tap[]} taps
  */
-async function measureTaps(browser, url) {
+async function measureTaps(browser, url, taps) {
   const tab = await openTab(browser, PHONE);
   await tab.go(url);
   // Once the service worker is active, all chunks have been downloaded.
   await tab.until(() => navigator.serviceWorker.controller !== null);
   const work = [];
-  for (const press of TAPS) {
+  for (const press of taps) {
     const point = await tab.until(findCentre, press);
     await tab.slowDown(SLOWDOWN);
     await browser.startTracing(undefined, { categories: FRAME_CATEGORIES });
@@ -105,13 +130,16 @@ export async function benchPhone() {
     console.log(
       `\nwork until a press is answered: ms (goal ${GOAL.pressMs}; scaled by the empty page ${scaled.toFixed(0)})`,
     );
-    console.log(''.padEnd(24) + TAPS.map(({ label }) => label.padStart(8)).join(''));
-    for (const preset of ['naive', 'kill-the-leader']) {
-      /** @type {number[][]} */
-      const turns = [];
-      for (let turn = 0; turn < TURNS; turn++) turns.push(await measureTaps(browser, `${url}#/play?s=${preset}`));
-      const medians = TAPS.map((_, press) => median(turns.map((turn) => turn[press] ?? Number.NaN)));
-      console.log(preset.padEnd(24) + medians.map((ms) => ms.toFixed(0).padStart(8)).join(''));
+    for (const { taps, presets } of TAPPED_RUNS) {
+      console.log(''.padEnd(24) + taps.map(({ label }) => label.padStart(8)).join(''));
+      for (const preset of presets) {
+        /** @type {number[][]} */
+        const turns = [];
+        for (let turn = 0; turn < TURNS; turn++)
+          turns.push(await measureTaps(browser, `${url}#/play?s=${preset}`, taps));
+        const medians = taps.map((_, press) => median(turns.map((turn) => turn[press] ?? Number.NaN)));
+        console.log(preset.padEnd(24) + medians.map((ms) => ms.toFixed(0).padStart(8)).join(''));
+      }
     }
     console.log(`\n${'while it plays'.padEnd(24)}frames a second   work of a frame: p50     p95`);
     for (const preset of getFeaturedPresets()) {

@@ -2,36 +2,20 @@ import type { Address, ProcessView } from '../../simulation/kernel/types.ts';
 import { getMachineProcess, hasStatechart } from '../../simulation/machines/machineProcess.ts';
 import { withDisplayNames } from '../../simulation/scenarios/names.ts';
 import { useFollowing } from '../../state/liveSession.ts';
-import {
-  BoltIcon,
-  Button,
-  CloseIcon,
-  cx,
-  IconButton,
-  lazyExport,
-  RestartProcessIcon,
-  useEscape,
-} from '../../ui/index.ts';
+import { BoltIcon, Button, CloseIcon, IconButton, RestartProcessIcon, useEscape } from '../../ui/index.ts';
 import { sumBy } from '../../utils/math.ts';
 import { capitalize } from '../../utils/text.ts';
 import { performAtPlayhead } from '../panels/actions.ts';
-import { secondaryViews } from '../panels/lazyViews.ts';
 import { PanelBoundary } from '../panels/PanelBoundary.tsx';
 import { QueueList, useQueueContents } from '../panels/parts/QueueList.tsx';
 import { closeStageMenu, openStageMenu, useStageMenu } from '../panels/Stage/menuStore.ts';
+import { StatesColumn } from '../panels/States/StatesColumn.tsx';
 import { useCanInjectFaults } from '../panels/toolStore.ts';
 import { useFrame, useSession, useSessionStore } from '../panels/useSession.ts';
 import styles from './Pane.module.css';
 
-const StatesColumn = lazyExport('the state machine', secondaryViews, (views) => views.StatesColumn);
-
-type PaneProps = {
-  readonly address: Address;
-  readonly className?: string | undefined;
-};
-
 /** The selected queue's jobs, or the selected process's state machine. */
-export function Pane({ address, className }: PaneProps) {
+export function Pane({ address }: { readonly address: Address }) {
   const session = useSessionStore();
   const name = useSession(({ world }) => withDisplayNames(world, address));
   const process = useFrame().view.process(address);
@@ -40,7 +24,7 @@ export function Pane({ address, className }: PaneProps) {
   useEscape(close);
   const title = capitalize(name.replace(/^the /, ''));
   return (
-    <aside className={cx(styles.pane, className)} aria-label={contents ? title : `State machine of ${name}`}>
+    <aside className={styles.pane} aria-label={contents ? title : `State machine of ${name}`}>
       <header className={styles.head}>
         <h2>{title}</h2>
         <span>{contents && sumBy(contents, ({ count }) => count)}</span>

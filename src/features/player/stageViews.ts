@@ -1,9 +1,10 @@
 import type { ComponentType } from 'react';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
-import { lazyComponent, lazyExport } from '../../ui/index.ts';
-import { secondaryViews } from '../panels/lazyViews.ts';
+import { lazyComponent, lazyExport, lazyModule } from '../../ui/index.ts';
 import { Stage } from '../panels/Stage/index.ts';
 import type { StatesProps } from '../panels/States/States.tsx';
+
+const secondaryViews = lazyModule(() => import('../panels/secondaryViews.ts'));
 
 export const ComparisonView = lazyComponent('both stages', () => import('./compare/ComparisonView.tsx'));
 

@@ -156,7 +156,7 @@ export type StageAction<W extends WorldTypes = WorldTypes> = {
   readonly id: string;
   /** "Kill the leader". */
   readonly label: string;
-  /** For narrow layouts: "Kill". */
+  /** For a goal that has one label for all of its buttons: "S1". */
   readonly shortLabel?: string;
   readonly icon: 'kill' | 'pause' | 'cut' | 'lose' | 'fail' | 'add' | 'write' | 'outage' | 'redrive';
   readonly sentence: string;

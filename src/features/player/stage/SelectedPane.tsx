@@ -1,19 +1,31 @@
-import { useStore } from 'zustand';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
-import { Pane } from '../../desk/Pane.tsx';
+import { lazyExport, lazyModule } from '../../../ui/index.ts';
 import { useSelectedSession } from '../../panels/useSecondSession.ts';
 import { SessionContext, useSession, useSessionStore } from '../../panels/useSession.ts';
 
-/** The process that the pane shows beside the picture. In a comparison, it is that of the selected side. */
-export function usePaneAddress(): Address | undefined {
-  const selection = useStore(useSelectedSession(useSessionStore()), (state) => state.selection);
-  const hasPicture = useSession(getShownView) === 'picture';
-  return hasPicture && selection?.kind === 'address' ? selection.id : undefined;
-}
+const Pane = lazyExport(
+  'the pane',
+  lazyModule(() => import('../../desk/Pane.tsx')),
+  (module) => module.Pane,
+);
 
+/** The process that the pane shows: the selected one, beside the picture. */
+export const usePaneAddress = (): Address | undefined =>
+  useSession((state) =>
+    state.selection?.kind === 'address' && getShownView(state) === 'picture' ? state.selection.id : undefined,
+  );
+
+/** In a comparison, it shows the selected side. */
 export function SelectedPane({ className }: { readonly className?: string | undefined }) {
   const side = useSelectedSession(useSessionStore());
   const address = usePaneAddress();
-  return <SessionContext value={side}>{address && <Pane address={address} className={className} />}</SessionContext>;
+  if (address === undefined) return null;
+  return (
+    <div className={className}>
+      <SessionContext value={side}>
+        <Pane address={address} />
+      </SessionContext>
+    </div>
+  );
 }

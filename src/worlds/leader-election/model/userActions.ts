@@ -36,7 +36,6 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
     id: 'kill-leader',
     kind: 'press',
     label: 'Kill the leader',
-    shortLabel: 'Kill',
     icon: 'kill',
     sentence: 'The coordinator that leads crashes. It can’t tell anyone.',
     key: 'K',
@@ -47,7 +46,6 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
     id: 'pause-leader',
     kind: 'press',
     label: 'Freeze the leader',
-    shortLabel: 'Freeze',
     icon: 'pause',
     sentence:
       'The leader is paused until another one has had time to take over. Then it resumes, and doesn’t know that it was paused.',
@@ -62,7 +60,6 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
     id: 'cut-off',
     kind: 'cutOff',
     label: 'Network partition',
-    shortLabel: 'Partition',
     icon: 'cut',
     sentence:
       'These coordinators can’t reach anyone else, and nobody can reach them. The leader is cut off first, then its neighbours.',
@@ -76,7 +73,6 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
     id: 'cut-from-standbys',
     kind: 'press',
     label: 'Cut its links to the standbys',
-    shortLabel: 'Cut its links',
     icon: 'cut',
     sentence: 'The leader’s links to the other coordinators fail. It can still reach storage.',
     command(view) {

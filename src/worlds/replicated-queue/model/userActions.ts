@@ -59,7 +59,6 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     id: 'kill-leader',
     kind: 'press',
     label: 'Kill the leader',
-    shortLabel: 'Kill',
     icon: 'kill',
     sentence: 'The leader crashes. It can’t tell anyone.',
     key: 'K',
@@ -70,7 +69,6 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     id: 'cut-off',
     kind: 'cutOff',
     label: 'Network partition',
-    shortLabel: 'Partition',
     icon: 'cut',
     sentence:
       'No message gets from these servers to the others, or back. The leader comes first, then its neighbours. Client 1 is on their side.',
@@ -85,7 +83,6 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     id: 'write',
     kind: 'press',
     label: 'Write x',
-    shortLabel: 'Write',
     icon: 'write',
     sentence: 'A client writes a new value of x.',
     command(view) {

@@ -57,7 +57,6 @@ const createKillAction = (address: Address): Action => ({
   id: `kill-${address}`,
   kind: 'press',
   label: `Kill the ${address}`,
-  shortLabel: `Kill ${address}`,
   icon: 'kill',
   sentence: `The ${address} crashes.`,
   command: (view) => crash(view, address),
@@ -69,7 +68,6 @@ export const sharedStateActions: readonly Action[] = [
     id: 'kill-app',
     kind: 'press',
     label: 'Kill an app',
-    shortLabel: 'Kill app',
     icon: 'kill',
     sentence: 'The web app crashes, or else the app that holds a lock or a job.',
     key: 'K',
@@ -103,7 +101,6 @@ export const sharedStateActions: readonly Action[] = [
     id: 'like',
     kind: 'press',
     label: 'Like again',
-    shortLabel: 'Like',
     icon: 'add',
     sentence: 'Each app gets one more like to add.',
     // The run pauses at its verdict before the last commit's reply has arrived.

@@ -37,7 +37,6 @@ export const streamsActions: readonly StageAction<Streams>[] = [
     id: 'kill-consumer',
     kind: 'press',
     label: 'Kill a consumer',
-    shortLabel: 'Kill',
     icon: 'kill',
     sentence: 'The consumer with the most uncommitted records crashes.',
     key: 'K',
@@ -51,7 +50,6 @@ export const streamsActions: readonly StageAction<Streams>[] = [
     id: 'restart-consumer',
     kind: 'press',
     label: 'Restart a consumer',
-    shortLabel: 'Restart',
     icon: 'add',
     sentence: 'The first consumer that isn’t running starts again.',
     command(view) {
@@ -80,7 +78,6 @@ export const streamsActions: readonly StageAction<Streams>[] = [
     id: 'pause-consumer',
     kind: 'press',
     label: 'Freeze a consumer',
-    shortLabel: 'Freeze',
     icon: 'pause',
     sentence: `The consumer with the most uncommitted records is paused for ${formatMsInWords(PAUSE_MS)}.`,
     command(view) {
@@ -105,7 +102,6 @@ export const streamsActions: readonly StageAction<Streams>[] = [
     id: 'reset-offsets',
     kind: 'press',
     label: 'Reset offsets',
-    shortLabel: 'Reset',
     icon: 'redrive',
     sentence: 'The group will read every log from its start. Stop all consumers first, and wait until they have left.',
     command: (view) =>
@@ -115,7 +111,6 @@ export const streamsActions: readonly StageAction<Streams>[] = [
     id: 'poison-next',
     kind: 'press',
     label: 'Poison a record',
-    shortLabel: 'Poison',
     icon: 'fail',
     sentence: 'The next record that is produced is a poison message: processing it fails.',
     command: poisonNextRecord,

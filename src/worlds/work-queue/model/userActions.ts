@@ -24,7 +24,6 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     id: 'kill-worker',
     kind: 'press',
     label: 'Kill a worker',
-    shortLabel: 'Kill',
     icon: 'kill',
     sentence: 'A worker crashes, a busy one if possible. It loses everything it had in memory.',
     key: 'K',
@@ -57,7 +56,6 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     id: 'outage',
     kind: 'press',
     label: 'Photo store down',
-    shortLabel: 'Outage',
     icon: 'outage',
     sentence: 'While it is down, the photo store refuses every call.',
     getCurrentLabel: (view) => (isStoreDown(view) ? 'Photo store back' : 'Photo store down'),
@@ -91,7 +89,6 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     {
       id: 'dead-letters',
       label: 'Dead-letter queue',
-      shortLabel: 'Dead letters',
       icon: 'add',
       sentence: 'From now on a job that fails again and again is dead-lettered, not deleted.',
     },
@@ -103,7 +100,6 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     {
       id: 'longer-grace',
       label: 'Longer grace period',
-      shortLabel: 'More grace',
       icon: 'add',
       sentence: 'From the next SIGTERM on, a worker has 90 seconds before it is killed.',
     },
@@ -114,7 +110,6 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     {
       id: 'forward-signal',
       label: 'Forward SIGTERM',
-      shortLabel: 'Forward',
       icon: 'add',
       sentence: 'From the next SIGTERM on, a worker fetches no more jobs, finishes those that it has, and exits.',
     },
@@ -125,7 +120,6 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     {
       id: 'per-job-failures',
       label: 'Per-job failures',
-      shortLabel: 'Per job',
       icon: 'add',
       sentence: 'From the next batch on, each job is deleted as soon as it is done.',
     },
@@ -145,7 +139,6 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     {
       id: 'deploy-fix',
       label: 'Deploy the fix',
-      shortLabel: 'Fix',
       icon: 'add',
       sentence: 'From now on the workers run new code that can handle the poison messages.',
     },
@@ -156,7 +149,6 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     id: 'bulk-import',
     kind: 'press',
     label: 'Bulk import',
-    shortLabel: 'Import',
     icon: 'add',
     sentence: `One tenant submits ${IMPORT_SIZE} jobs at once.`,
     command: () => ({ do: 'bulkImport', count: IMPORT_SIZE }),

@@ -1,3 +1,0 @@
-import { lazyModule } from '../../ui/index.ts';
-
-export const secondaryViews = lazyModule(() => import('./secondaryViews.ts'));

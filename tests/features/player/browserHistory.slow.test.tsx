@@ -1,10 +1,11 @@
-import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
+import { act, cleanup, fireEvent, render } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { useRoute } from '../../../src/app/useRoute.ts';
 import Playground from '../../../src/features/player/Playground.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { openLink } from '../../../src/state/openLink.ts';
 import { preset } from '../panels/testSession.tsx';
+import { revealAction } from './controls.ts';
 
 const PRESETS = [
   'naive',
@@ -85,7 +86,7 @@ it.each([1, 2, 3, 4, 5, 6])(
         await advanceTime(1);
         if (!isHeld) shown = entries[at]!;
       } else if (next === 1) {
-        const kill = screen.getByRole('button', { name: /^Kill a worker/ });
+        const kill = revealAction('Kill a worker');
         if (kill.getAttribute('aria-disabled') === 'false') shown.actions += 1;
         fireEvent.click(kill);
       } else if (next === 2) await advanceTime(random(500));

@@ -89,9 +89,9 @@ test('Page Down does nothing on the last step', async () => {
   expect(pressed).not.toHaveBeenCalled();
 });
 
-test('the wall hides the rail, the links and the transport at a verdict, and Tools shows them until the next step', async () => {
+test('the wall hides the menus, the links and the transport at a verdict, and Tools shows them until the next step', async () => {
   const getShown = () =>
-    ['Share', 'Events', 'Play', /^Try it yourself/].filter((name) => screen.queryByRole('button', { name }));
+    ['Share', 'Details', 'Play', /^Try it yourself/].filter((name) => screen.queryByRole('button', { name }));
   await openOnProjector('retries');
   await pageDown('Show a solution');
   await screen.findByRole('region', { name: 'Transport' });

@@ -6,6 +6,7 @@ import type { CustomLesson } from '../../../src/simulation/scenarios/customLesso
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getLessonPosition } from '../../../src/state/lessonPosition.ts';
 import { readLessons, saveLesson } from '../../../src/state/savedLessons.ts';
+import { openDetails } from './controls.ts';
 
 const CARDS: CustomLesson['cards'] = [
   {
@@ -51,8 +52,8 @@ test('a reader gets the author’s text, marked as theirs, then the bet, and no 
   expect(panel().queryByText(/^All 20/)).toBeNull();
   await press('Place your bet');
   expect(panel().getByRole('button', { name: 'Run it' })).toHaveAttribute('aria-disabled', 'true');
-  await screen.findByRole('navigation', { name: 'Drawers' });
-  expect(screen.queryByRole('button', { name: 'Lesson editor' })).toBeNull();
+  await openDetails('Events');
+  expect(screen.queryByRole('tab', { name: 'Lesson editor' })).toBeNull();
 });
 
 test('the text after a run is the verdict’s, without links, and the next words keep the run where it is', async () => {
@@ -84,7 +85,7 @@ test('a lesson that is no longer saved leaves its run', async () => {
 
 test('the author opens the editor from the lesson, and the player shows each edit', async () => {
   open({ card: 1 }, 's=naive', 'mine');
-  await userEvent.click(await screen.findByRole('button', { name: 'Lesson editor' }));
+  await openDetails('Lesson editor');
   await userEvent.type(await screen.findByLabelText('What you say'), ' Now.');
   await press('Back to the guide');
   await panel().findByText('Talk about it. Now.');

@@ -156,7 +156,7 @@ it('has no caption for a slider, no hint, and no slowdowns', async () => {
 });
 
 it('computes no captions where none are shown', async () => {
-  const session = await openSandbox(<Caption showsNarration={false} />);
+  const session = await openSandbox(<Caption isHidden />);
   await kill(session);
   expect(requests).toEqual([]);
 });

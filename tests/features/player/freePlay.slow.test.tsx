@@ -5,6 +5,7 @@ import { closeWhy, getWhyQuery } from '../../../src/features/panels/whyStore.ts'
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { doEachJobOnce } from '../../../src/worlds/replicated-queue/teaching/choices.ts';
 import { preset } from '../panels/testSession.tsx';
+import { openDetails, toggleDetails } from './controls.ts';
 import {
   betAndRun,
   emulatePhone,
@@ -49,7 +50,7 @@ const seekTo = (ms: number) =>
 /** Three of the five servers crash at 1 s. */
 async function loseQuorum(): Promise<void> {
   open('s=kill-the-leader');
-  await screen.findAllByRole('button', { name: 'Kill the leader' });
+  await expectPrimary('Run it');
   seekTo(1_000);
   for (const number of [1, 2, 3]) act(() => getRun().perform({ do: 'crash', target: `server-${number}` }));
   seekTo(1_600);
@@ -167,10 +168,9 @@ describe('the list of fixes', () => {
     open(`s=poison&t=${preset('poison').untilMs}`);
     await press(/^What would have saved it\?/);
     expect(await findFixes()).toHaveFocus();
-    const events = within(screen.getByRole('navigation', { name: 'Drawers' })).getByRole('button', { name: 'Events' });
-    await userEvent.click(events);
+    await openDetails('Events');
     expect(screen.queryByRole('region', { name: 'What would have saved it?' })).toBeNull();
-    await userEvent.click(events);
+    await toggleDetails();
     const fixes = await findFixes();
     await pressPrimary('Back to the guide');
     expect(fixes).not.toBeInTheDocument();

@@ -62,7 +62,7 @@ it('changes the highlight together with the caption, playing or paused', () => {
   expect([...seen]).toEqual(expect.arrayContaining(['server-1', 'server-4', 'server-2,server-4']));
 });
 
-it.each([{ isHidden: true }, { showsNarration: false }])('highlights nothing for a caption with %o', (props) => {
+it.each([{ isHidden: true }, { hint: 'Click a server.' }])('highlights nothing for a caption with %o', (props) => {
   renderAt(750_000, <Caption {...props} />);
   expect(getHighlightedNodes()).toEqual([]);
 });

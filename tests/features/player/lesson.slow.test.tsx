@@ -10,6 +10,7 @@ import { workshop as consensus } from '../../../src/worlds/replicated-queue/teac
 import { afterFailure } from '../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 import { workshop } from '../../../src/worlds/work-queue/teaching/workshop.ts';
 import { preset } from '../panels/testSession.tsx';
+import { chooseFromMenu } from './controls.ts';
 import {
   betAndRun,
   emulatePhone,
@@ -248,7 +249,7 @@ describe('another run', () => {
   it('leads back to the step', async () => {
     openStep('naive');
     await expectStep('naive');
-    await userEvent.click(within(screen.getByRole('heading', { level: 1 })).getByRole('button'));
+    await chooseFromMenu('Scenarios …');
     await userEvent.click(
       await screen.findByRole('menuitemradio', { name: new RegExp(`^${preset('broker-dies').title}`) }),
     );

@@ -87,8 +87,8 @@ it.each([
 });
 
 describe('sel', () => {
-  it('opens a process’s pane', async () => {
-    await visit('s=sandbox-raft&sel=server-2');
+  it.each(['sandbox-raft', 'kill-the-leader'])('opens a process’s pane in %s', async (id) => {
+    await visit(`s=${id}&sel=server-2`);
     expect(await findAside(PANE)).toHaveAccessibleName(/2$/);
   });
 

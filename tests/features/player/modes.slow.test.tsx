@@ -1,27 +1,37 @@
-import { render, screen } from '@testing-library/react';
+import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, beforeAll, describe, expect, it } from 'vitest';
-import Playground from '../../../src/features/player/Playground.tsx';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { openDetails } from './controls.ts';
+import { expectPrimary, follow, open, setUpPlayer } from './player.tsx';
 
-function open(query: string) {
-  history.replaceState(null, '', `#/play?${query}`);
-  render(<Playground query={new URLSearchParams(query)} />);
-}
 const button = (name: string) => screen.findByRole('button', { name });
 const stage = () => screen.findByRole('region', { name: 'Who is doing what?' });
 
 beforeAll(() => Promise.all([loadCatalogue('work-queue'), loadCatalogue('distribution')]));
-afterEach(() => {
-  localStorage.clear();
-  history.replaceState(null, '', '#');
-});
+setUpPlayer();
 
 describe('changing the mode', () => {
   it.each(['be-the-dispatcher', 'on-call-square-2017'])('turns Auto off in %s', async (preset) => {
     open(`s=${preset}`);
     await userEvent.click(await button('Not now'));
     expect(await screen.findByRole('button', { name: /^Time and speed/ })).not.toHaveTextContent('Auto');
+  });
+
+  it('keeps the stage mounted from a scenario to a playground and through a lesson', async () => {
+    open('s=naive');
+    const before = await stage();
+    for (const [query, mode, primary] of [
+      ['s=sandbox-queue', 'playground'],
+      ['lesson=01-work-queues&step=naive', 'scenario', 'Place your bet'],
+      ['lesson=01-work-queues&step=recap', 'text', 'Next'],
+      ['s=poison', 'scenario', 'Run it'],
+    ] as const) {
+      await follow(query);
+      if (primary) await expectPrimary(primary);
+      expect(before).toBeInTheDocument();
+      expect(before.closest('[data-mode]')).toHaveAttribute('data-mode', mode);
+    }
   });
 
   it('keeps the stage mounted when the user leaves a game and returns to it', async () => {
@@ -42,12 +52,9 @@ describe('changing the mode', () => {
   it('keeps the stage, its actions and the open drawer mounted when the user leaves an on-call round', async () => {
     open('s=on-call-square-2017');
     const notNow = await button('Not now');
-    await userEvent.click(await button('What if'));
-    const before = [
-      await stage(),
-      screen.getByRole('complementary'),
-      screen.getByRole('group', { name: 'What you can do' }),
-    ];
+    const actions = screen.getByRole('group', { name: 'What you can do' });
+    await openDetails('What if');
+    const before = [await stage(), screen.getByRole('complementary'), actions];
     expect(screen.queryByRole('button', { name: 'Play' })).toBeNull();
 
     await userEvent.click(notNow);

@@ -4,11 +4,9 @@ import { beforeAll, expect, it, vi } from 'vitest';
 import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import Game from '../../../src/features/game/Game.tsx';
 import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
-import { CanRevealAnswersContext } from '../../../src/features/panels/answerReveal.ts';
 import RunAnalysis from '../../../src/features/panels/RunAnalysis/RunAnalysis.tsx';
 import { closeRunAnalysis } from '../../../src/features/panels/RunAnalysis/runAnalysisQueries.ts';
 import { useRunAnalysisQuery } from '../../../src/features/panels/RunAnalysis/runAnalysisStore.ts';
-import { ActionRow } from '../../../src/features/player/overlay/ActionRow.tsx';
 import type { Session } from '../../../src/playback/session.ts';
 import type { Json } from '../../../src/simulation/kernel/types.ts';
 import { getLoadedPreset, loadCatalogue } from '../../../src/state/catalogues.ts';
@@ -81,19 +79,4 @@ it('allows only two actions, and shows how much time was left', async () => {
   // The limit saves every job until 15.8 s.
   await screen.findByRole('region', { name: 'Saved, 4 s before it was too late' });
   closeRunAnalysis();
-});
-
-it('offers no Undo until the round is over', () => {
-  const session = createTestSession('on-call-square-2017');
-  const row = (isOver: boolean) => (
-    <CanRevealAnswersContext value={() => isOver}>
-      <ActionRow place="stage" />
-    </CanRevealAnswersContext>
-  );
-  const { unmount } = renderWithSession(session, row(false));
-  screen.getByRole('button', { name: 'Backoff' });
-  expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
-  unmount();
-  renderWithSession(session, row(true));
-  screen.getByRole('button', { name: 'Undo' });
 });

@@ -15,6 +15,7 @@ import type { MetricId } from '../../../src/worlds/registry/metricIds.ts';
 import { findOutage } from '../../../src/worlds/registry/outages.ts';
 import { isListed, worldIndex } from '../../../src/worlds/registry/worldIndex.ts';
 import { createTestSession, preset, renderWithSession } from '../panels/testSession.tsx';
+import { openDetails, revealAction, toggleDetails } from './controls.ts';
 import {
   betAndRun,
   emulatePhone,
@@ -42,8 +43,6 @@ setUpPlayer();
 const button = (name: string | RegExp) => screen.getByRole('button', { name });
 const queryAnswer = () => panel().queryByRole('button', { name: getAnswer(true) });
 const getMetric = (id: MetricId) => getRun().frame.metrics.get(id)?.value;
-const toggleDrawer = (name: string | RegExp) =>
-  userEvent.click(within(screen.getByRole('navigation', { name: 'Drawers' })).getByRole('button', { name }));
 const getBetLines = () =>
   panel()
     .getAllByRole('term')
@@ -83,9 +82,9 @@ describe('the bet', () => {
 
   it('ignores the digit keys while a drawer hides the answers', async () => {
     open('s=commit-first');
-    await toggleDrawer('Events');
+    await openDetails('Events');
     await userEvent.keyboard('2');
-    await toggleDrawer('Events');
+    await toggleDetails();
     expect(panel().queryByRole('button', { pressed: true })).toBeNull();
   });
 
@@ -99,6 +98,7 @@ describe('the bet', () => {
   it.each(['Run it without a bet', 'Play', 'Kill the leader'])('is closed by %s', async (name) => {
     open('s=kill-the-leader');
     expect(queryAnswer()).not.toBeNull();
+    revealAction('Kill the leader');
     await userEvent.click(button(new RegExp(`^${name}\\s?$`)));
     expect(getRun().playing).toBe(true);
     expect(queryAnswer()).toBeNull();
@@ -107,9 +107,9 @@ describe('the bet', () => {
 
   it('is withdrawn by a change before the run, until that is undone', async () => {
     open('s=naive');
-    await toggleDrawer('What if');
+    await openDetails('What if');
     await userEvent.selectOptions(await screen.findByRole('combobox', { name: 'Retry strategy' }), 'requeue');
-    await toggleDrawer('What if');
+    await toggleDetails();
     expect(queryAnswer()).toBeNull();
     await expectPrimary('Run it');
     expect(getPrimary()).not.toHaveAttribute('aria-disabled');
@@ -144,7 +144,7 @@ describe('the run', () => {
 
   it('skips to its end once it has been changed', async () => {
     open('s=naive');
-    await userEvent.click(button('Kill a worker'));
+    await userEvent.click(revealAction('Kill a worker'));
     await skipToResult();
     await heading('Your changed run');
     expect(getRun().viewMicros).toBe(getRun().untilMicros);
@@ -272,7 +272,7 @@ describe('the verdict', () => {
   it('is withdrawn by a later change, and replaced at the end of the changed run', async () => {
     await openAtVerdict('naive');
     await heading('At-most-once delivery');
-    await userEvent.click(button('Kill a worker'));
+    await userEvent.click(revealAction('Kill a worker'));
     expect(getPanel()).not.toHaveTextContent(/jobs lost|At-most-once/);
     await playToEnd();
     await heading('Your changed run');
@@ -280,12 +280,12 @@ describe('the verdict', () => {
 
   it('gives way to the bet after Undo all changes', async () => {
     open('s=naive');
-    await toggleDrawer('What if');
+    await openDetails('What if');
     await userEvent.selectOptions(await screen.findByRole('combobox', { name: 'Retry strategy' }), 'requeue');
     await pressPrimary('Run it');
     await playOn();
     await press('Undo all changes');
-    await toggleDrawer('What if');
+    await toggleDetails();
     expect(panel().queryByRole('heading', { name: 'Your changed run' })).toBeNull();
     expect(queryAnswer()).not.toBeNull();
   });
@@ -294,7 +294,7 @@ describe('the verdict', () => {
     open('s=naive');
     await betAndRun();
     await playOn(() => getRun().viewMicros > 1_000_000);
-    await userEvent.click(button('Kill a worker'));
+    await userEvent.click(revealAction('Kill a worker'));
     panel().getByText('You changed this run, so your bet no longer counts.');
     await playToEnd();
     await heading('Your changed run');
@@ -421,7 +421,7 @@ describe('what covers the panel', () => {
   it('a drawer opens in it, and gives way to the bet as it was left', async () => {
     open('s=commit-first');
     await press(getAnswer(false));
-    await toggleDrawer('Events');
+    await openDetails('Events');
     panel().getByRole('complementary', { name: 'Events' });
     expect(queryAnswer()).toBeNull();
     await pressPrimary('Back to the guide');
@@ -433,7 +433,7 @@ describe('what covers the panel', () => {
   it('a drawer leaves Pause as the primary button', async () => {
     open('s=commit-first');
     await betAndRun();
-    await toggleDrawer('Events');
+    await openDetails('Events');
     await pressPrimary('Pause');
     expect(getRun().playing).toBe(false);
     panel().getByRole('complementary', { name: 'Events' });
@@ -554,7 +554,7 @@ describe('the game', () => {
 });
 
 describe('an on-call round', () => {
-  it('has its own primary button and no bet, and can be tried again each time that it is lost', async () => {
+  it('has its own primary button, no bet and no Undo, and can be tried again each time that it is lost', async () => {
     open('s=on-call-square-2017');
     for (let round = 0; round < 3; round++) {
       await screen.findByRole('heading', { name: 'You are on call' });
@@ -562,8 +562,11 @@ describe('an on-call round', () => {
       expect(getPanel()).not.toHaveTextContent(/violated|The fix/);
       await pressPrimary('Start');
       screen.getByText('You can act twice');
+      button('Backoff');
+      expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
       await playOn();
       await panel().findByRole('region', { name: 'Nobody stopped it' });
+      button('Undo');
       await expectPrimary('Back to the guide');
       fireEvent.click(await screen.findByRole('button', { name: 'Try again' }));
     }

@@ -5,6 +5,7 @@ import Playground from '../../../src/features/player/Playground.tsx';
 import type { Parameters } from '../../../src/simulation/kernel/types.ts';
 import { autoplayRequest } from '../../../src/state/autoplayRequest.ts';
 import { getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
+import { chooseFromMenu, openDetails, revealAction, toggleDetails } from './controls.ts';
 
 const open = (query: string) => render(<Playground query={new URLSearchParams(query)} />);
 /** Follows a link, which adds a history entry. */
@@ -20,7 +21,7 @@ const transportButton = (name: string) =>
   within(screen.getByRole('region', { name: 'Transport' })).getByRole('button', { name });
 /** Finds a control in the settings drawer, opening it if necessary. */
 const findSetting = async (role: string, name: string) => {
-  if (screen.queryByRole('complementary', { name: 'What if' }) === null) await userEvent.click(button('What if'));
+  await openDetails('What if');
   return findByRole(role, name);
 };
 const isChanged = () => screen.queryByRole('heading', { level: 1, name: /\(changed\)$/ }) !== null;
@@ -151,7 +152,7 @@ describe('a link', () => {
 
   it('that selects an existing process shows no notice', () => {
     open('s=naive&sel=worker-4');
-    expect(screen.queryByText(/not on the stage/)).toBeNull();
+    expect(screen.queryByText(/does not exist in this run/)).toBeNull();
   });
 
   it('that is invalid offers to open a file instead, and reports errors in that file', async () => {
@@ -223,7 +224,7 @@ describe('a run that throws on startup', () => {
   it('keeps the previous run and its undo history', async () => {
     throwOnStartupIf(({ workers }) => workers === 9);
     const { rerender } = open('s=naive');
-    await userEvent.click(button('Kill a worker'));
+    await userEvent.click(revealAction('Kill a worker'));
     follow(rerender, 's=naive&r=3&set=workers:9&e=6');
     expect(screen.getByRole('alert')).toHaveTextContent(message);
     const back = screen.getByRole('link', { name: /^Back to “Where is wedding-1.jpg/ }).getAttribute('href')!;
@@ -278,8 +279,7 @@ describe('the keyboard', () => {
 describe('single-key shortcuts', () => {
   it('can be switched off', async () => {
     open('s=naive');
-    await userEvent.click(button('Where is wedding-1.jpg?'));
-    await userEvent.click(await screen.findByRole('menuitemradio', { name: /^Single-letter shortcuts/ }));
+    await chooseFromMenu('Turn single-letter shortcuts off');
     await userEvent.keyboard('k');
     button('Play');
     await userEvent.keyboard('{Alt>}k{/Alt}');
@@ -293,8 +293,7 @@ describe('an issue', () => {
     const opened = vi.spyOn(window, 'open').mockReturnValue(null);
     open('s=naive');
     await userEvent.keyboard('{Shift>}{ArrowRight}{/Shift}');
-    await userEvent.click(button('Where is wedding-1.jpg?'));
-    await userEvent.click(await screen.findByRole('menuitem', { name: 'Report an issue with this scenario' }));
+    await chooseFromMenu('Report an issue with this scenario');
     const url = new URL(String(opened.mock.calls[0]?.[0]));
     expect(url.pathname).toMatch(/\/issues\/new$/);
     expect(url.searchParams.get('body')).toMatch(/#\/play\?s=naive&r=3&t=100&/);
@@ -303,13 +302,13 @@ describe('an issue', () => {
   it('cannot be reported if no repository is configured', async () => {
     vi.stubEnv('REPOSITORY_URL', '');
     open('s=naive');
-    await userEvent.click(button('Where is wedding-1.jpg?'));
+    await userEvent.click(button('Menu'));
     expect(await screen.findByRole('menu')).not.toHaveTextContent('Report an issue');
   });
 });
 
 describe('the scenario’s name', () => {
-  const openMenu = () => userEvent.click(within(screen.getByRole('heading', { level: 1 })).getByRole('button'));
+  const openMenu = () => userEvent.click(button(/^Scenario:/));
 
   it('opens a menu with the scenario’s topic, and a way to all others', async () => {
     open('s=worker-dies');
@@ -332,7 +331,7 @@ describe('the scenario’s name', () => {
   it('opens a menu that switches to a counterpart scenario at the same time', async () => {
     open('s=retry-at-once');
     await userEvent.keyboard('{Shift>}{ArrowRight}{ArrowRight}{ArrowRight}{/Shift}');
-    await userEvent.click(within(screen.getByRole('heading', { level: 1 })).getByRole('button'));
+    await openMenu();
     await userEvent.click(await screen.findByRole('menuitemradio', { name: /^Retry with backoff/ }));
     screen.getByRole('heading', { level: 1, name: /^Retry with backoff/ });
     expect(screen.getByRole('slider', { name: 'Moment of the run' })).toHaveValue('300000');
@@ -340,24 +339,36 @@ describe('the scenario’s name', () => {
 });
 
 describe('the drawers', () => {
-  it('start closed, open one at a time, and toggle on click', async () => {
+  it('start closed, open one at a time, and close with Details', async () => {
     open('s=naive');
     expect(screen.queryByRole('complementary')).toBeNull();
-    await userEvent.click(button('Events'));
-    await userEvent.click(button('Guarantees'));
+    await openDetails('Events');
+    await openDetails('Guarantees');
     screen.getByRole('complementary', { name: 'Guarantees' });
     expect(screen.getAllByRole('complementary')).toHaveLength(1);
-    await userEvent.click(button('Guarantees'));
+    await toggleDetails();
     expect(screen.queryByRole('complementary')).toBeNull();
   });
 
-  it('open at the panel that a link names', () => {
+  it('open at the panel that a link names', async () => {
     open('s=naive&p=log');
-    screen.getByRole('complementary', { name: 'Events' });
+    await findByRole('complementary', 'Events');
   });
 });
 
 describe('undo', () => {
+  it('has a button, and Redo is in the menu', async () => {
+    open('s=naive');
+    expect(button('Undo')).toHaveAttribute('aria-disabled', 'true');
+    await userEvent.click(revealAction('Kill a worker'));
+    await userEvent.click(button('Undo'));
+    expect(isChanged()).toBe(false);
+    await chooseFromMenu('Redo');
+    expect(isChanged()).toBe(true);
+    await userEvent.click(button('Menu'));
+    expect(await screen.findByRole('menu')).not.toHaveTextContent('Redo');
+  });
+
   it('works with Ctrl+Z and Ctrl+Shift+Z, by letter rather than key position', async () => {
     open('s=naive');
     fireEvent.change(await findSetting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
@@ -390,7 +401,8 @@ describe('a change in the past', () => {
     screen.getByText(message);
     await userEvent.click(button('Submit a job'));
     expect(screen.queryByText(message)).toBeNull();
-    button('The other run');
+    await chooseFromMenu('The other run');
+    expect(isChanged()).toBe(false);
   });
 });
 
@@ -443,7 +455,7 @@ describe('Share', () => {
     await userEvent.keyboard('s');
     expect(field(await dialog()).value).toBe(new URL('s/naive/#t=100', location.href).href);
     await userEvent.click(within(await dialog()).getByRole('button', { name: 'Close' }));
-    await userEvent.click(button('Kill a worker'));
+    await userEvent.click(revealAction('Kill a worker'));
     await userEvent.keyboard('s');
     expect(field(await dialog()).value).toContain('#/play?s=naive&');
   });
@@ -471,8 +483,8 @@ it('Escape closes one thing at a time: the QR code, then the drawer, and never t
   await userEvent.click(menu);
   await userEvent.click(screen.getByRole('menuitem', { name: 'QR code for the room' }));
   const dialog = await findByRole('dialog', 'Workshop 1');
-  fireEvent.click(button('Events'));
-  const drawer = screen.getByRole('complementary', { name: 'Events' });
+  fireEvent.click(button('Details'));
+  const drawer = await findByRole('complementary', 'What if');
   fireEvent.keyDown(drawer, { key: 'Escape' });
   expect(drawer).toBeInTheDocument();
   // Simulate the browser's own handling of Escape in a dialog.
@@ -482,7 +494,7 @@ it('Escape closes one thing at a time: the QR code, then the drawer, and never t
   expect(drawer).toBeInTheDocument();
   fireEvent.keyDown(drawer, { key: 'Escape' });
   expect(drawer).not.toBeInTheDocument();
-  expect(button('Events')).toHaveFocus();
+  expect(button('Details')).toHaveFocus();
   await userEvent.keyboard('{Escape}');
   screen.getByRole('heading', { level: 2, name: 'Where is wedding-1.jpg?' });
 });

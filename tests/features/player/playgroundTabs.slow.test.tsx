@@ -1,10 +1,12 @@
-import { act } from '@testing-library/react';
+import { act, screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { isTooLongForLink } from '../../../src/state/links.ts';
 import { openPlaygroundTab } from '../../../src/state/playgroundTabs.ts';
+import { SANDBOXES } from '../../../src/worlds/registry/sandboxes.ts';
 import { preset } from '../panels/testSession.tsx';
-import { finishSeek, follow, getRun, getSession, go, open, reload, setUpPlayer } from './player.tsx';
+import { emulatePhone, finishSeek, follow, getRun, getSession, go, open, reload, setUpPlayer } from './player.tsx';
 
 const RAFT = 'sandbox-raft';
 const QUEUE = 'sandbox-queue';
@@ -37,7 +39,34 @@ const refuse = () => {
   throw new DOMException('The storage is full or blocked');
 };
 
+const clickTab = (name: string) =>
+  userEvent.click(within(screen.getByRole('navigation', { name: 'Playgrounds' })).getByRole('link', { name }));
+
+async function chooseInTitleMenu(name: string): Promise<void> {
+  await userEvent.click(screen.getByRole('button', { name: /^Playgrounds/ }));
+  await userEvent.click(await screen.findByRole('menuitemradio', { name }));
+}
+
 describe('returning to a playground by its tab', () => {
+  it.each([
+    ['laptop', clickTab],
+    ['phone', chooseInTitleMenu],
+  ])('keeps the run and its Undo button on a %s', async (device, choose) => {
+    if (device === 'phone') emulatePhone();
+    const getUndo = () => screen.getByRole('button', { name: 'Undo' });
+    await openEditedRaft();
+    const { viewMicros } = getRun();
+    await choose(SANDBOXES['work-queue'].name);
+    expect(getRun().scenario.preset).toBe(QUEUE);
+    expect(getUndo()).toHaveAttribute('aria-disabled', 'true');
+    await choose(SANDBOXES['replicated-queue'].name);
+    await finishSeek();
+    expect(getRun()).toMatchObject({ viewMicros, playing: true });
+    expect(getTargets()).toEqual(['server-1']);
+    await userEvent.click(getUndo());
+    expect(getRun().scenario).toMatchObject({ preset: RAFT, script: [] });
+  });
+
   it.each<[string, () => unknown]>([
     ['another tab', () => switchTo(QUEUE).then(() => kill('worker-1'))],
     ['a scenario', () => follow('s=naive')],

@@ -4,6 +4,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vite
 import Playground from '../../../src/features/player/Playground.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { createTestSession, preset } from '../panels/testSession.tsx';
+import { chooseFromMenu } from './controls.ts';
 
 const page = (query: string) => <Playground query={new URLSearchParams(query)} />;
 function open(query: string) {
@@ -20,7 +21,7 @@ const picture = () => screen.findByRole('region', { name: 'Who is doing what?' }
 
 const result = () => screen.findByRole('region', { name: 'Result' });
 const getRadioNames = () =>
-  within(screen.getByRole('radiogroup', { name: 'The stage shows' }))
+  within(screen.getByRole('radiogroup', { name: 'View' }))
     .getAllByRole('radio')
     .map((radio) => radio.parentElement!.textContent);
 async function getSharedLink() {
@@ -62,7 +63,7 @@ describe('the view in the session', () => {
 describe('the view switch', () => {
   it('shows the statechart, and keeps the run unchanged and its bet open', async () => {
     open('s=naive');
-    await userEvent.click(await radio('States'));
+    await userEvent.click(await radio('State machine'));
     await chart();
     expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(/^Where is wedding-1.jpg\?$/);
     expect(document.body).toHaveTextContent(preset('naive').question!);
@@ -78,18 +79,18 @@ describe('the view switch', () => {
     expect(await radio('Picture')).toBeChecked();
   });
 
-  it('is a menu of all views on a phone', async () => {
+  it('is in the ⋯ menu on a phone', async () => {
     vi.stubGlobal('matchMedia', (query: string) => ({
       matches: query.includes('max-width'),
       addEventListener() {},
       removeEventListener() {},
     }));
     open('s=naive');
-    await userEvent.click(await screen.findByRole('button', { name: /^The stage shows: ?Picture$/ }));
-    for (const name of ['Picture', 'Messages']) screen.getByRole('menuitemradio', { name });
-    await userEvent.click(screen.getByRole('menuitemradio', { name: 'States' }));
+    await chooseFromMenu('State machine', 'menuitemradio');
     await chart();
-    expect(screen.getByRole('button', { name: /^The stage shows/ })).toHaveTextContent(/States$/);
+    await userEvent.click(screen.getByRole('button', { name: 'Menu' }));
+    for (const name of ['Picture', 'Messages', 'Result']) screen.getByRole('menuitemradio', { name, checked: false });
+    expect(screen.getByRole('menuitemradio', { name: 'State machine' })).toBeChecked();
   });
 });
 
@@ -111,7 +112,7 @@ describe('the view in a link', () => {
     open('s=herd&vs=herd-with-jitter&view=states&e=6');
     const link = await getSharedLink();
     expect(link).not.toHaveDisplayValue(/view=/);
-    expect(screen.queryByRole('radio', { name: 'States' })).toBeNull();
+    expect(screen.queryByRole('radio', { name: 'State machine' })).toBeNull();
     expect(screen.queryByRole('region', { name: 'State machine' })).toBeNull();
   });
 

@@ -8,6 +8,7 @@ import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { world as leaderElection } from '../../../src/worlds/leader-election/world.ts';
 import { fakeCatalogue, plainInput } from '../../support/fakeWorld.ts';
+import { openDetails } from './controls.ts';
 
 /**
  * Controls loading of the fake world: each load takes the next of `answers`, or resolves immediately if there is none.
@@ -85,7 +86,7 @@ describe('a world', () => {
     const { rerender } = render(playground('s=naive'));
     await title('Where is wedding-1.jpg?');
     follow(rerender, 's=paused-zombie');
-    await userEvent.click(await screen.findByRole('button', { name: /^Guarantees/ }));
+    await openDetails(/^Guarantees/);
     await screen.findByText(new RegExp(leaderElection.checkers[0]!.title));
   });
 

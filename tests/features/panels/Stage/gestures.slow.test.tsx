@@ -1,10 +1,10 @@
 import { act, configure, fireEvent, screen } from '@testing-library/react';
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Pane, usePaneAddress } from '../../../../src/features/desk/Pane.tsx';
 import { performKeyAction } from '../../../../src/features/panels/actions.ts';
 import { type SceneController, Stage } from '../../../../src/features/panels/Stage/index.ts';
 import { CanInjectFaultsContext, setTool, useTool, useToolReset } from '../../../../src/features/panels/toolStore.ts';
 import { CanSwipeByTouchContext } from '../../../../src/features/panels/touchSwipe.ts';
+import { SelectedPane } from '../../../../src/features/player/stage/SelectedPane.tsx';
 import { pointOnEdge } from '../../../../src/scene/edges.ts';
 import { getCentre, type Point } from '../../../../src/scene/parts/box.ts';
 import { getSpritePosition } from '../../../../src/scene/traffic.ts';
@@ -37,12 +37,11 @@ function openStage(id: string, { hasTools = true, canAct = true } = {}) {
   };
   function Player() {
     useToolReset(session, false);
-    const address = usePaneAddress();
     return (
       <>
         <p data-testid="tool">{useTool()}</p>
         <Stage onController={onController} />
-        {address && <Pane address={address} />}
+        <SelectedPane />
       </>
     );
   }

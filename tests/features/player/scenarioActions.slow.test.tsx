@@ -1,10 +1,19 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
+import { moveSlider, pressButton, readSlider, toControls } from '../../../src/features/desk/controls.ts';
+import { ensurePlaying, performAndPlay } from '../../../src/features/panels/actions.ts';
 import { useCutPreviewStore } from '../../../src/features/panels/cutPreviewStore.ts';
 import { runTransportShortcut } from '../../../src/features/panels/transportKeys.ts';
-import { ActionRow } from '../../../src/features/player/overlay/ActionRow.tsx';
+import { ScenarioActions } from '../../../src/features/player/panel/ScenarioActions.tsx';
+import type { Session } from '../../../src/playback/session.ts';
+import { cutOffCommand } from '../../../src/simulation/scenarios/cutOff.ts';
+import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
+import { getStageActions } from '../../../src/simulation/scenarios/stageActions.ts';
+import type { StageAction } from '../../../src/simulation/scenarios/types.ts';
 import { allowCode } from '../../../src/state/allowedCodeStore.ts';
+import { hasBet } from '../../../src/state/bets.ts';
+import { catalogue } from '../../../src/worlds/registry/library.ts';
 import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
 
 const SECOND = 1_000_000;
@@ -13,10 +22,15 @@ const slider = (name: string) => screen.getByRole('slider', { name });
 const SERVER_1_LEADS = { atMs: 20, do: 'elect', target: 'server-1' };
 const cluster = () => createTestSession('kill-the-leader', { script: [SERVER_1_LEADS], stops: [] });
 
-describe('an action on the stage', () => {
+function getOutcome(session: Session) {
+  const { opened, scenario, playing, viewMicros } = session.getState();
+  return { scenario, playing, viewMicros, hasBet: hasBet(opened, scenario) };
+}
+
+describe('a scenario’s action', () => {
   it('starts a paused run', async () => {
     const session = cluster();
-    renderWithSession(session, <ActionRow place="stage" />);
+    renderWithSession(session, <ScenarioActions actions="all" />);
     await userEvent.click(button(/^Kill the leader/));
     expect(session.getState().scenario.script.at(-1)).toMatchObject({ do: 'crash', target: 'leader' });
     expect(session.getState().playing).toBe(true);
@@ -25,7 +39,7 @@ describe('an action on the stage', () => {
   it('is orange only if it kills, even where another action is the main one', () => {
     renderWithSession(
       createTestSession('sandbox-balancer', { actions: ['slow-worker', 'kill-worker'] }),
-      <ActionRow place="stage" />,
+      <ScenarioActions actions="all" />,
     );
     expect(button(/^Kill a worker/).className).toMatch(/danger/);
     expect(button(/^Slow down/).className).not.toMatch(/danger/);
@@ -36,7 +50,7 @@ describe('an action on the stage', () => {
     const session = createTestSession('naive');
     const opened = { ...session.getState().opened, code, rule: { name: 'afterFailure' } as never };
     session.setState({ opened, scenario: opened });
-    renderWithSession(session, <ActionRow place="stage" />);
+    renderWithSession(session, <ScenarioActions actions="all" />);
     expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull();
     act(() => allowCode(code));
     expect(button(/^Kill/)).toBeVisible();
@@ -44,7 +58,7 @@ describe('an action on the stage', () => {
 
   it('extends a run that has ended', async () => {
     const session = cluster();
-    renderWithSession(session, <ActionRow place="stage" />);
+    renderWithSession(session, <ScenarioActions actions="all" />);
     act(() => session.getState().seek(SECOND * 60));
     const { untilMicros } = session.getState();
     await userEvent.click(button(/^Kill the leader/));
@@ -55,7 +69,7 @@ describe('an action on the stage', () => {
 
   it('is disabled while it has no target', async () => {
     const session = cluster();
-    renderWithSession(session, <ActionRow place="stage" />);
+    renderWithSession(session, <ScenarioActions actions="all" />);
     await userEvent.click(button(/^Kill the leader/));
     expect(button(/^Kill the leader/)).toHaveAttribute('aria-disabled', 'true');
     await userEvent.click(button(/^Kill the leader/));
@@ -63,7 +77,7 @@ describe('an action on the stage', () => {
   });
 
   it('appears only if the scenario lists it', () => {
-    renderWithSession(createTestSession('naive', { actions: ['outage', 'fails'] }), <ActionRow place="stage" />);
+    renderWithSession(createTestSession('naive', { actions: ['outage', 'fails'] }), <ScenarioActions actions="all" />);
     button('Photo store down');
     slider('Failure rate');
     expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull();
@@ -82,23 +96,27 @@ describe('an action on the stage', () => {
     expect(playing).toBe(true);
   });
 
-  it('can be undone and redone', async () => {
-    const session = cluster();
-    renderWithSession(session, <ActionRow place="stage" />);
-    expect(button('Undo')).toHaveAttribute('aria-disabled', 'true');
-    await userEvent.click(button(/^Kill the leader/));
-    expect(screen.queryByRole('button', { name: 'Redo' })).toBeNull();
-    await userEvent.click(button('Undo'));
-    expect(session.getState().scenario.script).toHaveLength(1);
-    await userEvent.click(button('Redo'));
-    expect(session.getState().scenario.script).toHaveLength(2);
+  it('is folded until its title is pressed', async () => {
+    renderWithSession(cluster(), <ScenarioActions actions="folded" />);
+    expect(screen.queryByRole('button', { name: 'Kill the leader' })).toBeNull();
+    await userEvent.click(button('What you can do'));
+    expect(button('Kill the leader')).toBeVisible();
+  });
+
+  it('is the only control if it is offered, keeps the bet, and stays without a target', async () => {
+    const session = createTestSession('kill-the-leader');
+    renderWithSession(session, <ScenarioActions actions="offered" />);
+    expect(screen.queryByRole('slider')).toBeNull();
+    await userEvent.click(screen.getByRole('button'));
+    expect(getOutcome(session)).toMatchObject({ playing: true, hasBet: true });
+    expect(button('Kill the leader')).toHaveAttribute('aria-disabled', 'true');
   });
 });
 
-describe('a slider on the stage', () => {
+describe('a scenario’s slider', () => {
   it('adds one script entry on release', () => {
     const session = createTestSession('naive');
-    renderWithSession(session, <ActionRow place="stage" />);
+    renderWithSession(session, <ScenarioActions actions="all" />);
     act(() => session.getState().seek(2 * SECOND));
     const before = session.getState().scenario.script.length;
     const fails = slider('Failure rate');
@@ -114,7 +132,7 @@ describe('a slider on the stage', () => {
 
   it('previews a partition, applies it, and heals it at zero', () => {
     const session = cluster();
-    renderWithSession(session, <ActionRow place="stage" />);
+    renderWithSession(session, <ScenarioActions actions="all" />);
     const cut = slider('Network partition');
     expect(cut).toHaveAttribute('max', '4');
     const drag = (...values: readonly number[]) => {
@@ -147,17 +165,55 @@ describe('a slider on the stage', () => {
     'calls the failed links of %s a partial partition',
     (id) => {
       const session = createTestSession(id);
-      renderWithSession(session, <ActionRow place="stage" />);
-      expect(slider('Network partition')).toHaveAttribute('aria-valuetext', '0 of 3');
+      renderWithSession(session, <ScenarioActions actions="all" />);
+      expect(slider('Network partition')).toHaveAttribute('aria-valuetext', 'none');
       act(() => session.getState().seek(5 * SECOND));
       expect(slider('Network partition')).toHaveAttribute('aria-valuetext', 'partial');
     },
   );
+});
 
-  it('collapses into a button with its value where space is limited', async () => {
-    renderWithSession(cluster(), <ActionRow place="bottom" />);
-    expect(screen.queryByRole('slider')).toBeNull();
-    await userEvent.click(button('Partition 0 of 5'));
-    await screen.findByRole('slider', { name: 'Network partition' });
+describe('toControls', () => {
+  /** What the action row of 1.5.0 did. Buttons ignore the value. */
+  function performAsReleased(session: Session, action: StageAction, value: number): void {
+    const { frame, setParameter } = session.getState();
+    if (action.kind === 'parameter') {
+      ensurePlaying(session);
+      setParameter(action.parameter, value);
+      return;
+    }
+    const command = action.kind === 'press' ? action.command(frame.view) : cutOffCommand(action, frame.view, value);
+    if (command !== undefined) performAndPlay(session, command);
+  }
+
+  function expectSameOutcome(id: string, action: StageAction, delayMicros: number): void {
+    const label = `${action.id} in ${id}, ${delayMicros} µs after it opens`;
+    const [session, reference] = [createTestSession(id), createTestSession(id)];
+    for (const { getState } of [session, reference]) getState().seek(getState().viewMicros + delayMicros);
+    const { world, frame } = session.getState();
+    const { buttons, sliders } = toControls(world, [action]);
+    if (action.kind === 'press') {
+      const hasTarget = action.command(frame.view) !== undefined;
+      pressButton(session, buttons[0]!);
+      performAsReleased(reference, action, 0);
+      expect(session.getState().playing, label).toBe(hasTarget);
+    } else {
+      const range = readSlider(sliders[0]!, world, frame.view);
+      expect.soft(range, label).toBeDefined();
+      if (!range) return;
+      const value = range!.value === range!.min ? range!.min + range!.step : range!.min;
+      moveSlider(session, sliders[0]!, value, false);
+      performAsReleased(reference, action, value);
+      expect.soft(session.getState().playing, label).toBe(true);
+    }
+    expect(getOutcome(session), label).toEqual(getOutcome(reference));
+  }
+
+  it.each(catalogue.worlds)('keeps the command, the start and the bet of every action in $id', (world) => {
+    const scenarios = catalogue.presets.filter((scenario) => scenario.world === world.id && !isSandbox(scenario));
+    expect(scenarios).not.toEqual([]);
+    for (const scenario of scenarios)
+      for (const action of getStageActions(world, scenario))
+        for (const delayMicros of [0, SECOND / 2]) expectSameOutcome(scenario.preset!, action, delayMicros);
   });
 });

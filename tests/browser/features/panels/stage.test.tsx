@@ -303,7 +303,7 @@ test('a leader killed while paused pulses once, and then drawing stops', async (
 });
 
 test('Space does not act on a node after a mouse click', async () => {
-  const session = createTestSession('kill-the-leader', { script: [], stops: [] });
+  const session = createTestSession('kill-the-leader', { script: [], stops: [], shownWhen: undefined });
   await renderStage(session, replicatedQueueStage);
   const menu = page.getByRole('menu', { name: 'Server 2' });
   await page.getByRole('button', { name: /^Server 2/ }).click({ button: 'right' });

@@ -66,6 +66,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
     hasDrawer: drawer !== undefined,
   });
   const parts = getPlayerParts(situation);
+  const canInjectFaults = parts.tools !== 'none';
   const view = useStageView(parts.views);
 
   useClosePanels(session);
@@ -73,7 +74,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
   useToolReset(session, isInLesson);
   useUrlSync(session, urlContext, hasPainted);
   useAuthoredScript(session, drawer?.drawer === 'editor');
-  const commands = useCommands({ session, round, root, shareDialog, nextView: view.selectNext });
+  const commands = useCommands({ session, round, canInjectFaults, root, shareDialog, nextView: view.selectNext });
   const navigate = useNavigation(session, link, lesson, urlContext, resume);
   const navigation = useMemo(
     () => ({ ...navigate, deferGame, resumeGame: resume, isGameShown: isGame }),
@@ -84,7 +85,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
   const isPlainWall = situation.role === 'wall';
   const game = round && <Game onOpen={navigate.openScenario} onShare={commands.showQrCode} onClose={dismiss} />;
   return (
-    <PlayerProviders navigation={navigation} isPlainWall={isPlainWall} canInjectFaults={tools !== 'none'}>
+    <PlayerProviders navigation={navigation} isPlainWall={isPlainWall} canInjectFaults={canInjectFaults}>
       <PlayerLayout
         ref={root}
         attributes={{

@@ -9,6 +9,7 @@ import type { Round } from './useRound.ts';
 type CommandOptions = {
   readonly session: Session;
   readonly round: Round['kind'];
+  readonly canInjectFaults: boolean;
   readonly root: RefObject<HTMLElement | null>;
   readonly shareDialog: RefObject<ShareDialogHandle | null>;
   readonly nextView: () => void;
@@ -17,7 +18,7 @@ type CommandOptions = {
 export type Commands = ReturnType<typeof useCommands>;
 
 /** Binds the player's keyboard shortcuts, and returns the commands that also have a button. */
-export function useCommands({ session, round, root, shareDialog, nextView }: CommandOptions) {
+export function useCommands({ session, round, canInjectFaults, root, shareDialog, nextView }: CommandOptions) {
   const toggleDrawerFocus = useFocusManagement(root);
   const share = useCallback(() => shareDialog.current?.open('link'), [shareDialog]);
   const showQrCode = useCallback(() => shareDialog.current?.open('qr'), [shareDialog]);
@@ -40,7 +41,7 @@ export function useCommands({ session, round, root, shareDialog, nextView }: Com
     }),
     [share, showQrCode, toggleDrawerFocus, toggleFullscreen, nextView, isTimed, isGame],
   );
-  useKeyboardShortcuts(session, keys);
+  useKeyboardShortcuts(session, keys, canInjectFaults);
 
   return useMemo(() => ({ share, showQrCode, toggleFullscreen }), [share, showQrCode, toggleFullscreen]);
 }

@@ -1,9 +1,8 @@
-import { useContext, useEffect } from 'react';
+import { useEffect } from 'react';
 import type { Session } from '../../playback/session.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
 import { useHelpSection } from '../../ui/index.ts';
 import { shortcutHelp } from '../panels/shortcuts.ts';
-import { CanInjectFaultsContext } from '../panels/toolStore.ts';
 import { handleShortcut, type KeyboardCommands } from './keyboard.ts';
 
 const STORAGE_KEY = 'lockstep.singleKeys';
@@ -15,9 +14,8 @@ export const setSingleKeysEnabled = (isEnabled: boolean): boolean =>
   writeStored(STORAGE_KEY, isEnabled ? undefined : false);
 
 /** Binds the keyboard shortcuts to the window while the component is mounted. */
-export function useKeyboardShortcuts(session: Session, commands: KeyboardCommands): void {
+export function useKeyboardShortcuts(session: Session, commands: KeyboardCommands, canInjectFaults = true): void {
   useHelpSection(shortcutHelp);
-  const canInjectFaults = useContext(CanInjectFaultsContext);
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) =>
       handleShortcut(event, session, commands, areSingleKeysEnabled(), canInjectFaults);

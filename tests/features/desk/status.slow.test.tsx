@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, it, vi } from 'vitest';
 import { harmFinders, readStatus } from '../../../src/features/desk/status.ts';
+import { playToVerdict } from '../../../src/features/panels/playToVerdict.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { WORLD_IDS } from '../../../src/worlds/registry/ids.ts';
 import { createTestSession } from '../panels/testSession.tsx';
@@ -49,3 +50,13 @@ it('draws a total cumulatively, so that its line stays up after the harm has end
   expect(line.at(-1)).toBe(value);
   expect(line).toEqual(line.toSorted((a, b) => a - b));
 });
+
+it.each(['poison', 'slow-disk', 'six-consumers', 'lock-convoy'])(
+  'never calls %s harmless, whose verdict is bad',
+  (preset) => {
+    const session = createTestSession(preset);
+    const { world, scenario, seek } = session.getState();
+    seek(playToVerdict(world, scenario, undefined).atMicros);
+    expect(readStatus(session, false).kind).toBe('unmeasured');
+  },
+);

@@ -119,7 +119,7 @@ describe('a goal', () => {
     await startRetries();
     await press(/^Lose a reply/);
     act(() => getRun().setParameter('clientTimeoutMs', 250));
-    await heading('Your changed run');
+    await heading('A changed run');
     await playOn();
     expect(getRun().frame.metrics.get('jobsDoneTwice')?.value).toBeGreaterThan(0);
     expect(getPanel()).not.toHaveTextContent(/Goal met|At-least-once/);
@@ -260,7 +260,7 @@ describe('a tuned goal', () => {
     await pressPrimary('Run it');
     await playOn(() => getRun().viewMicros >= 14_000_000);
     act(() => getRun().setParameter('failureTimeoutMs', 1_500));
-    await heading('Your changed run');
+    await heading('A changed run');
   });
 });
 

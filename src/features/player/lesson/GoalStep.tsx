@@ -40,8 +40,8 @@ import { useTuning } from './useTuning.ts';
 type GoalStepProps = StepProps<RunStep> & { readonly goal: Goal; readonly scenario: Scenario };
 
 const OFF_GOAL = {
-  title: 'Your changed run',
-  text: 'You changed more than the goal’s controls do, so this run doesn’t count for the goal.',
+  title: 'A changed run',
+  text: 'This run was changed by more than the goal’s controls, so it doesn’t count for the goal.',
 };
 
 /** A step in which the learner causes the fault. The open run decides what it shows: an attempt, or the preset. */

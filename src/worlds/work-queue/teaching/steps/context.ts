@@ -8,7 +8,7 @@ const lostJob: Step = {
   preset: 'naive',
   atMs: 14_000,
   minutes: 1,
-  say: 'The queue is empty and the workers are idle, but `wedding-1.jpg` is lost: it is the torn photo. Press it to read its events. Each sentence takes you to that moment.',
+  say: 'The queue is empty and the workers are idle, but `wedding-1.jpg` is lost: it is the torn photo. Press it to see why. Each time in the answer takes you to that moment.',
   sections: ['naive'],
   more: [
     {
@@ -53,7 +53,7 @@ export const context: readonly Step[] = [
     minutes: 3.5,
     say: 'Customers upload {itemCount} photos, and each becomes a **job** in the [queue](message-queues). A **worker** deletes a job from the queue, and then stores its thumbnail in the **album**. About {failureProbability} of the attempts fail.\n\nWatch job 1, `wedding-1.jpg`.',
     notes:
-      'Show the QR code, and let everyone come in. Point at the queue, a worker and the album. Everyone bets. Press “Show the bets”, then play, and explain afterwards. Press *Tools* and then the lost job 1, and read its events aloud: submitted, delivered, deleted, failed, and then nothing. Ask: *who would have told you at work?* Nearly always a customer complains first. Come back to this in Reflect.',
+      'Show the QR code, and let everyone come in. Point at the queue, a worker and the album. Everyone bets. Press “Show the bets”, then play, and explain afterwards. Press *Tools* and then the lost job 1, and read the answer aloud: the job was deleted before it failed. Ask: *who would have told you at work?* Nearly always a customer complains first. Come back to this in Reflect.',
     sections: ['naive'],
     replaces: ['work-queue'],
     more: [{ label: 'Trace the lost job', steps: [lostJob] }],

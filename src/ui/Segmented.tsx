@@ -1,5 +1,4 @@
 import { type ReactNode, useId } from 'react';
-import { cx } from './cx.ts';
 import styles from './Segmented.module.css';
 import hidden from './VisuallyHidden.module.css';
 
@@ -11,9 +10,6 @@ export type SegmentedProps<Value extends string> = {
   /** Called for every click, also on the option that is already chosen. */
   readonly onClick?: () => void;
   readonly hideLabel?: boolean;
-  /** Shows only the icons. The labels remain as accessible names and tooltips. */
-  readonly iconsOnly?: boolean;
-  readonly disabled?: boolean;
 };
 
 /** A segmented control built from native radio buttons. */
@@ -24,17 +20,15 @@ export function Segmented<Value extends string>({
   onChange,
   onClick,
   hideLabel,
-  iconsOnly,
-  disabled,
 }: SegmentedProps<Value>) {
   const name = useId();
   return (
-    // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: HTML allows a fieldset this role, and it disables the whole group
-    <fieldset role="radiogroup" className={styles.group} disabled={disabled}>
+    // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: HTML allows a fieldset this role
+    <fieldset role="radiogroup" className={styles.group}>
       <legend className={hideLabel ? hidden.hidden : styles.label}>{label}</legend>
       <div className={styles.row}>
         {options.map((option) => (
-          <label key={option.value} className={styles.option} title={iconsOnly ? option.label : undefined}>
+          <label key={option.value} className={styles.option}>
             <input
               className={hidden.hidden}
               type="radio"
@@ -45,7 +39,7 @@ export function Segmented<Value extends string>({
               onChange={() => onChange(option.value)}
             />
             {option.icon}
-            <span className={cx(iconsOnly && hidden.hidden)}>{option.label}</span>
+            <span>{option.label}</span>
           </label>
         ))}
       </div>

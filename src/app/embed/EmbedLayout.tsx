@@ -5,7 +5,6 @@ import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import type { SceneController } from '../../features/panels/Stage/index.ts';
 import { Transport } from '../../features/panels/Transport/index.ts';
 import { useToolReset } from '../../features/panels/toolStore.ts';
-import { useSecondSession } from '../../features/panels/useSecondSession.ts';
 import { useSession } from '../../features/panels/useSession.ts';
 import { useWhyQuery } from '../../features/panels/whyStore.ts';
 import { Caption } from '../../features/player/overlay/Caption.tsx';
@@ -13,9 +12,9 @@ import { Why } from '../../features/player/overlay/lazyWhy.ts';
 import type { PlayerProps } from '../../features/player/Player.tsx';
 import { ACTIONS_TITLE, RecordedRule, useScenarioControls } from '../../features/player/panel/ScenarioActions.tsx';
 import { getPlayerParts } from '../../features/player/playerParts.ts';
+import { RunView } from '../../features/player/stage/RunView.tsx';
 import { SelectedPane } from '../../features/player/stage/SelectedPane.tsx';
 import { StageOverlay } from '../../features/player/stage/StageOverlay.tsx';
-import { ComparisonView, STAGE_COMPONENTS } from '../../features/player/stageViews.ts';
 import { ToolPicker } from '../../features/player/tools/ToolPicker.tsx';
 import { useToolInstruction } from '../../features/player/tools/useToolInstruction.ts';
 import { useFontScale } from '../../features/player/useFontScale.ts';
@@ -29,8 +28,6 @@ import { hasBegun } from '../../state/runProgress.ts';
 import { PopoverButton, useMediaQuery } from '../../ui/index.ts';
 import styles from './EmbedLayout.module.css';
 import { OpenInPlaygroundLink } from './OpenInPlaygroundLink.tsx';
-
-const NO_INSETS = { top: 0, bottom: 0 };
 
 /** These commands exist only in the full playground. */
 const NO_OP_COMMANDS = {
@@ -54,11 +51,9 @@ export function EmbedLayout({ session, link }: PlayerProps) {
   const { tools, actions } = getPlayerParts({ mode, phase: 'run', screen: isTiny ? 'phone' : 'laptop', role: 'embed' });
   const whyQuery = useWhyQuery();
   const instruction = useToolInstruction();
-  const second = useSecondSession(session);
   // An embed has no switch: its author chose the view.
   const stageView = useSession(getShownView);
   const hasPicture = stageView === 'picture';
-  const StageComponent = STAGE_COMPONENTS[stageView];
   // The narration's worker loads only when there is something to show.
   const needsCaption = useSession(hasBegun) || instruction !== undefined;
   const [sceneController, setSceneController] = useState<Pick<SceneController, 'findFreeArea'>>();
@@ -89,16 +84,10 @@ export function EmbedLayout({ session, link }: PlayerProps) {
           <RecordedRule />
         </div>
         <div className={styles.caption}>
-          {needsCaption && <Caption hint={hasPicture ? instruction : undefined} hasPicture={hasPicture} canResume />}
+          {needsCaption && <Caption hint={hasPicture ? instruction : undefined} showsWatch={hasPicture} canResume />}
         </div>
         <div className={styles.stage}>
-          <PanelBoundary name="the stage">
-            {second !== undefined && hasPicture ? (
-              <ComparisonView second={second} isPhone={isSmall} />
-            ) : (
-              <StageComponent insets={NO_INSETS} onController={setSceneController} />
-            )}
-          </PanelBoundary>
+          <RunView view={stageView} isSmall={isSmall} onController={setSceneController} />
           <SelectedPane className={styles.pane} />
           <StageOverlay link={link} />
           {whyQuery && (

@@ -44,12 +44,13 @@ export const harmFinders = new Map(
   ]),
 );
 
-/** Whether a run has yet to start, or its bet, round, goal or choice has yet to reach the guide's verdict. */
-export function isRunUndecided(state: SessionState, phase: Phase | undefined, isGoalOrChoice = false): boolean {
+/** Whether a run has yet to start, or its bet, round or goal has yet to reach the guide's verdict. */
+export function isRunUndecided(state: SessionState, phase: Phase | undefined, task?: 'goal' | 'choice'): boolean {
   const { hasDesk, opened, scenario } = state;
   if (hasDesk) return false;
-  if (!hasBegun(state)) return true;
-  return phase !== 'verdict' && (isGoalOrChoice || isRound(opened) || isOnCall(opened) || hasBet(opened, scenario));
+  // After a wrong option, *Why?* would name the right one.
+  if (!hasBegun(state) || task === 'choice') return true;
+  return phase !== 'verdict' && (task === 'goal' || isRound(opened) || isOnCall(opened) || hasBet(opened, scenario));
 }
 
 /** The status of one side at its playhead. The alarms know what has just happened, and the harm rules what has lasted. */

@@ -37,7 +37,8 @@ function getPlayerActions({ opened, scenario }: SessionState): readonly Scenario
   return scenario.script.filter((entry) => !original.has(JSON.stringify(entry)));
 }
 
-const countActions = (state: SessionState): number => getPlayerActions(state).length;
+/** The commands of one gesture, such as a swipe, share their time and count once. */
+const countActions = (state: SessionState): number => new Set(getPlayerActions(state).map(({ atMs }) => atMs)).size;
 
 /** The id of the invariant that the player must preserve. */
 const getInvariantId = ({ shownWhen }: Scenario): string => shownWhen?.promise ?? '';

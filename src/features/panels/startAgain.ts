@@ -4,6 +4,7 @@ import { msToMicros } from '../../simulation/kernel/time.ts';
 import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
+import { closeRunAnalysis } from './RunAnalysis/runAnalysisQueries.ts';
 
 /** Drops everything that the user has done, and returns to the start. Undo brings it back. */
 export function startAgain(session: Session): void {
@@ -11,6 +12,8 @@ export function startAgain(session: Session): void {
   // At its start, a run has no result yet.
   const stageView = view === 'result' ? 'picture' : view;
   const original = getUneditedScenario(session);
+  // The list of fixes would answer a bet or a round that starts again.
+  closeRunAnalysis();
   if (!hasDesk) return open(original, { stageView, selectedSide, showsBoth });
   const start = isSandbox(original) ? getLoadedPreset(original.preset)! : original;
   open(toFreePlay(start, world, msToMicros(start.opensAtMs ?? 0), start.parameters), { hasDesk, stageView });

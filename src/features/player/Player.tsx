@@ -1,11 +1,11 @@
-import { type ReactNode, type RefObject, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useEffect, useMemo, useRef } from 'react';
 import type { Session } from '../../playback/session.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
 import { useLessonPosition, usePlayedCustomLesson } from '../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../state/lessonQuery.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { startUrlSync, type UrlContext } from '../../state/urlSync.ts';
-import { afterPaint } from '../../ui/afterPaint.ts';
+import { useAfterPaint } from '../../ui/afterPaint.ts';
 import { lazyComponent, useIsPhone } from '../../ui/index.ts';
 import type { GameProps } from '../game/Game.tsx';
 import { useToolReset } from '../panels/toolStore.ts';
@@ -51,7 +51,9 @@ export type PlayerProps = {
 export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerProps) {
   const root = useRef<HTMLDivElement>(null);
   const shareDialog = useRef<ShareDialogHandle>(null);
-  const hasPainted = useHasPainted();
+  // The stage appears first. But a playground can be changed in its first frame, which needs the tools and the URL sync.
+  const hasDesk = useSession((state) => state.hasDesk);
+  const hasPainted = useAfterPaint() || hasDesk;
   const isProjected = useIsProjected();
   const isInLesson = usePlayedCustomLesson() !== undefined || lesson !== undefined;
   const drawer = useDrawer(link);
@@ -102,11 +104,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
             {hasPainted && (isGame ? game : <StageOverlay link={link} isInLesson={isInLesson} />)}
           </StageArea>
         }
-        readout={
-          (hasStatus || figure !== 'none') && (
-            <Readout hasStatus={hasStatus} figure={figure} hasLines={time !== 'track'} />
-          )
-        }
+        readout={<Readout hasStatus={hasStatus} figure={figure} hasLines={time !== 'track'} />}
         time={<TimeRow time={time} round={game} />}
         panel={
           <SidePanel parts={parts} cover={cover} onToggleTools={toggleTools}>
@@ -122,14 +120,6 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
       </PlayerLayout>
     </PlayerProviders>
   );
-}
-
-/** False until after the first paint, so that the stage appears before everything else is rendered. */
-function useHasPainted(): boolean {
-  const [hasPainted, setHasPainted] = useState(false);
-  useLayoutEffect(() => afterPaint(() => setHasPainted(true)), []);
-  // A playground can be changed in its first frame, which needs the tools and the URL sync.
-  return useSession((state) => state.hasDesk) || hasPainted;
 }
 
 /** Writes the run to the URL and the drafts. The presenter's run is not a participant's draft. */

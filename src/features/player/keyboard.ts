@@ -60,7 +60,7 @@ export function handleShortcut(
 function askWhyByKey(session: Session): void {
   const side = getSelectedSession(session);
   const phase = usePositionStore.getState().shown?.phase;
-  const status = readStatus(side, isRunUndecided(session.getState(), phase, usePanelStore.getState().isStepVariant));
+  const status = readStatus(side, isRunUndecided(session.getState(), phase, usePanelStore.getState().task));
   // A harm can last for the rest of the run, and this key is the only way to ask about a job that isn't lost.
   const { hasDesk, selection } = side.getState();
   const isStatusFirst = selection === undefined || (hasDesk && status.kind === 'alarm');

@@ -14,6 +14,8 @@ export type PlayerSituation = {
   readonly step?: 'undecided' | 'decided' | undefined;
   /** The run is decided by a learner's rule or by votes, which its actions put to the test. */
   readonly hasRule?: boolean;
+  /** The learner chooses among fixes. The status line's *Why?* would name the right one. */
+  readonly isChoice?: boolean;
   readonly isPaused?: boolean;
   /** The side panel has something to read: a question, a verdict, *Why?* or a phone's pane. */
   readonly hasText?: boolean;
@@ -72,9 +74,10 @@ type Restriction = (parts: PlayerParts, situation: PlayerSituation) => Changes;
 
 const fold = <Shown extends string>(shown: Shown) => (shown === 'all' ? 'folded' : shown);
 
-const byPhase: Restriction = ({ actions }, { mode, phase }) => ({
+const byPhase: Restriction = ({ actions }, { mode, phase, isChoice }) => ({
   ...(phase !== 'run' && { actions: fold(actions) }),
   ...(mode === 'onCall' && { hasStatus: phase === 'verdict' }),
+  ...(isChoice && { hasStatus: false, actions: 'none' }),
 });
 
 const byLesson: Restriction = ({ tools, actions }, { step, mode, role, hasRule }) => {
@@ -100,7 +103,7 @@ const byRole: Restriction = ({ title, tools, time, actions }, { role, mode, phas
       return {
         hasMenus: false,
         hasStatus: false,
-        tools: 'none',
+        tools: mode === 'onCall' ? tools : 'none',
         actions: hasRule || mode === 'onCall' ? actions : 'none',
         ...(!isWatching && time === 'full' && { time: 'none', hasCaption: false }),
       };

@@ -14,6 +14,7 @@ import { closeWhy, useWhyQuery } from '../panels/whyStore.ts';
 
 /** Returns the drawer that *Details* shows. None is open at first, unless the URL names one of their panels. */
 export function useDrawer({ view: { panel } }: OpenedLink): OpenDrawer | undefined {
+  const session = useSessionStore();
   const isPhone = useIsPhone();
   const { isFollowing } = useFollowing();
   // The store outlives the playground.
@@ -23,11 +24,13 @@ export function useDrawer({ view: { panel } }: OpenedLink): OpenDrawer | undefin
     if (drawer !== undefined) setOpenDrawer({ drawer, panel });
   }, [panel]);
 
-  // A drawer would hide the wall's next question from a participant.
+  // A drawer or the pane would hide the wall's next question from a participant.
   const presented = usePositionStore(({ presented }) => presented && `${presented.step} ${presented.phase}`);
   useLayoutEffect(() => {
-    if (isFollowing && presented !== undefined) setOpenDrawer(undefined);
-  }, [isFollowing, presented]);
+    if (!isFollowing || presented === undefined) return;
+    setOpenDrawer(undefined);
+    if (session.getState().stageView === 'picture') session.setState({ selection: undefined });
+  }, [session, isFollowing, presented]);
 
   // On a phone, the sheet would cover an answer that was asked for in it.
   const hasAnswer = [useRunAnalysisQuery(), useWhyQuery()].some((query) => query !== undefined) && isPhone;

@@ -5,6 +5,7 @@ import { hasBet } from '../../state/bets.ts';
 import { useStepState } from '../../state/lessonPosition.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
+import { hasBegun } from '../../state/runProgress.ts';
 import { useIsPhone } from '../../ui/index.ts';
 import { usePanelStore } from '../lessons/sidebarStore.ts';
 import { setOpenDrawer } from '../panels/drawerStore.ts';
@@ -66,6 +67,7 @@ export function useSituation({ round, isInLesson, isCovered, hasDrawer }: PageSt
     hasText: isCovered || (!hasDesk && layout !== 'run'),
     phase,
     hasRule,
+    isChoice: task === 'choice',
     isPaused,
   };
   return { situation, toggleTools: isWall ? wallTools.toggle : undefined };
@@ -78,7 +80,7 @@ function usePhase(): PlayerSituation['phase'] {
   return phase === 'run' || phase === 'verdict' ? phase : 'question';
 }
 
-/** A step stays decided after its verdict, although the next fault withdraws that verdict. */
+/** A step stays decided after its verdict, although the next fault withdraws it. One without a verdict only needs to start. */
 function useStepDecision(hasTask: boolean): 'undecided' | 'decided' {
   const session = useSessionStore();
   const [decidedRun, setDecidedRun] = useState<Scenario>();
@@ -89,7 +91,9 @@ function useStepDecision(hasTask: boolean): 'undecided' | 'decided' {
   const isUndecided = useSession(
     ({ opened, scenario }) => opened !== decidedRun && (hasTask || hasBet(opened, scenario)),
   );
-  return isUndecided ? 'undecided' : 'decided';
+  const hasNoVerdict = usePanelStore((state) => state.hasNoVerdict);
+  const isFree = useSession(hasBegun) && hasNoVerdict;
+  return isUndecided && !isFree ? 'undecided' : 'decided';
 }
 
 /** *Tools* shows everything on a wall until the next step, and so does *Details*. */

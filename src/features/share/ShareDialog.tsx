@@ -1,4 +1,4 @@
-import { type ReactNode, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useId, useMemo, useRef, useState } from 'react';
 import { formatPlaybackClock } from '../../format/clock.ts';
 import { formatCounted } from '../../format/format.ts';
 import type { Session } from '../../playback/session.ts';
@@ -15,7 +15,7 @@ import { useLiveSession } from '../../state/liveSession.ts';
 import { isAnswerRevealed } from '../../state/runProgress.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
-import { afterPaint } from '../../ui/afterPaint.ts';
+import { useAfterPaint } from '../../ui/afterPaint.ts';
 import { copyText, describeManualCopy } from '../../ui/clipboard.ts';
 import {
   Button,
@@ -209,9 +209,7 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
 
 /** Lets the link appear first. The preview replays the run, and the saved runs' dates load the locale's data. */
 function AfterPaint({ children }: { readonly children: ReactNode }) {
-  const [hasPainted, setHasPainted] = useState(false);
-  useLayoutEffect(() => afterPaint(() => setHasPainted(true)), []);
-  return hasPainted ? children : <div className={styles.reserved} />;
+  return useAfterPaint() ? children : <div className={styles.reserved} />;
 }
 
 /** "The link replays exactly this run, with its question and 2 remarks." */

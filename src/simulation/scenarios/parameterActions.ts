@@ -6,7 +6,7 @@ import type { StageAction } from './types.ts';
  * name and the value, so a list of `StageAction<W>` checks both against its world.
  */
 export const createSetParameterAction = <Name extends string, const Value extends Json>(
-  action: Pick<StageAction, 'id' | 'label' | 'shortLabel' | 'icon' | 'sentence'>,
+  action: Pick<StageAction, 'id' | 'label' | 'icon' | 'sentence'>,
   parameter: Name,
   value: Value,
 ) => ({
@@ -21,7 +21,6 @@ export const messageLossSlider = {
   id: 'messages-lost',
   kind: 'parameter',
   label: 'Message loss',
-  shortLabel: 'Loss',
   icon: 'lose',
   sentence: 'How likely a message is lost on its way.',
   parameter: 'messageLossProbability',

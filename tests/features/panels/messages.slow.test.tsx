@@ -13,15 +13,13 @@ import { createTestSession, renderWithSession } from './testSession.tsx';
 
 vi.mock('../../../src/features/panels/whyStore.ts');
 
-const INSETS = { top: 52, bottom: 48 };
-
 /** Renders the Messages view at a given time, and waits for its narration. */
 async function renderMessages(preset: string, atMs: number) {
   const session = createTestSession(preset);
   session.getState().seek(atMs * 1_000);
   const panel = () => (
     <SessionContext value={session}>
-      <Messages insets={{ ...INSETS }} />
+      <Messages />
     </SessionContext>
   );
   const { rerender } = render(panel());
@@ -141,7 +139,7 @@ describe('the Messages view', () => {
 
   it('clears the timeline’s visible range on unmount', async () => {
     const session = createTestSession('naive');
-    const { unmount } = renderWithSession(session, <Messages insets={INSETS} />);
+    const { unmount } = renderWithSession(session, <Messages />);
     await waitFor(() => expect(getVisibleRange()).toBeDefined());
     unmount();
     expect(getVisibleRange()).toBeUndefined();

@@ -7,6 +7,7 @@ import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisC
 import RunAnalysis from '../../../src/features/panels/RunAnalysis/RunAnalysis.tsx';
 import { closeRunAnalysis } from '../../../src/features/panels/RunAnalysis/runAnalysisQueries.ts';
 import { useRunAnalysisQuery } from '../../../src/features/panels/RunAnalysis/runAnalysisStore.ts';
+import { startAgain } from '../../../src/features/panels/startAgain.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import type { Json } from '../../../src/simulation/kernel/types.ts';
 import { getLoadedPreset, loadCatalogue } from '../../../src/state/catalogues.ts';
@@ -79,4 +80,19 @@ it('allows only two actions, and shows how much time was left', async () => {
   // The limit saves every job until 15.8 s.
   await screen.findByRole('region', { name: 'Saved, 4 s before it was too late' });
   closeRunAnalysis();
+});
+
+it('counts a swipe across three links as one action', async () => {
+  const session = await startRound();
+  playTo(session, 5);
+  act(() => session.getState().performAll([1, 2, 3].map((n) => ({ do: 'cut', from: 'broker', to: `worker-${n}` }))));
+  expect(screen.getByText('You can act once more')).toBeInTheDocument();
+});
+
+it('hides the fixes when the round starts again', async () => {
+  const session = await startRound();
+  playTo(session, 60);
+  const retry = await screen.findByRole('button', { name: 'Try again' });
+  act(() => startAgain(session));
+  expect(retry).not.toBeInTheDocument();
 });

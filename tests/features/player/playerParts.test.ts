@@ -37,6 +37,11 @@ test('a lesson step has only the offered actions until its verdict, unless a rul
   expect(getParts({ step: 'decided' })).toMatchObject({ tools: 'folded', actions: 'all' });
 });
 
+test('a choice has no status line, whose Why? would name the right option', () => {
+  const parts = getParts({ mode: 'comparison', step: 'decided', phase: 'verdict', isChoice: true });
+  expect(parts).toMatchObject({ hasStatus: false, actions: 'none' });
+});
+
 test('an on-call round gets its status line with its verdict', () => {
   expect(getParts({ mode: 'onCall', phase: 'verdict' }).hasStatus).toBe(true);
 });

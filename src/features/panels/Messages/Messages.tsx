@@ -1,5 +1,4 @@
 import { type CSSProperties, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
-import type { Viewport } from '../../../scene/scene.ts';
 import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { cx, Lazy, VisuallyHidden } from '../../../ui/index.ts';
@@ -17,8 +16,6 @@ import { useDiagramKeyboard } from './useDiagramKeyboard.ts';
 import { type TooltipState, useGestures } from './useGestures.ts';
 
 export type MessagesProps = {
-  /** Pixels to keep clear for overlays: the action buttons at the top, the caption at the bottom. */
-  readonly insets: Viewport['insets'];
   /** Receives the means to position an overlay so that it does not cover the answer. */
   readonly onController?: ((notify: Pick<SceneController, 'findFreeArea'>) => void) | undefined;
 };
@@ -34,7 +31,7 @@ export default function Messages(props: MessagesProps) {
   );
 }
 
-function WorldMessages({ world, insets, onController }: MessagesProps & { readonly world: LaneWorld }) {
+function WorldMessages({ world, onController }: MessagesProps & { readonly world: LaneWorld }) {
   const session = useSessionStore();
   const heading = useId();
   const box = useRef<HTMLElement>(null);
@@ -42,7 +39,7 @@ function WorldMessages({ world, insets, onController }: MessagesProps & { readon
   const probe = useRef<HTMLElement>(null);
   const legend = useRef<HTMLDivElement>(null);
   const [picture, chain, now] = [useCanvasRef(), useCanvasRef(), useCanvasRef()];
-  const viewport = useViewport(box, ruler, insets);
+  const viewport = useViewport(box, ruler);
   const [diagram, setDiagram] = useState<DiagramController>();
   const whyQuery = useWhyQuery();
   const steps = whyQuery?.answer?.steps;
@@ -65,9 +62,9 @@ function WorldMessages({ world, insets, onController }: MessagesProps & { readon
 
   useLayoutEffect(() => {
     if (diagram === undefined || viewport === undefined) return;
-    const { size, insets } = viewport;
-    const bottom = insets.bottom + legend.current!.offsetHeight;
-    diagram.resize({ ...viewport, insets: { ...insets, bottom } }, size.width > size.height ? 'x' : 'y');
+    const { size } = viewport;
+    const bottom = legend.current!.offsetHeight;
+    diagram.resize({ ...viewport, insets: { top: 0, bottom } }, size.width > size.height ? 'x' : 'y');
     const notify = () => onController?.({ findFreeArea: diagram.findFreeArea });
     notify();
     return diagram.store.subscribe(notify);
@@ -106,7 +103,7 @@ function WorldMessages({ world, insets, onController }: MessagesProps & { readon
       ))}
       <span ref={probe} className={styles.probe} aria-hidden="true" />
       {tip ? <Tooltip {...tip} /> : announcement && <CursorTooltip diagram={diagram!} text={announcement} />}
-      {viewport && <Legend ref={legend} world={world} bottom={viewport.insets.bottom} />}
+      {viewport && <Legend ref={legend} world={world} />}
       {diagram && <ChainList diagram={diagram} world={world} />}
     </section>
   );

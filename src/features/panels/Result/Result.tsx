@@ -23,10 +23,10 @@ export default function Result(props: MessagesProps) {
   );
 }
 
-function WorldResult({ content, insets, onController }: MessagesProps & { readonly content: ResultContent }) {
+function WorldResult({ content, onController }: MessagesProps & { readonly content: ResultContent }) {
   const section = useRef<HTMLElement>(null);
   const ruler = useRef<HTMLElement>(null);
-  const viewport = useViewport(section, ruler, { ...insets, bottom: Math.max(insets.bottom, useOverlayHeight()) });
+  const viewport = useViewport(section, ruler, { top: 0, bottom: useOverlayHeight() });
   const model = useResultModel(content);
   // The drawing leaves no free place for the question's card.
   useEffect(() => onController?.({ findFreeArea: () => undefined }), [onController]);

@@ -12,7 +12,7 @@ const RULER_UNITS = 100;
 export function useViewport(
   box: RefObject<HTMLElement | null>,
   ruler: RefObject<HTMLElement | null>,
-  { top, bottom }: Viewport['insets'],
+  { top, bottom }: Viewport['insets'] = { top: 0, bottom: 0 },
 ): Viewport | undefined {
   const isPhone = useIsPhone();
   const isUpright = useMediaQuery('(orientation: portrait)') && isPhone;

@@ -19,20 +19,15 @@ export type StatesProps = MessagesProps & {
 };
 
 /** The state machine of one kind of process, with all processes of that kind as tokens. */
-export default function States({ insets, onController, canSeek = true }: StatesProps) {
+export default function States({ onController, canSeek = true }: StatesProps) {
   const section = useRef<HTMLElement>(null);
   const ruler = useRef<HTMLElement>(null);
-  const viewport = useViewport(section, ruler, insets);
+  const viewport = useViewport(section, ruler);
   const { kinds, shown } = useChartKinds();
   // The chart leaves no free place for the question's card.
   useEffect(() => onController?.({ findFreeArea: () => undefined }), [onController]);
   return (
-    <section
-      ref={section}
-      aria-label="State machine"
-      className={styles.states}
-      style={{ paddingBlock: `${insets.top}px ${insets.bottom}px` }}
-    >
+    <section ref={section} aria-label="State machine" className={styles.states}>
       <i ref={ruler} className={styles.ruler} />
       {shown === undefined && <p className={styles.empty}>No process in this run changes its state.</p>}
       {viewport && shown && <KindView shown={shown} kinds={kinds} viewport={viewport} canSeek={canSeek} />}
@@ -52,12 +47,8 @@ function KindView({ shown, kinds, viewport, canSeek }: KindViewProps) {
   const { chart, log } = model;
   const processCount = model.processes.length;
   const { layout, scale, details } = useMemo(() => {
-    const { size, insets, unit } = viewport;
-    return fitChart(
-      chart,
-      { width: size.width / unit, height: (size.height - insets.top - insets.bottom) / unit },
-      processCount,
-    );
+    const { size, unit } = viewport;
+    return fitChart(chart, { width: size.width / unit, height: size.height / unit }, processCount);
   }, [chart, viewport, processCount]);
 
   const [selection, setSelection] = useState<{

@@ -6,14 +6,13 @@ import { type ChartKind, useChartKinds, useChartModel } from './chartModel.ts';
 import { layOutColumn } from './layout.ts';
 import styles from './States.module.css';
 
-const NO_INSETS = { top: 0, bottom: 0 };
 const MARGIN = 8;
 
 /** The state machine of the selected process as one column, for a narrow pane. It scrolls if it is too tall. */
 export function StatesColumn() {
   const section = useRef<HTMLDivElement>(null);
   const ruler = useRef<HTMLElement>(null);
-  const viewport = useViewport(section, ruler, NO_INSETS);
+  const viewport = useViewport(section, ruler);
   const { shown } = useChartKinds();
   return (
     <div ref={section} className={styles.states}>

@@ -13,20 +13,17 @@ import {
   type MenuItem,
   type MenuProps,
   MoreIcon,
-  RestartIcon,
   ShareIcon,
   useIsPhone,
 } from '../../../ui/index.ts';
 import { findRemarkAt, openRemarkEditor } from '../../authoring/remarks.ts';
-import { RedoIcon } from '../../panels/actionIcons.tsx';
-import { startAgain } from '../../panels/startAgain.ts';
+import { useEditItems } from '../../panels/editItems.ts';
 import { TimeMenu } from '../../panels/Transport/TimeMenu.tsx';
-import { useSession, useSessionStore } from '../../panels/useSession.ts';
+import { useSessionStore } from '../../panels/useSession.ts';
 import { QuestionDialog } from '../lazyAuthoring.ts';
-import { useOtherRunItems } from '../stage/useOtherRunItems.ts';
 import type { StageViewState } from '../stage/useStageView.ts';
 import type { Commands } from '../useCommands.ts';
-import { openDrawer } from '../useDrawer.ts';
+import { openDrawer, useIsViolated } from '../useDrawer.ts';
 import { areSingleKeysEnabled, setSingleKeysEnabled } from '../useKeyboardShortcuts.ts';
 import type { Round } from '../useRound.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
@@ -71,9 +68,9 @@ function Items({ menu, open, view, commands, round, hasShare, hasScenarios }: It
   const live = useLiveSession();
   const isPhone = useIsPhone();
   const { isFollowing } = useFollowing();
-  const otherRunItems = useOtherRunItems();
-  const canRedo = useSession((state) => state.canRedo);
-  const { scenario, viewMicros, hasDesk, redo } = session.getState();
+  const editItems = useEditItems();
+  const violation = useIsViolated() ? 'A guarantee is violated.' : undefined;
+  const { scenario, viewMicros, hasDesk } = session.getState();
   const controlsRun = !isFollowing && round === undefined && view.offered.length > 0;
   const canAnnotate = !isFollowing && !hasDesk && scenario.compare === undefined && !isRound(scenario);
   const areKeysOn = areSingleKeysEnabled();
@@ -82,13 +79,15 @@ function Items({ menu, open, view, commands, round, hasShare, hasScenarios }: It
   const groups: readonly (readonly (MenuItem | false | undefined)[])[] = [
     isPhone ? getViewItems(view).map(({ sentence: _, ...item }) => item) : [],
     [
-      isPhone && { id: 'details', label: 'Details', onSelect: () => openDrawer({ drawer: 'what-if' }) },
+      isPhone && {
+        id: 'details',
+        label: 'Details',
+        sentence: violation,
+        onSelect: () => openDrawer({ drawer: 'what-if' }),
+      },
       hasShare && { id: 'share', label: 'Share', icon: <ShareIcon />, onSelect: commands.share },
       controlsRun && isPhone && { id: 'time', label: 'Time and speed …', onSelect: () => open('time') },
-      controlsRun &&
-        isPhone && { id: 'again', label: 'Start again', icon: <RestartIcon />, onSelect: () => startAgain(session) },
-      controlsRun && canRedo && { id: 'redo', label: 'Redo', icon: <RedoIcon />, onSelect: redo },
-      ...(controlsRun ? otherRunItems : []),
+      ...(controlsRun ? editItems : []),
       !isPhone && {
         id: 'fullscreen',
         label: 'Full screen',

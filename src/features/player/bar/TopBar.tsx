@@ -67,7 +67,7 @@ export const TopBar = memo(function TopBar({ title, hasMenus, siteMenu, theme, .
         </Button>
       )}
       {hasMenus ? (
-        <MoreMenu {...menu} hasShare={isCrowded} hasScenarios={title === 'lesson' || round === 'game' || hasDesk} />
+        <MoreMenu {...menu} hasShare={isCrowded} hasScenarios={(title === 'lesson' && !hasDesk) || round === 'game'} />
       ) : (
         <IconButton label="Full screen" keys="F" icon={<FullScreenIcon />} onClick={commands.toggleFullscreen} />
       )}

@@ -1,14 +1,13 @@
 import { type ReactNode, useId } from 'react';
 import type { Goal } from '../../../curriculum/goal.ts';
-import { cutOffCommand } from '../../../simulation/scenarios/cutOff.ts';
-import { formatParameterValue } from '../../../simulation/scenarios/formatParameter.ts';
 import { getStageActions } from '../../../simulation/scenarios/stageActions.ts';
 import type { StageAction } from '../../../simulation/scenarios/types.ts';
 import { Button, cx, useIsPhone } from '../../../ui/index.ts';
+import { moveSlider, toControls } from '../../desk/controls.ts';
 import { ACTION_ICONS } from '../../panels/actionIcons.tsx';
-import { ensurePlaying, performAndPlay, performStageAction } from '../../panels/actions.ts';
+import { performStageAction } from '../../panels/actions.ts';
 import { deferPanelUpdates } from '../../panels/sessionThrottle.ts';
-import { isShallowEqual, useSession, useSessionStore } from '../../panels/useSession.ts';
+import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import styles from './GoalControls.module.css';
 import type { Tuning } from './useTuning.ts';
 
@@ -39,10 +38,7 @@ export function GoalControls(props: GoalControlsProps) {
           ))}
         </Row>
       )}
-      {actions.map((action) => {
-        if (action.kind === 'parameter') return <ParameterRow key={action.id} {...props} action={action} />;
-        return action.kind === 'cutOff' && <CutOffRow key={action.id} {...props} action={action} />;
-      })}
+      {actions.map((action) => action.kind !== 'press' && <ValueRow key={action.id} {...props} action={action} />)}
     </fieldset>
   );
 }
@@ -84,59 +80,27 @@ function ActionButton({ goal, action, isLocked }: ControlProps<'press'>) {
   );
 }
 
-type ValueRowProps = ControlProps<'parameter' | 'cutOff'> & {
-  readonly current: unknown;
-  readonly format: (value: number) => string;
-  readonly onChoose: (value: number) => void;
-};
-
-function ValueRow({ goal, action, isLocked, current, format, onChoose }: ValueRowProps) {
+function ValueRow({ goal, action, tuning, isLocked }: ControlProps<'parameter' | 'cutOff'>) {
+  const session = useSessionStore();
+  const { world, frame } = session.getState();
+  const slider = toControls(world, [action]).sliders[0]!;
+  const { parameter = '' } = slider;
+  const valueInRun = useSession((state) => slider.read(state.frame.view)?.value);
+  const choose = (value: number) =>
+    tuning ? tuning.choose(parameter, value) : moveSlider(session, slider, value, false);
   return (
     <Row label={action.label}>
       {goal.values?.[action.id]?.map((value) => (
         <Button
           key={value}
           title={action.sentence}
-          pressed={value === current}
+          pressed={value === (tuning?.parameters[parameter] ?? valueInRun)}
           aria-disabled={isLocked}
-          onClick={() => isLocked || onChoose(value)}
+          onClick={() => isLocked || choose(value)}
         >
-          {format(value)}
+          {slider.format(value, frame.view)}
         </Button>
       ))}
     </Row>
   );
-}
-
-function ParameterRow(props: ControlProps<'parameter'>) {
-  const { action, tuning } = props;
-  const session = useSessionStore();
-  const parameter = useSession(({ world }) => world.parameters.find(({ name }) => name === action.parameter));
-  const valueInRun = useSession(({ frame }) => frame.view.parameters[action.parameter]);
-  if (parameter === undefined) return null;
-  function choose(value: number): void {
-    if (tuning === undefined) {
-      ensurePlaying(session);
-      session.getState().setParameter(action.parameter, value);
-    } else tuning.choose(action.parameter, value);
-  }
-  return (
-    <ValueRow
-      {...props}
-      current={tuning?.parameters[action.parameter] ?? valueInRun}
-      format={(value) => formatParameterValue(parameter, value)}
-      onChoose={choose}
-    />
-  );
-}
-
-function CutOffRow(props: ControlProps<'cutOff'>) {
-  const { action } = props;
-  const session = useSessionStore();
-  const { of, now } = useSession(({ frame }) => action.range(frame.view), isShallowEqual);
-  function choose(count: number): void {
-    const command = cutOffCommand(action, session.getState().frame.view, count);
-    if (command !== undefined && count !== now) performAndPlay(session, command);
-  }
-  return <ValueRow {...props} current={now} format={(count) => `${count} of ${of}`} onChoose={choose} />;
 }

@@ -117,6 +117,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
   const back = showsAnswer ? { label: 'Back to the question', onPress: () => showAnswer(false) } : moves.back;
   usePanelControls({
     layout: showsRun ? 'run' : step.hidesRun ? 'page' : needsScreen(step) ? 'full' : 'text',
+    hasNoVerdict: true,
     primary: getPrimary(),
     back: isFollowing || showsRun ? undefined : back,
   });

@@ -26,15 +26,15 @@ const MIN_SPOKEN_INTERVAL_MS = 3_000;
 export type CaptionProps = {
   /** An instruction, which takes the narration's place. */
   readonly hint?: string | undefined;
-  /** The stage shows the picture view. */
-  readonly hasPicture?: boolean;
+  /** False if the page has the scenario's “Watch …” hint elsewhere, or lacks the picture that it is about. */
+  readonly showsWatch?: boolean;
   readonly isHidden?: boolean;
   /** No primary button resumes a run that has stopped by itself, so the caption offers that. */
   readonly canResume?: boolean;
 };
 
 /** The run's narration, one sentence at a time. */
-export function Caption({ hint, hasPicture = true, isHidden = false, canResume = false }: CaptionProps) {
+export function Caption({ hint, showsWatch = true, isHidden = false, canResume = false }: CaptionProps) {
   const session = useSessionStore();
   const soleSide = useSession(getSoleSide);
   const latest = useCaptionLine(!isHidden && hint === undefined, soleSide);
@@ -46,8 +46,7 @@ export function Caption({ hint, hasPicture = true, isHidden = false, canResume =
   const hasDesk = useSession((state) => state.hasDesk);
   // A playground's instruction can last, so it gives way to what the user has asked for.
   const showsHint = hint !== undefined && !(hasDesk && latest?.isAnnouncement);
-  // The `watch` hint refers to the picture view, so hide it in the others.
-  const line = isHidden || showsHint || (!hasPicture && latest?.text === watch) ? undefined : latest;
+  const line = isHidden || showsHint || (!showsWatch && latest?.text === watch) ? undefined : latest;
   const { isFollowing } = useFollowing();
   const hasEnded = useSession((state) => !state.playing && state.viewMicros >= state.untilMicros) && !hasDesk;
   const canContinue = useSession(hasStoppedByItself) && !hasDesk && !isFollowing && (canResume || hasEnded);

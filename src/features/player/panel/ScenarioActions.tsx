@@ -5,7 +5,6 @@ import { useIsCodeAllowed } from '../../../state/allowedCodeStore.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { BreakControls, ControlGroup } from '../../desk/Controls.tsx';
 import { type Controls, type DeskButton, toControls } from '../../desk/controls.ts';
-import { usePanelStore } from '../../lessons/sidebarStore.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { isShallowEqual, useSession } from '../../panels/useSession.ts';
 import { RuleNote } from '../overlay/lazyRuleNote.ts';
@@ -38,8 +37,7 @@ export function RecordedRule() {
 export const ScenarioActions = memo(function ScenarioActions({ actions }: Pick<PlayerParts, 'actions'>) {
   const controls = useScenarioControls();
   const runKey = useRunKey();
-  const hasTask = usePanelStore(({ task }) => task !== undefined);
-  if (actions === 'none' || hasTask || controls.buttons.length + controls.sliders.length === 0) return null;
+  if (actions === 'none' || controls.buttons.length + controls.sliders.length === 0) return null;
   if (actions === 'offered') return <OfferedActions key={runKey} buttons={controls.buttons} />;
   return (
     <ControlGroup key={runKey} title={ACTIONS_TITLE} isFoldable={actions === 'folded'}>

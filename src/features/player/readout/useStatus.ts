@@ -11,8 +11,8 @@ import { useSession } from '../../panels/useSession.ts';
 /** A side's status. An alarm changes in the same frame as the picture, whereas the harm rules are throttled. */
 export function useStatus(side: Session): Status {
   const phase = usePositionStore(({ shown }) => shown?.phase);
-  const isStepVariant = usePanelStore((state) => state.isStepVariant);
-  const isUndecided = useSession((state) => isRunUndecided(state, phase, isStepVariant));
+  const task = usePanelStore((state) => state.task);
+  const isUndecided = useSession((state) => isRunUndecided(state, phase, task));
   const opened = useSession((state) => state.opened);
 
   // Render again as soon as the alarm changes.
@@ -32,5 +32,6 @@ export function useStatus(side: Session): Status {
   const [, rerender] = useReducer((count: number) => count + 1, 0);
   const missingRules = status.kind === 'loading' ? harmFinders.get(opened.world) : undefined;
   useEffect(() => missingRules && retryWithBackoff(missingRules.load, () => rerender()), [missingRules]);
-  return status;
+  // A goal is about a harm, which its verdict measures by a rule of its own.
+  return task === 'goal' && status.kind === 'calm' ? { kind: 'unmeasured' } : status;
 }

@@ -6,6 +6,7 @@ import { getQuestionPreset, hasBet, readBet, saveBet } from '../../../state/bets
 import { isRound } from '../../../state/gameRound.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
+import { hasBegun } from '../../../state/runProgress.ts';
 import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/sidebarStore.ts';
 import { useIsPlainWall } from '../../lessons/wallContext.ts';
@@ -64,6 +65,7 @@ export function RunPanel(props: RunPanelProps) {
   const opened = useSession((state) => state.opened);
   const scenario = useSession((state) => state.scenario);
   const hasPicture = useSession((state) => getShownView(state) === 'picture');
+  const hasStarted = useSession(hasBegun);
   const isGame = isRound(opened);
   const isVote = useIsVoteRun();
   const change = useIsSharedRun() ? 'This run was changed' : 'You changed this run';
@@ -172,8 +174,10 @@ export function RunPanel(props: RunPanelProps) {
           <>
             <h2 className={styles.question}>{isBetValid ? opened.question : title}</h2>
             {isBetValid && live?.role === 'presenter' && <live.Bets answers={opened.answers ?? []} />}
-            {/* Elsewhere, the status line has the hint. */}
-            {isPlainWall && hasPicture && !isGame && scenario.watch && <p className={styles.prose}>{scenario.watch}</p>}
+            {/* During a bet, the status line has the hint. */}
+            {(isPlainWall || (hasStarted && !hasBet(opened, scenario))) && hasPicture && !isGame && scenario.watch && (
+              <p className={styles.prose}>{scenario.watch}</p>
+            )}
             {!isBetValid && reading && <div className={styles.prose}>{reading}</div>}
             {chosen && !isGame && (
               <p className={styles.ownBet}>

@@ -3,9 +3,9 @@ import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
 import { describeUnusedSettings } from '../../../simulation/scenarios/unusedSettings.ts';
 import { CloseIcon } from '../../../ui/index.ts';
 import { useIsPlainWall } from '../../lessons/wallContext.ts';
+import { useOtherRunItems } from '../../panels/editItems.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import styles from './Notice.module.css';
-import { useOtherRunItems } from './useOtherRunItems.ts';
 
 export type NoticeProps = {
   readonly link?: OpenedLink | undefined;

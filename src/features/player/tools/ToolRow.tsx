@@ -51,11 +51,7 @@ export const ToolRow = memo(function ToolRow({ toolRow, tools, hasCaption, hasMe
             Back to the picture
           </Button>
         )}
-        <Caption
-          hint={getHint()}
-          hasPicture={hasPicture}
-          isHidden={!hasCaption || (isPhone && view.current === 'result')}
-        />
+        <Caption hint={getHint()} showsWatch={false} isHidden={!hasCaption || (isPhone && view.current === 'result')} />
         {canRemark && hasPicture && hasMenus && !isPhone && !isEditingRemark && <AddRemarkButton />}
       </div>
       {presenter && toolRow === 'shown' && <presenter.RecentActions />}

@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { SessionState } from '../../../playback/types.ts';
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { hasBegun } from '../../../state/runProgress.ts';
 import { useMediaQuery } from '../../../ui/index.ts';
 import { withArticle } from '../../../utils/text.ts';
 import { useTool } from '../../panels/toolStore.ts';
@@ -41,8 +42,12 @@ export function useToolInstruction(): string | undefined {
       unsubscribe();
     };
   }, [session, pickCount]);
-  const isUntouched = useSession(({ hasDesk, scenario }) => hasDesk && scenario.script.length === 0);
-  const instruction = `${useClickVerb()} ${useSession(nameMainProcess)} ${PURPOSES[useTool()]}.`;
+  const tool = useTool();
+  // A scenario's captions tell its story, so there the instruction lasts only until the start.
+  const isUntouched = useSession((state) =>
+    state.hasDesk ? state.scenario.script.length === 0 : tool !== 'inspect' && !hasBegun(state),
+  );
+  const instruction = `${useClickVerb()} ${useSession(nameMainProcess)} ${PURPOSES[tool]}.`;
   return isUntouched || pickCount > 0 ? instruction : undefined;
 }
 

@@ -9,12 +9,10 @@ import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
 import { mockStageSize } from '../Stage/support.ts';
 import { createTestSession, preset, renderWithSession } from '../testSession.tsx';
 
-const INSETS = { top: 52, bottom: 48 };
-
 function renderStates(id: string, atMs: number, changes: Partial<Scenario> = {}, canSeek = true) {
   const session = createTestSession(id, changes);
   session.getState().seek(atMs * 1_000);
-  renderWithSession(session, <States insets={INSETS} canSeek={canSeek} />);
+  renderWithSession(session, <States canSeek={canSeek} />);
   return session;
 }
 

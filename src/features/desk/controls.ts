@@ -21,7 +21,8 @@ export const getButtons = (desk: Desk, world: World): readonly DeskButton[] =>
 
 /** The range grows to include the value. Undefined if the slider is hidden. */
 export function readSlider(slider: DeskSlider, world: World, view: WorldView): SliderState | undefined {
-  const state = slider.parameter === undefined || isUsed(world, view, slider.parameter) ? slider.read(view) : undefined;
+  const isShown = slider.isShownIfUnused || slider.parameter === undefined || isUsed(world, view, slider.parameter);
+  const state = isShown ? slider.read(view) : undefined;
   return state && { ...state, min: Math.min(state.min, state.value), max: Math.max(state.max, state.value) };
 }
 
@@ -38,10 +39,11 @@ function toSlider(world: World, action: StageAction): DeskSlider | undefined {
   if (parameter?.kind !== 'number') return undefined;
   const { id, label, max } = action;
   const { name, min, step, scale, words } = parameter;
-  return parameterSlider(
+  const slider = parameterSlider(
     { id, label, parameter: name, format: (value) => words?.[value] ?? formatParameterValue(parameter, value) },
     max === undefined ? { min, step, scale, max: getSliderMax(parameter) } : { min, step, max },
   );
+  return { ...slider, isShownIfUnused: true };
 }
 
 export function pressButton(session: Session, button: DeskButton): void {

@@ -199,12 +199,11 @@ describe('toControls', () => {
       expect(session.getState().playing, label).toBe(hasTarget);
     } else {
       const range = readSlider(sliders[0]!, world, frame.view);
-      expect.soft(range, label).toBeDefined();
-      if (!range) return;
+      expect(range, label).toBeDefined();
       const value = range!.value === range!.min ? range!.min + range!.step : range!.min;
       moveSlider(session, sliders[0]!, value, false);
       performAsReleased(reference, action, value);
-      expect.soft(session.getState().playing, label).toBe(true);
+      expect(session.getState().playing, label).toBe(true);
     }
     expect(getOutcome(session), label).toEqual(getOutcome(reference));
   }

@@ -3,7 +3,7 @@ import { isSandbox } from '../../../simulation/scenarios/sandbox.ts';
 import { toSandboxLink } from '../../../state/links.ts';
 import { openPlaygroundTab } from '../../../state/playgroundTabs.ts';
 import { useIsPhone } from '../../../ui/index.ts';
-import { getForWorld, inWorldOrder } from '../../../worlds/registry/ids.ts';
+import { findForWorld, inWorldOrder } from '../../../worlds/registry/ids.ts';
 import { SANDBOXES } from '../../../worlds/registry/sandboxes.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { ScenarioMenuButton, useRunTitle } from './ScenarioMenu.tsx';
@@ -11,7 +11,7 @@ import styles from './TopBar.module.css';
 
 type TabsProps = { readonly theme: string | undefined };
 
-const useWorldTab = () => useSession(({ world }) => getForWorld(SANDBOXES, world.id));
+const useWorldTab = () => useSession(({ world }) => findForWorld(SANDBOXES, world.id));
 
 /** A link to each world's playground. */
 export function WorldTabs({ theme }: TabsProps) {
@@ -28,7 +28,7 @@ export function WorldTabs({ theme }: TabsProps) {
         <a
           key={preset}
           href={toSandboxLink(preset, theme)}
-          aria-current={preset === current.preset ? currentKind : undefined}
+          aria-current={preset === current?.preset ? currentKind : undefined}
           onClick={(event) => open(event, preset)}
         >
           {name}
@@ -43,7 +43,7 @@ export function TitleMenu({ theme }: TabsProps) {
   const opened = useSession((state) => state.opened);
   const showsRunTitle = useIsPhone() && !isSandbox(opened);
   const runTitle = useRunTitle();
-  const worldName = useWorldTab().name;
+  const worldName = useWorldTab()?.name ?? runTitle;
   const tabs = inWorldOrder(SANDBOXES).map(({ preset, name }) => ({
     id: preset,
     label: name,

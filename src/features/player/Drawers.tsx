@@ -20,8 +20,12 @@ const scrollPositions = new WeakMap<Session, { readonly [drawer in DrawerId]?: n
 /** Returns the focus to the *Details* button, or on a phone to the menu that has it. */
 function close(): void {
   document.querySelector<HTMLElement>('button[data-opens-details], [data-opens-details] > button')?.focus();
-  releasePointerFocus();
   openDrawer(undefined);
+}
+
+function closeOnClick(): void {
+  close();
+  releasePointerFocus();
 }
 
 function closeOnEscape(event: KeyboardEvent): void {
@@ -90,7 +94,7 @@ export default function Drawers({ opened, isHidden }: { readonly opened: OpenDra
           current={current.id}
           onSelect={(drawer) => openDrawer({ drawer })}
         />
-        <IconButton label="Close the details" size="small" icon={<CloseIcon />} onClick={close} />
+        <IconButton label="Close the details" size="small" icon={<CloseIcon />} onClick={closeOnClick} />
       </div>
       <div
         key={current.id}

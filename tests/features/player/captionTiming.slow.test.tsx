@@ -50,7 +50,7 @@ function startPlaying(changes: Partial<Scenario> = {}) {
     parameters: { ...parameters, failureProbability: 0 },
     ...changes,
   });
-  renderWithSession(session, <Caption />);
+  renderWithSession(session, <Caption canResume />);
   act(() => session.getState().play());
   const advance = (ms: number) =>
     act(() => {

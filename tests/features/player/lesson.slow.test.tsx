@@ -420,7 +420,7 @@ describe('the ladder', () => {
     // Job 5 can never succeed.
     expect(row.children[3]).toHaveTextContent('1');
     await userEvent.click(within(row.closest('tbody')!).getByRole('button', { name: 'Open' }));
-    await screen.findByRole('button', { name: /: your rule/ });
+    await screen.findByRole('heading', { level: 1, name: /: your rule/ });
   });
 
   it('gives way to a rung’s run on a phone, until the user returns', async () => {

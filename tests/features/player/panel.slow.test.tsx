@@ -212,11 +212,11 @@ describe('the verdict', () => {
     await heading('At-most-once delivery');
     const lost = getMetric('lost');
     const result = new RegExp(`^${lost}\\sjobs lost`);
-    expect(getPanel()).toHaveTextContent(result);
+    expect(panel().getByText(result)).toBeVisible();
     openAtEnd('naive');
     await heading('At-most-once delivery');
     expect(getMetric('lost')).toBeGreaterThan(Number(lost));
-    expect(getPanel()).toHaveTextContent(result);
+    expect(panel().getByText(result)).toBeVisible();
   });
 
   it.each([
@@ -513,7 +513,7 @@ describe('on a phone', () => {
     expect(queryTimeline()).toBeNull();
     await betAndRun(false);
     expect(queryTimeline()).not.toBeNull();
-    expect(panel().queryByRole('heading', { level: 2 })).toBeNull();
+    expect(panel().getByRole('heading', { level: 2 })).toHaveTextContent('What you can do');
     within(screen.getByRole('region', { name: 'Transport' })).getByRole('button', { name: /^Pause/ });
     await playToEnd();
     await heading('At-most-once delivery');

@@ -1,11 +1,10 @@
 import { linkToLesson } from '../../../src/simulation/scenarios/customLesson.ts';
-import { button, expect, LAPTOP, menuItem, PHONE, panel, primaryButton, test } from '../../support/journey.ts';
+import { button, chooseFromMenu, openDetails, expect, LAPTOP, menuItem, PHONE, panel, primaryButton, test } from '../../support/journey.ts';
 
 test('several runs become a custom lesson, whose link opens on a phone', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.getByRole('heading', { level: 1 }).getByRole('button').click();
-  await menuItem(page, /^Lesson editor/).click();
+  await chooseFromMenu(page, /^Lesson editor/);
   await page.getByRole('button', { name: 'Add this run' }).click();
   await page.getByLabel('What you say before the run').fill('First, look who leads.');
   await page.getByLabel('From a workshop').selectOption('01-work-queues/naive');
@@ -19,7 +18,7 @@ test('several runs become a custom lesson, whose link opens on a phone', async (
   await panel(page).getByRole('heading', { name: 'Where is wedding-1.jpg?' }).waitFor();
   await page.reload();
   await panel(page).getByRole('heading', { name: 'Where is wedding-1.jpg?' }).waitFor();
-  await button(page, 'Lesson editor').click();
+  await openDetails(page, 'Lesson editor');
   await page.locator('[aria-current=step]').filter({ hasText: 'from Workshop 1' }).waitFor();
   await page.getByRole('button', { name: 'Copy the lesson’s link' }).click();
   await page.getByText('Link copied.').waitFor();

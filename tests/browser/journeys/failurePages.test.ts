@@ -18,7 +18,7 @@ const getTitle = (page: Page, name: string) => page.getByRole('heading', { level
 test('an answer leads to the failure’s page, and Back returns to the same moment of the run', async ({ open }) => {
   const { page } = await open('#/play?s=rebalance-loop&t=40000', LAPTOP);
   await waitForPlayground(page);
-  await panel(page).getByRole('button', { name: 'Why?' }).click();
+  await page.getByRole('region', { name: 'How it is doing' }).getByRole('button', { name: 'Why?' }).click();
   await panel(page).getByRole('link', { name: 'Max poll interval exceeded' }).click();
   await getTitle(page, 'Max poll interval exceeded').waitFor();
   expect(await page.title()).toBe('Max poll interval exceeded · Lockstep');

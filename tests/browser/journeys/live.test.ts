@@ -8,6 +8,7 @@ import {
   expect,
   getPositionMicros,
   pause,
+  pickTool,
   play,
   primaryButton,
   scrubTo,
@@ -118,6 +119,7 @@ test('a participant plays independently, then follows the presenter again', asyn
   await expectSameRun(presenter, [phone]);
 
   await phone.getByRole('button', { name: 'On my own' }).click();
+  await play(phone);
   await action(phone, 'Kill a worker').click();
   await expect.poll(() => getPositionMicros(phone)).toBeGreaterThan(300_000);
   expect(await getPositionMicros(presenter)).toBe(0);
@@ -175,8 +177,8 @@ test('participants may inject faults, and the presenter shows who did', async ({
   await play(presenter);
   await second.locator('[data-verdict]').waitFor({ state: 'detached' });
   await expect.poll(() => getRunFingerprint(second)).toBeUndefined();
+  await pickTool(second, 'Freeze');
   await second.locator('[data-address="server-2"]').click();
-  await second.getByRole('menuitem', { name: 'Freeze' }).click();
   await actionFeed.getByText(/ froze server 2\.$/).waitFor();
   await pause(presenter);
   await expectSameRun(presenter, phones);

@@ -96,7 +96,8 @@ test('phones follow the wall out of a workshop and into a playground, and break 
 
   await button(wall, 'Start again').click();
   await expect.poll(() => getValue(latecomer, 'Message loss')).toBe('0%');
-  await wall.getByRole('link', { name: 'Work queues' }).click();
+  await button(wall, 'Playgrounds').click();
+  await wall.getByRole('menuitemradio', { name: 'Work queues' }).click();
   await slider(latecomer, 'Failure rate').waitFor();
   await expectFollowing(wall, [phone, latecomer]);
   expect(await phone.locator('[data-notice]').count()).toBe(0);

@@ -28,7 +28,7 @@ test('the URL includes a recent action while the run plays', async ({ open }) =>
   await freezeClock(page);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page.clock.runFor(2_000);
-  await page.locator('[data-address="worker-2"]').click();
+  await page.locator('[data-address="worker-2"]').click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Kill/ }).click();
   await page.clock.runFor(1_000);
   const href = page.url();
@@ -53,7 +53,7 @@ test('a reload, Back and a draft restore the playback position', async ({ open }
   await ready(page);
   expect(await scrubBar(page).inputValue()).toBe('4000000');
 
-  await page.locator('[data-address="worker-2"]').click();
+  await page.locator('[data-address="worker-2"]').click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Kill/ }).click();
   await seekTo(page, 6_000);
   await button(page, 'Lockstep').click();

@@ -3,6 +3,7 @@ import {
   button,
   expect,
   menuItem,
+  openDetails,
   PHONE,
   PROJECTOR,
   primaryButton,
@@ -58,7 +59,7 @@ test('the notes follow and control the projected page, across reloads of either'
 
   // While a drawer covers the guide, the remote first uncovers it.
   await showTools(page);
-  await button(page, 'Events').click();
+  await openDetails(page, 'Events');
   await button(notes, 'Back to the guide').click();
   await waitForWallStep(page, 'Observe · 4');
   await nextStep(notes).click();

@@ -13,6 +13,7 @@ import {
   test as journey,
   LAPTOP,
   newDevice,
+  openDetails,
   waitForPlayground,
   waitUntilPlayable,
 } from '../../support/journey.ts';
@@ -121,7 +122,7 @@ test('a lesson runs a TypeScript rule, and “Why?” answers', async ({ disk })
   await waitUntilPlayable(other);
   await button(other, 'Why\\?').click();
   await other.getByText('nobody tries again').first().waitFor();
-  await button(other, 'Charts').click();
+  await openDetails(other, 'Charts');
   await other.getByText('How many jobs are in the queue?').waitFor();
   await other.close();
 });

@@ -83,5 +83,5 @@ test('a verdict on the wall has large type and six controls, and Tools brings ba
   expect(await findAccessibilityViolations(page)).toEqual([]);
 
   await showTools(page);
-  for (const name of ['Share', 'Events', 'Play', 'Try it yourself']) await button(page, name).waitFor();
+  for (const name of ['Share', 'Details', 'Play', 'Try it yourself']) await button(page, name).waitFor();
 });

@@ -177,10 +177,10 @@ export function RecentActions() {
   const { areActionsAllowed, recentActions } = useStore(useClient().store);
   const session = useSessionStore();
   const isBreakable = useSession(() => acceptsParticipantActions(session));
-  if (!(areActionsAllowed && isBreakable) && recentActions.length === 0) return null;
+  if (!areActionsAllowed && recentActions.length === 0) return null;
   return (
     <section className={styles.recentActions} aria-label="What people do">
-      {recentActions.length === 0 && <p>Everyone may break it.</p>}
+      {isBreakable && recentActions.length === 0 && <p>Everyone may break it.</p>}
       {recentActions.map((action, index) => (
         <p key={recentActions.length - index + action}>{action}</p>
       ))}

@@ -31,11 +31,11 @@ test('an election in the middle of a lesson hides nothing, and the lesson goes o
     { width: 1366, height: 650 },
   ]) {
     await presenter.setViewportSize(size);
-    const getGapBelowLogs = async () => {
-      const logs = (await presenter.getByText('Filled: committed.').first().boundingBox())!;
-      return (await voteCard(presenter).boundingBox())!.y - logs.y - logs.height;
+    const getGapBelowLegend = async () => {
+      const legend = (await presenter.getByText('election timeout', { exact: true }).first().boundingBox())!;
+      return (await voteCard(presenter).boundingBox())!.y - legend.y - legend.height;
     };
-    await expect.poll(getGapBelowLogs).toBeGreaterThanOrEqual(0);
+    await expect.poll(getGapBelowLegend).toBeGreaterThanOrEqual(0);
   }
 
   await notes.getByRole('button', { name: 'Back to the step' }).click();

@@ -83,7 +83,8 @@ const byPhase: Restriction = ({ actions }, { mode, phase, isChoice }) => ({
 const byLesson: Restriction = ({ tools, actions }, { step, mode, role, hasRule }) => {
   if (step === undefined) return {};
   if (mode === 'playground' || mode === 'onCall') return { title: 'lesson' };
-  if (step === 'decided' || role === 'facilitator') return { title: 'lesson', tools: fold(tools) };
+  const isUnlocked = role === 'facilitator' || role === 'follower';
+  if (step === 'decided' || isUnlocked) return { title: 'lesson', tools: fold(tools) };
   const offered = actions === 'all' ? 'offered' : 'none';
   return { title: 'lesson', tools: 'none', actions: hasRule ? actions : offered };
 };
@@ -127,8 +128,7 @@ const byPhoneHeight: Restriction = ({ time, actions }, { screen, role, mode, has
   const withoutTimeline = time === 'full' ? 'none' : time;
   if (hasText) {
     const text: Changes = { ...NO_READOUT, time: withoutTimeline, actions: 'none' };
-    // The following bar, a goal's controls and a comparison's tabs each need the tool row's height.
-    if (time === 'following' && mode !== 'playground') return { ...text, toolRow: 'none', hasCaption: false };
+    // A goal's controls and a comparison's tabs each need the tool row's height.
     if (mode === 'goal' || mode === 'comparison') return { ...text, toolRow: 'onDemand', hasCaption: false };
     return text;
   }

@@ -1,5 +1,16 @@
 import { linkToLesson } from '../../../src/simulation/scenarios/customLesson.ts';
-import { button, chooseFromMenu, openDetails, expect, LAPTOP, menuItem, PHONE, panel, primaryButton, test } from '../../support/journey.ts';
+import {
+  button,
+  chooseFromMenu,
+  expect,
+  LAPTOP,
+  menuItem,
+  openDetails,
+  PHONE,
+  panel,
+  primaryButton,
+  test,
+} from '../../support/journey.ts';
 
 test('several runs become a custom lesson, whose link opens on a phone', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);

@@ -42,6 +42,10 @@ test('a choice has no status line, whose Why? would name the right option', () =
   expect(parts).toMatchObject({ hasStatus: false, actions: 'none' });
 });
 
+test('a follower who may break a lesson’s run has the tools and the actions before its verdict', () => {
+  expect(getParts({ step: 'undecided', role: 'follower' })).toMatchObject({ tools: 'folded', actions: 'all' });
+});
+
 test('an on-call round gets its status line with its verdict', () => {
   expect(getParts({ mode: 'onCall', phase: 'verdict' }).hasStatus).toBe(true);
 });

@@ -139,6 +139,7 @@ function GuideButtons({
           kind="quiet"
           className={styles.toggle}
           aria-expanded={details.isOpen}
+          data-more-toggle
           onClick={() => usePanelDetails.setState({ isOpen: !details.isOpen })}
         >
           {details.isOpen ? 'Less' : 'More'}

@@ -14,15 +14,14 @@ import { findDeskGesture, type Gesture, getProcessCommands } from './deskGesture
 /** Network commands that the stage offers through its menus and slider. */
 const NETWORK_COMMANDS: readonly string[] = ['partition', 'heal', 'cut', 'mend', 'drop', 'delay'];
 
-/**
- * Whether participants may act on the run now. They may not in the past (an action would discard later ones), with a
- * recorded rule (its decisions would no longer apply), in a comparison or in a game.
- */
+/** Participants may not act with a recorded rule (its decisions would no longer apply), in a comparison or in a game. */
+export const isBreakableRun = ({ opened, scenario }: SessionState): boolean =>
+  scenario.rule === undefined && scenario.compare === undefined && !isRound(opened);
+
+/** Whether participants may act on the run now. They may not in the past, where an action would discard later ones. */
 export function acceptsParticipantActions(session: Session): boolean {
-  const { opened, scenario, viewMicros, frontierMicros } = session.getState();
-  return (
-    viewMicros >= frontierMicros && scenario.rule === undefined && scenario.compare === undefined && !isRound(opened)
-  );
+  const state = session.getState();
+  return state.viewMicros >= state.frontierMicros && isBreakableRun(state);
 }
 
 /** Text fields may only hold values that the UI offers: free text would be projected and end up in links. */

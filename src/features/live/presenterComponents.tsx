@@ -21,7 +21,7 @@ import { QrCode } from '../../ui/QrCode.tsx';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { countBets } from '../presenter/scores.ts';
 import styles from './Live.module.css';
-import { acceptsParticipantActions } from './participantActions.ts';
+import { acceptsParticipantActions, isBreakableRun } from './participantActions.ts';
 import type { PresenterClient } from './presenterClient.ts';
 import { getQuestionKey } from './questionKey.ts';
 import { RecordControls } from './recordComponents.tsx';
@@ -176,11 +176,12 @@ export function Bets({ answers }: { readonly answers: readonly AnswerOption[] })
 export function RecentActions() {
   const { areActionsAllowed, recentActions } = useStore(useClient().store);
   const session = useSessionStore();
-  const isBreakable = useSession(() => acceptsParticipantActions(session));
-  if (!areActionsAllowed && recentActions.length === 0) return null;
+  const isBreakable = useSession(isBreakableRun);
+  const acceptsActions = useSession(() => acceptsParticipantActions(session));
+  if (!(areActionsAllowed && isBreakable) && recentActions.length === 0) return null;
   return (
     <section className={styles.recentActions} aria-label="What people do">
-      {isBreakable && recentActions.length === 0 && <p>Everyone may break it.</p>}
+      {acceptsActions && recentActions.length === 0 && <p>Everyone may break it.</p>}
       {recentActions.map((action, index) => (
         <p key={recentActions.length - index + action}>{action}</p>
       ))}

@@ -258,6 +258,17 @@ describe('the undo history', () => {
   });
 });
 
+it('saves no position while a run seeks to its opening moment, so that a lesson still sees a first visit', () => {
+  const session = createTestSession('naive');
+  const scenario = { ...session.getState().scenario, opensAtMs: 600 };
+  session.setState({ scenario, opened: scenario, pendingSeekMicros: 600_000 });
+  const entry = getHistoryEntryId();
+  stop = startUrlSync(session, () => ({ entry, displayOptions: {}, lesson: undefined }));
+  session.setState({ viewMicros: 600_000, pendingSeekMicros: undefined });
+  vi.advanceTimersByTime(500);
+  expect(getSavedViewMs()).toBeUndefined();
+});
+
 it('saves a seek that happened before URL sync started', () => {
   const session = createTestSession('naive');
   session.getState().seek(2_000_000);

@@ -57,11 +57,11 @@ test('the page plays the latest log in a folder, then each new one, and asks abo
   watch: { command, folder, page, said },
 }) => {
   await button(page, 'Pause').waitFor();
-  await button(page, 'Naive.jsonl').waitFor();
+  await button(page, 'Scenario: Naive.jsonl').waitFor();
 
   writeFileSync(join(folder, 'notes.txt'), 'Buy milk.');
   writeFileSync(join(folder, 'Better.jsonl'), createLog(7));
-  await button(page, 'Better.jsonl').waitFor();
+  await button(page, 'Scenario: Better.jsonl').waitFor();
   await page.getByText(/of 7 done/).waitFor();
   expect(said()).toContain('Better.jsonl: 7 jobs and 1 worker in 690 ms. All were done.');
 
@@ -73,7 +73,7 @@ test('the page plays the latest log in a folder, then each new one, and asks abo
   // This log is too large for a link.
   await page.keyboard.press('Escape');
   writeFileSync(join(folder, 'Long.jsonl'), createLog(9_000));
-  await button(page, 'Long.jsonl').waitFor();
+  await button(page, 'Scenario: Long.jsonl').waitFor();
 
   rmSync(folder, { recursive: true });
   await expect.poll(said).toContain('is gone');

@@ -47,7 +47,6 @@ const SCENARIO_TAPS = [
 const PLAYGROUND_TAPS = [
   { label: 'Kill', name: 'Kill' },
   { label: 'a node', selector: '[data-address="worker-3"], [data-address="server-3"]' },
-  { label: 'slider', selector: '[data-controls] [type="range"]' },
   { label: 'Fix it', name: 'Fix it' },
   { label: 'a fix', selector: '[role="switch"]' },
   { label: 'tools', name: 'What a click does', opens: true },

@@ -2,6 +2,7 @@ import type { Address, ProcessView } from '../../simulation/kernel/types.ts';
 import { getMachineProcess, hasStatechart } from '../../simulation/machines/machineProcess.ts';
 import { withDisplayNames } from '../../simulation/scenarios/names.ts';
 import { useFollowing } from '../../state/liveSession.ts';
+import { useAfterPaint } from '../../ui/afterPaint.ts';
 import { BoltIcon, Button, CloseIcon, IconButton, RestartProcessIcon, useEscape } from '../../ui/index.ts';
 import { sumBy } from '../../utils/math.ts';
 import { capitalize } from '../../utils/text.ts';
@@ -49,15 +50,13 @@ export function Pane({ address }: { readonly address: Address }) {
 }
 
 function Machine({ process }: { readonly process: ProcessView | undefined }) {
+  // The chart replays the run, so the pane appears first.
+  const isPainted = useAfterPaint();
   const machine = getMachineProcess(process)?.machine;
   if (process === undefined) return <p className={styles.note}>It doesn’t exist at this moment.</p>;
   if (machine === undefined || !hasStatechart(machine))
     return <p className={styles.note}>It never changes its state, so there is no state machine to show.</p>;
-  return (
-    <div className={styles.machine}>
-      <StatesColumn />
-    </div>
-  );
+  return <div className={styles.machine}>{isPainted && <StatesColumn />}</div>;
 }
 
 /** A click on a queue opens its list, so the list has the Kill button. */

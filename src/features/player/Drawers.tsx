@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type RefObject, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { Session } from '../../playback/session.ts';
 import { isOwnLessonKey, useLessonPosition } from '../../state/lessonPosition.ts';
+import { useAfterPaint } from '../../ui/afterPaint.ts';
 import { CloseIcon, cx, IconButton, isTyping, isUnhandledEscape, useIsPhone, VisuallyHidden } from '../../ui/index.ts';
 import { TabList } from '../../ui/TabList.tsx';
 import type { DrawerId, OpenDrawer } from '../panels/drawerStore.ts';
@@ -51,9 +52,11 @@ export default function Drawers({ opened, isHidden }: { readonly opened: OpenDra
   const sheet = useRef<HTMLElement>(null);
   const head = useRef<HTMLDivElement>(null);
   const content = useRef<HTMLDivElement>(null);
+  // The tabs answer the tap, and the panels follow.
+  const isPainted = useAfterPaint();
   useLayoutEffect(() => {
-    content.current!.scrollTop = scrollPositions.get(session)?.[current.id] ?? 0;
-  }, [session, current.id]);
+    if (isPainted) content.current!.scrollTop = scrollPositions.get(session)?.[current.id] ?? 0;
+  }, [session, current.id, isPainted]);
   const takesFocus = isPhone || opened.takesFocus;
   useEffect(() => {
     if (takesFocus) head.current!.querySelector<HTMLElement>('[aria-selected="true"]')?.focus({ preventScroll: true });
@@ -114,7 +117,7 @@ export default function Drawers({ opened, isHidden }: { readonly opened: OpenDra
         ) : (
           <SessionContext value={selected}>
             <SideSwitch session={session} value={side} onChange={selectSide} />
-            <Panels drawer={current} requestedPanelId={opened.panel} />
+            {isPainted && <Panels drawer={current} requestedPanelId={opened.panel} />}
           </SessionContext>
         )}
       </div>

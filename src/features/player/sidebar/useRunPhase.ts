@@ -9,6 +9,7 @@ import { useFollowing } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { hasBegun, isAnswerRevealed, isRuleMet, isRuleMissed, type VerdictRule } from '../../../state/runProgress.ts';
 import { differsFromBaseline, isSteppedOn } from '../../../state/scenarioChanges.ts';
+import { afterPaint } from '../../../ui/afterPaint.ts';
 import { findAwaitedAction } from '../../panels/actions.ts';
 import { playToVerdict } from '../../panels/playToVerdict.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
@@ -78,16 +79,26 @@ export function useRunPhase(firstPhase: 'read' | 'bet', rule?: VerdictRule): Run
     if (finished !== undefined) return;
     const { opened } = session.getState();
     let isDone = false;
+    let cancelAdvance: (() => void) | undefined;
+    // The picture starts to move first, because a phone has to render its timeline and controls for the next phase.
+    const advance = ({ playing }: SessionState) => {
+      if (playing) cancelAdvance ??= afterPaint(() => send({ type: 'advance' }));
+      else send({ type: 'advance' });
+    };
     const check = (state: SessionState, before = state) => {
       if (isDone || state.opened !== opened || state.pendingSeekMicros !== undefined || !hasBegun(state)) return;
       const decision = rule ? decideByRule(rule, state) : decideByQuestion(state);
-      if (decision === undefined) return hasAdvanced || send({ type: 'advance' });
+      if (decision === undefined) return hasAdvanced || advance(state);
       isDone = true;
       send({ type: 'finish', ...decision, scenario: state.scenario, wasPlaying: before.playing });
       if (state.playing && !isFollowing) session.getState().pause();
     };
     check(session.getState());
-    return session.subscribe(check);
+    const unsubscribe = session.subscribe(check);
+    return () => {
+      unsubscribe();
+      cancelAdvance?.();
+    };
   }, [session, finished, hasAdvanced, isFollowing, rule]);
 
   useEffect(() => {

@@ -126,11 +126,19 @@ describe('the tools', () => {
   it('reset when a run opens, but not when that is undone', () => {
     const { state } = openStage('naive');
     expect(getTool()).toBe('inspect');
-    act(() => state().open({ ...preset('naive'), seed: 999 }));
+    const { question: _, ...withoutQuestion } = preset('naive');
+    act(() => state().open({ ...withoutQuestion, seed: 999 }));
     expect(getTool()).toBe('kill');
     act(() => setTool('slow'));
     act(() => state().undo());
     expect([state().opened.seed, getTool()]).toEqual([preset('naive').seed, 'slow']);
+  });
+
+  it('reset to Inspect if Undo can bring back the bet of a changed run', () => {
+    const { state } = openStage('naive');
+    act(() => setTool('slow'));
+    act(() => state().open({ ...preset('naive'), seed: 999 }));
+    expect(getTool()).toBe('inspect');
   });
 
   it('extend and play a finished run', () => {

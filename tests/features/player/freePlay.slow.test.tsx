@@ -149,16 +149,20 @@ describe('the status line', () => {
     await panel().findByText('Goal met');
   });
 
-  it.each([doEachJobOnce.say, doEachJobOnce.wrong[0]!.say])('waits for the verdict on “%s”', async (option) => {
-    open('lesson=04-consensus&step=idempotency-key');
-    await heading(doEachJobOnce.question);
-    await expectOnlyHint();
-    await press(option);
-    await pressPrimary('Run it');
-    await expectOnlyHint();
-    await skipToResult();
-    await expectStatus(/\.$/);
-  });
+  it.each([doEachJobOnce.say, doEachJobOnce.wrong[0]!.say])(
+    'is left out of a choice, before and after “%s”',
+    async (option) => {
+      open('lesson=04-consensus&step=idempotency-key');
+      await heading(doEachJobOnce.question);
+      expect(getStatus()).toBeNull();
+      await press(option);
+      await pressPrimary('Run it');
+      expect(getStatus()).toBeNull();
+      await skipToResult();
+      await panel().findByText(/The price|Not enough here/);
+      expect(getStatus()).toBeNull();
+    },
+  );
 });
 
 describe('the list of fixes', () => {

@@ -63,7 +63,7 @@ describe('a goal', () => {
     expect(getPanel()).toContainElement(controls);
     within(controls).getByRole('button', { name: /^Kill the leader/ });
     const partition = within(controls).getByRole('group', { name: 'Network partition' });
-    within(partition).getByRole('button', { name: '0 of 5', pressed: true });
+    within(partition).getByRole('button', { name: 'none', pressed: true });
     expect(within(partition).getAllByRole('button')).toHaveLength(5);
     expect(getPanel().querySelector('[data-answers]')).toBeNull();
     expect(document.body).not.toHaveTextContent(/\(changed\)|Not written by|Three servers here/);

@@ -67,7 +67,7 @@ test('on a laptop, K in the States view turns a follower into a candidate and a 
 test('on a phone, a tap on Kill does the same', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', PHONE);
   await waitForPlayground(page);
-  await tapView(page, 'States');
+  await tapView(page, 'State machine');
   await expectElection(page, () => action(page, 'Kill').tap());
 });
 

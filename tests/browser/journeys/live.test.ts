@@ -191,7 +191,7 @@ test('participants may inject faults, and the presenter shows who did', async ({
   await expectSameRun(presenter, phones);
 
   // Participants can't act while the presenter is paused or rewound.
-  await second.locator('[data-address="server-3"]').press('Space');
+  await second.locator('[data-address="server-3"]').press('Enter');
   await second.getByText('The wall stands still.').waitFor();
   await scrubTo(presenter, 100);
   await expect.poll(() => action(first, 'Kill the leader').count()).toBe(0);

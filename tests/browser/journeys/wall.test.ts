@@ -52,7 +52,9 @@ liveTest.for(Object.keys(CORE_IDEAS))('no step or verdict of %s scrolls on the w
     expect(presses, `stuck at “${label}” in ${step}`).toBeLessThan(MAX_PRESSES);
     if (overflowPx > 0) overflows.add(`${step}, at “${label}”: ${overflowPx} px`);
     if (LEAVES_LESSON.test(label)) break;
-    if (label !== 'Pause') await pressIfStill(wall, label);
+    // A game hides the guide and its button, so only the clicker leads on.
+    if (label === '' && (await panel(wall).isHidden())) await wall.keyboard.press('PageDown');
+    else if (label !== 'Pause') await pressIfStill(wall, label);
     if (MAY_REPEAT.test(label)) await wall.waitForTimeout(250);
     else await expect.poll(() => readScreen(wall), { message: `“${label}” in ${step}` }).not.toEqual(screen);
   }

@@ -14,6 +14,7 @@ import {
   LAPTOP,
   newDevice,
   openDetails,
+  primaryButton,
   waitForPlayground,
   waitUntilPlayable,
 } from '../../support/journey.ts';
@@ -103,7 +104,9 @@ test.for(worldIndex.map(({ world, presets }) => [world, presets.find((id) => id 
     const opened = await getPositionMicros(page);
     await button(page, 'Play').click();
     await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(opened);
-    await page.locator('[role="status"] p').first().waitFor();
+    // Some runs have nothing to narrate until the user acts.
+    await primaryButton(page).click();
+    await page.locator('[data-caption] p').waitFor();
     await page.close();
   },
 );

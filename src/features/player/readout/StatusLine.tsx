@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
 import { createIcon } from '../../../ui/createIcon.tsx';
-import { Button, CheckIcon, cx, InfoIcon, VisuallyHidden, WarningIcon } from '../../../ui/index.ts';
+import { Button, CheckIcon, cx, InfoIcon, useIsPhone, VisuallyHidden, WarningIcon } from '../../../ui/index.ts';
 import { askAboutStatus } from '../../desk/askAboutStatus.ts';
 import type { Status } from '../../desk/status.ts';
 import { usePanelStore } from '../../lessons/sidebarStore.ts';
@@ -14,8 +14,8 @@ import { useStatus } from './useStatus.ts';
 
 /** A screen reader hears of a harm once it has lasted this long, and not again when only its amount changes. */
 const ANNOUNCE_DELAY_MS = 600;
-/** Beside the meters, two lines of the large font hold this many characters. */
-const MAX_LARGE_LENGTH = 56;
+/** Beside the meters or on a phone, two lines of the large font hold this many characters. */
+const MAX_LARGE_LENGTH = { laptop: 56, phone: 44 };
 
 const EyeIcon = createIcon(
   <path d="M2 10s3-5.4 8-5.4 8 5.4 8 5.4-3 5.4-8 5.4S2 10 2 10Zm5.8 0a2.2 2.2 0 1 0 4.4 0 2.2 2.2 0 1 0-4.4 0" />,
@@ -51,6 +51,8 @@ export function StatusLine() {
   const hint = useSession((state) => (getShownView(state) === 'picture' ? state.scenario.watch : undefined));
   const { text, icon, tone } = describeStatus(status, isGoalOrChoice ? undefined : hint);
   const sideLabel = useSession(({ scenario, selectedSide }) => scenario.compare?.[selectedSide].label);
+  const isPhone = useIsPhone();
+  const isLong = text.length > MAX_LARGE_LENGTH[isPhone ? 'phone' : 'laptop'];
   const announcement = useAnnouncement(status, text);
 
   const hasHarm = status.kind === 'alarm' || status.kind === 'harm';
@@ -65,7 +67,7 @@ export function StatusLine() {
   return (
     <div className={styles.status} data-tone={tone}>
       {icon}
-      <p className={cx(text.length > MAX_LARGE_LENGTH && styles.long)}>
+      <p className={cx(isLong && styles.long)}>
         {sideLabel && (hasHarm || status.kind === 'calm') && <span className={styles.side}>{sideLabel}: </span>}
         <span data-status={status.kind}>{text}</span>
       </p>

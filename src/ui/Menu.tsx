@@ -110,22 +110,21 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
         item === 'line' ? (
           <hr key={`line-${index}`} className={styles.separator} />
         ) : (
-          // biome-ignore lint/a11y/useAriaPropsSupportedByRole: aria-checked is set only where the role is menuitemradio
-          <button
-            key={item.id}
-            type="button"
-            role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
-            aria-checked={item.checked}
-            aria-labelledby={`${id}-${item.id}`}
-            aria-describedby={(item.disabledReason ?? item.sentence) ? `${id}-${item.id}-about` : undefined}
-            aria-disabled={item.disabledReason !== undefined || undefined}
-            tabIndex={-1}
-            className={cx(styles.item, item.danger && styles.danger)}
-            onClick={() => choose(item)}
-          >
+          <div key={item.id} className={cx(styles.item, item.danger && styles.danger)}>
             <span className={styles.icon}>{item.icon}</span>
             <span className={styles.text}>
-              <span id={`${id}-${item.id}`}>{item.label}</span>
+              {/* biome-ignore lint/a11y/useAriaPropsSupportedByRole: aria-checked is set only where the role is menuitemradio */}
+              <button
+                type="button"
+                role={item.checked === undefined ? 'menuitem' : 'menuitemradio'}
+                aria-checked={item.checked}
+                aria-describedby={(item.disabledReason ?? item.sentence) ? `${id}-${item.id}-about` : undefined}
+                aria-disabled={item.disabledReason !== undefined || undefined}
+                tabIndex={-1}
+                onClick={() => choose(item)}
+              >
+                {item.label}
+              </button>
               {(item.disabledReason ?? item.sentence) && (
                 <span id={`${id}-${item.id}-about`} className={styles.description}>
                   {item.disabledReason ?? item.sentence}
@@ -137,7 +136,7 @@ export function Menu({ label, showLabel, items, anchor, sides, onClose }: MenuPr
                 ●
               </span>
             )}
-          </button>
+          </div>
         ),
       )}
     </div>

@@ -58,7 +58,7 @@ export function Token({
     <button
       ref={element}
       type="button"
-      aria-label={name}
+      aria-label={`${name}. ${initials}`}
       aria-pressed={isSelected}
       title={name}
       className={cx(

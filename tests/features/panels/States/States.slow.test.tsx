@@ -53,12 +53,12 @@ describe('the States view', () => {
 
   it('counts what has happened up to the moment on screen, also after rewinding', async () => {
     const session = renderStates('kill-the-leader-scripted', 1_500);
-    await findButton('Candidate to leader: wins a majority. Taken 2 times');
+    await findButton('Candidate to leader: wins a majority 2×');
     const [first] = getElections(session);
     act(() => session.getState().seek(first!.atMicros));
-    await findButton('Candidate to leader: wins a majority. Taken 1 time');
+    await findButton('Candidate to leader: wins a majority 1×');
     act(() => session.getState().seek(first!.atMicros - 1));
-    await findButton('Candidate to leader: wins a majority. Not taken yet');
+    await screen.findByRole('button', { name: 'Candidate to leader: wins a majority', description: /Not taken yet$/ });
   });
 
   it('forgets the transitions of a future that an action has replaced', async () => {
@@ -98,13 +98,13 @@ describe('the States view', () => {
 
   it('marks the processes on the smaller side of a partition', async () => {
     renderStates('kill-the-leader', 10, { script: [{ atMs: 1, do: 'partition', sides: [['rest'], ['server-2']] }] });
-    await findButton('Server 2: follower, behind a network partition');
-    button('Server 3: follower');
+    await findButton('Server 2: follower, behind a network partition. S2');
+    button('Server 3: follower. S3');
   });
 
   it('follows the leader rather than a coordinator that has stepped down', async () => {
     renderStates('one-way-cut', 14_000);
-    await findButton('Coordinator 1: stepped down');
+    await findButton('Coordinator 1: stepped down. C1');
     button(/^Choose a process.*Coordinator 3 leader$/);
   });
 
@@ -125,7 +125,7 @@ describe('the States view', () => {
 
   it('counts self-transitions, which the trace does not show', async () => {
     renderStates('split-vote', preset('split-vote').untilMs);
-    await findButton(/^Candidate again: times out, tries again\. Taken \d+ times/);
+    await findButton(/^Candidate again: times out, tries again \d+×/);
     expect(screen.queryByRole('group', { name: 'Pre-candidate' })).toBeNull();
   });
 
@@ -135,8 +135,8 @@ describe('the States view', () => {
       { atMs: 1, do: 'crash', target: 'server-2' },
     ];
     renderStates('kill-the-leader', 20, { script });
-    await findButton('Server 1: follower, paused');
-    await userEvent.click(button('Server 2: down'));
+    await findButton('Server 1: follower, paused. S1');
+    await userEvent.click(button('Server 2: down. S2'));
     await details().findByText(/Its memory is gone/);
     expect(screen.queryByText('Term')).toBeNull();
   });
@@ -154,12 +154,12 @@ describe('the States view', () => {
   it('shows the kind of the selected process, unless that has only one state', async () => {
     const session = renderStates('naive', 1_000);
     select(session, 'producer-1');
-    await findButton('Producer 1: producing');
+    await findButton('Producer 1: producing. P1');
     select(session, 'result-store');
     await findButton(/^Worker 1: /);
     expect(screen.queryByRole('button', { name: 'Result store' })).toBeNull();
     await userEvent.click(button('Producer'));
-    await findButton('Producer 1: producing');
+    await findButton('Producer 1: producing. P1');
     expect(button('Producer')).toHaveFocus();
   });
 });

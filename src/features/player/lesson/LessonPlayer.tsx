@@ -60,8 +60,11 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
 
   const enterStep = useEffectEvent((run: Scenario) => {
     const state = session.getState();
-    // After a reload or *Back*, the history entry has the moment at which the user left the run.
-    if (bareLink && !isFollowing && !state.hasDesk && getSavedViewMs() === undefined) {
+    // After a reload or *Back*, the history entry has the moment at which the user left the run. On a slow
+    // device, the opening moment is saved before the steps have loaded, which says nothing about the user.
+    const { opensAtMs = 0 } = state.scenario;
+    const hasMoved = (getSavedViewMs() ?? opensAtMs) !== opensAtMs;
+    if (bareLink && !isFollowing && !state.hasDesk && !hasMoved) {
       const first = getFirstRun(step, run, content.verdicts);
       const { viewMicros, stageView } = first;
       const isOpen = isSameScenario(state.scenario, first.scenario) && !hasBegun(state) && stageView === undefined;

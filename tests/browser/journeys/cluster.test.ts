@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import {
+  button,
   CRASHED_LABEL,
   expect,
   getPositionMicros,
@@ -83,6 +84,7 @@ test('a server’s menu cuts a link in one direction', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=300', PHONE);
   await waitForPlayground(page);
   await node(page, 'server-1').tap();
+  await button(page, 'More faults').tap();
   await menuItem(page, /^Cut the link to/).tap();
   await menuItem(page, /^To server 3/).tap();
   await menuItem(page, /^Only from server 1 to server 3/).tap();

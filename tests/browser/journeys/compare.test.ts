@@ -10,6 +10,7 @@ import {
   getStageRegion,
   LAPTOP,
   node,
+  openDetails,
   PHONE,
   panel,
   play,
@@ -68,15 +69,15 @@ test('the drawers say which side they show, and switch to the other', async ({ o
   const { page } = await open('#/play?s=one-slow-worker&t=20000', LAPTOP);
   await waitForPlayground(page);
   await page.locator('figure').getByText('10 s', { exact: true }).first().waitFor();
-  await page.getByRole('button', { name: 'Guarantees: one is violated' }).click();
+  await openDetails(page, 'Guarantees');
   const drawer = page.getByRole('complementary', { name: 'Guarantees' });
   expect(await drawer.getByRole('radio', { name: 'Round robin' }).isChecked()).toBe(true);
   await drawer.getByText('Violated', { exact: true }).waitFor();
   await drawer.getByText('Least outstanding requests', { exact: true }).click();
   await drawer.getByText('Violated', { exact: true }).waitFor({ state: 'detached' });
   await page.getByRole('tab', { name: 'Least outstanding requests', selected: true }).waitFor();
-  // The rail still reports the other side's violation.
-  await page.getByRole('button', { name: 'Guarantees: one is violated' }).waitFor();
+  // The tab still reports the other side's violation.
+  await page.getByRole('tab', { name: /^Guarantees ?: one is violated/ }).waitFor();
 });
 
 test('a link and an embed keep the side that is shown, and the choice of both', async ({ open }) => {

@@ -44,12 +44,12 @@ for (const [fence, drawer, outcome] of [
     // In the middle of a write. The user's pause switches off the scenario's own, and its resume.
     const { page } = await open(`#/play?s=${scenario}&t=3600`, LAPTOP);
     await waitForPlayground(page);
-    await node(page, 'coordinator-1').click();
+    await node(page, 'coordinator-1').click({ button: 'right' });
     await menuItem(page, /^Freeze/).click();
     await node(page, 'coordinator-1', 'paused').waitFor();
     await scrubTo(page, 13_000);
     expect(await readDrawer(page, drawer)).not.toMatch(outcome);
-    await node(page, 'coordinator-1').click();
+    await node(page, 'coordinator-1').click({ button: 'right' });
     await menuItem(page, /^Resume/).click();
     await scrubTo(page, 15_000);
     expect(await readDrawer(page, drawer)).toMatch(outcome);

@@ -1,22 +1,4 @@
-import {
-  betAndRun,
-  button,
-  CRASHED_LABEL,
-  expect,
-  getPositionMicros,
-  getShareLink,
-  goToStep,
-  LAPTOP,
-  menuItem,
-  node,
-  PHONE,
-  pause,
-  primaryButton,
-  scrubTo,
-  speedUpPlayback,
-  test,
-  waitForPlayground,
-} from '../../support/journey.ts';
+import {betAndRun, button, CRASHED_LABEL, expect, getPositionMicros, getShareLink, goToStep, LAPTOP, menuItem, node, openDetails, PHONE, pause, primaryButton, scrubTo, speedUpPlayback, test, unfoldActions, waitForPlayground} from '../../support/journey.ts';
 
 test('on a phone a user bets, kills the leader, rewinds, and shares the moment', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', PHONE);
@@ -42,6 +24,7 @@ test('on a phone a user bets, kills the leader, rewinds, and shares the moment',
 test('the slider partitions two of five servers, and heals the partition', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
   await waitForPlayground(page);
+  await unfoldActions(page);
   const slider = page.getByRole('slider', { name: /^(Network partition|Partition)/ });
   await slider.fill('2');
   // The leader and its neighbour are on the smaller side.
@@ -56,7 +39,7 @@ test('a user sees a lost job, asks why, and seeks to the time in the answer', as
   const { page } = await open('#/play?s=naive', LAPTOP);
   await waitForPlayground(page);
   await scrubTo(page, 9_000);
-  await button(page, 'Guarantees: one is violated').click();
+  await openDetails(page, 'Guarantees ?: one is violated');
   await page
     .getByRole('complementary')
     .getByRole('button', { name: /^Why is it violated/ })
@@ -75,7 +58,9 @@ test('in a lesson, each step opens its own run, without the changes made to the 
   await waitForPlayground(page);
   const title = () => page.getByRole('heading', { level: 1 }).innerText();
   const first = await title();
-  await node(page, 'server-1', 'leads').click();
+  // A step without a verdict offers faults once its run has begun.
+  await scrubTo(page, 700);
+  await node(page, 'server-1', 'leads').click({ button: 'right' });
   await menuItem(page, /^Kill/).click();
   await expect.poll(title).toBe(`${first} (changed)`);
   await goToStep(page, /Discuss: /);

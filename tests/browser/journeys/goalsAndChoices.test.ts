@@ -93,3 +93,11 @@ test('a press that ends an attempt early shows why the goal is missed', async ({
     .poll(() => result(page).textContent())
     .toContain('The service didn’t recover with six workers or fewer.');
 });
+
+test('a link opens its goal, although the run’s moment was saved before the steps had loaded', async ({ open }) => {
+  const { page } = await open('?elsewhere#/workshops', PHONE);
+  // The scenario opens at 12 s.
+  await page.addInitScript(() => history.replaceState({ viewMs: 12_000 }, ''));
+  await page.goto(new URL('./#/learn/02-sharing-work?step=end-the-storm', page.url()).href);
+  await action(page, '\\+.Worker').waitFor();
+});

@@ -5,6 +5,7 @@ import {
   expect,
   getPositionMicros,
   LAPTOP,
+  menuItem,
   node,
   PHONE,
   PROJECTOR,
@@ -48,25 +49,26 @@ test('on a laptop a user bets, kills the leader, rewinds and shares by keyboard'
   await expect.poll(() => button(page, 'Share').evaluate((one) => one === document.activeElement)).toBe(true);
 });
 
-test('on a phone, Explore takes the focus, and Esc returns it', async ({ open }) => {
+test('on a phone, Details takes the focus, and Esc returns it', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', PHONE);
   await waitForPlayground(page);
-  await button(page, 'Explore').press('Enter');
-  await page.locator('aside:focus').waitFor();
+  await button(page, 'Menu$').press('Enter');
+  await menuItem(page, /^Details/).press('Enter');
+  await page.locator('aside:focus-within').waitFor();
   await page.keyboard.press('Escape');
   await page.getByRole('complementary').waitFor({ state: 'detached' });
-  await button(page, 'Explore').and(page.locator(':focus')).waitFor();
+  await button(page, 'Menu$').and(page.locator(':focus')).waitFor();
 });
 
-test('a drawer opened by keyboard gets the focus, and Esc returns it to the rail', async ({ open }) => {
+test('Details opened by keyboard gets the focus, and Esc returns it to its button', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
   await waitForPlayground(page);
-  await tabTo(page, button(page, 'Events'));
+  await tabTo(page, button(page, 'Details'));
   await page.keyboard.press('Enter');
-  await hasFocus(page, 'What is it doing');
+  await hasFocus(page, 'What if');
   await page.keyboard.press('Escape');
   await page.getByRole('complementary').waitFor({ state: 'detached' });
-  await hasFocus(page, 'Events');
+  await hasFocus(page, 'Details');
 });
 
 test('on a projector, D moves the focus into the panel and back, and Enter leads on without losing it', async ({

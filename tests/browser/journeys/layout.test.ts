@@ -1,28 +1,12 @@
 import type { Page } from 'playwright';
 import { type Box, overlap } from '../../../src/scene/parts/box.ts';
-import {
-  action,
-  button,
-  CRASHED_LABEL,
-  expect,
-  findAccessibilityViolations,
-  getHorizontalOverflow,
-  getStageRegion,
-  LAPTOP,
-  node,
-  PHONE,
-  PHONE_LANDSCAPE,
-  PROJECTOR,
-  panel,
-  pause,
-  primaryButton,
-  scrubTo,
-  test,
-  waitForPlayground,
-} from '../../support/journey.ts';
+import {action, button, CRASHED_LABEL, chooseFromMenu, expect, findAccessibilityViolations, getHorizontalOverflow, getStageRegion, LAPTOP, node, openDetails, PHONE, PHONE_LANDSCAPE, PROJECTOR, panel, pause, play, primaryButton, readDrawer, scrubTo, speedUpPlayback, test, unfoldActions, waitForPlayground, waitUntilPlayable} from '../../support/journey.ts';
 
 /** One scenario of each world. */
 const SCENARIOS = ['kill-the-leader', 'naive', 'kill-the-coordinator'];
+
+/** A phone takes the caption's row from the picture, so it counts towards the stage's share. */
+const TOOL_ROW_PX = 44;
 
 /** The bounding box of everything drawn on the stage, including text. */
 function getDrawnBounds(page: Page): Promise<Box> {
@@ -44,8 +28,8 @@ function getDrawnBounds(page: Page): Promise<Box> {
 for (const [device, theme, options, minCoverage, discPx] of [
   ['a laptop', 'light', LAPTOP, 0.55, 96],
   ['a projector', 'projector', PROJECTOR, 0.52, 84],
-  // The picture keeps the size that it has beside the bet and the verdict.
-  ['a phone', 'dark', PHONE, 0.5, 64],
+  // The picture keeps the size that it has beside the bet and the verdict, and has a legend.
+  ['a phone', 'dark', PHONE, 0.5, 62],
   ['a phone on its side', 'light', PHONE_LANDSCAPE, 0.52, 48],
 ] as const) {
   test(`on ${device} the stage covers most of the page, and the scene fills it, in every world`, async ({ open }) => {
@@ -58,7 +42,10 @@ for (const [device, theme, options, minCoverage, discPx] of [
       await page.getByRole('region', { name: 'Transport' }).waitFor();
       const { width, height } = options.viewport;
       const stage = (await getStageRegion(page).boundingBox())!;
-      expect((stage.width * stage.height) / (width * height), scenario).toBeGreaterThanOrEqual(minCoverage);
+      const captionPx = 'hasTouch' in options ? TOOL_ROW_PX : 0;
+      expect
+        .soft((stage.width * (stage.height + captionPx)) / (width * height), scenario)
+        .toBeGreaterThanOrEqual(minCoverage);
       const spans = async () => {
         const drawn = await getDrawnBounds(page);
         return Math.max(drawn.width / stage.width, drawn.height / stage.height);
@@ -99,14 +86,6 @@ for (const [device, viewport] of [
     for (const scenario of SCENARIOS) {
       const { page } = await open(`#/play?s=${scenario}`, { ...PHONE, viewport });
       await waitForPlayground(page);
-      expect(await getClippedActions(page), scenario).toEqual([]);
-      const headline = page.locator('header p');
-      const cut = await headline.evaluate((line) => [
-        line.scrollWidth - line.clientWidth,
-        line.scrollHeight - line.clientHeight,
-      ]);
-      expect(Math.max(...cut), scenario).toBeLessThanOrEqual(0);
-
       for (const answer of await page.locator('[data-answers] button').all()) {
         await answer.click();
         expect((await answer.boundingBox())!.height, scenario).toBeGreaterThanOrEqual(44);
@@ -119,9 +98,16 @@ for (const [device, viewport] of [
       await page.getByRole('region', { name: 'Transport' }).waitFor();
       await page.keyboard.press('Space');
       expect(await getClippedActions(page), scenario).toEqual([]);
+      const readout = page.getByRole('region', { name: 'How it is doing' });
+      await readout.locator('> p').waitFor();
+      const cut = await readout.evaluate((box) => [
+        box.scrollWidth - box.clientWidth,
+        box.scrollHeight - box.clientHeight,
+      ]);
+      expect(Math.max(...cut), scenario).toBeLessThanOrEqual(0);
 
       for (const one of [page.locator('[data-address]').first(), page.locator('[data-address]').last()]) {
-        await one.press('Enter');
+        await one.press('Shift+F10');
         const menu = page.getByRole('menu');
         expect(overlap((await menu.boundingBox())!, (await one.boundingBox())!), scenario).toBe(false);
         await page.keyboard.press('Escape');
@@ -142,13 +128,11 @@ test('on a phone, the action row still fits after a label changes', async ({ ope
   await expect.poll(() => row.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
 });
 
-test('notices, bets, actions and drawers cause no layout shift; only a phone’s stage grows for the run', async ({
-  open,
-}) => {
+test('notices, bets, actions and Details cause no layout shift, nor does the verdict', async ({ open }) => {
   for (const options of [LAPTOP, PHONE]) {
     const { page } = await open('#/play?s=kill-the-leader&e=999', { ...options, serviceWorkers: 'allow' });
     await waitForPlayground(page);
-    let expected = await getStageRegion(page).boundingBox();
+    const expected = await getStageRegion(page).boundingBox();
     const expectNoLayoutShift = async () => expect(await getStageRegion(page).boundingBox()).toEqual(expected);
     // Wait until all lazy chunks have been prefetched.
     await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
@@ -160,19 +144,19 @@ test('notices, bets, actions and drawers cause no layout shift; only a phone’s
     await primaryButton(page).click();
     await page.getByRole('region', { name: 'Transport' }).waitFor();
     await primaryButton(page).getByText('Kill the leader').waitFor();
-    if (options === PHONE) {
-      const grown = (await getStageRegion(page).boundingBox())!;
-      expect(grown.height).toBeGreaterThan(expected!.height);
-      expected = { ...expected!, height: grown.height };
-    }
     await expectNoLayoutShift();
     await action(page, 'Kill the leader').click();
     await pause(page);
     await node(page, 'server-1', CRASHED_LABEL).waitFor();
     await expectNoLayoutShift();
-    if (options === PHONE) await button(page, 'Explore').click();
-    await button(page, 'Guarantees').click();
+    await openDetails(page, 'Guarantees');
     await page.getByRole('complementary', { name: 'Guarantees' }).waitFor();
+    await expectNoLayoutShift();
+    await button(page, 'Close the details').click();
+    await play(page);
+    await speedUpPlayback(page);
+    await button(page, 'Back to the picture').click();
+    await panel(page).locator('[data-verdict]').waitFor();
     await expectNoLayoutShift();
     await page.close();
   }
@@ -185,7 +169,7 @@ test('a whole-run analysis leaves over half of the stage visible, and focus scro
     const { page } = await open('#/play?s=exponential&set=workers:12', options);
     await waitForPlayground(page);
     const { height } = (await getStageRegion(page).boundingBox())!;
-    await button(page, 'Guarantees').click();
+    await openDetails(page, 'Guarantees');
     await button(page, 'Fault sweep').click();
     const answer = page.getByRole('region', { name: 'Fault sweep' });
     await answer.getByText(/^In a red moment/).waitFor();
@@ -203,35 +187,127 @@ test('a whole-run analysis leaves over half of the stage visible, and focus scro
 test('the bottom sheet opens halfway; dragging it opens it fully, then closes it', async ({ open }) => {
   const { page } = await open('#/play?s=naive', PHONE);
   await waitForPlayground(page);
-  const rail = page.getByRole('navigation', { name: 'Drawers' });
+  const tabs = page.getByRole('tablist', { name: 'Details' });
   const dragTo = async (toY: number) => {
-    const { x, y } = (await rail.boundingBox())!;
+    const { x, y } = (await tabs.boundingBox())!;
     await page.mouse.move(x + 200, y + 20);
     await page.mouse.down();
     await page.mouse.move(x + 200, (y + toY) / 2);
     await page.mouse.move(x + 200, toY);
     await page.mouse.up();
   };
-  const top = async () => (await rail.boundingBox())!.y;
-  await button(page, 'Explore').click();
+  const top = async () => (await tabs.boundingBox())!.y;
+  await chooseFromMenu(page, /^Details/);
   await expect.poll(top).toBeLessThan(340);
   expect(await top()).toBeGreaterThan(200);
   await dragTo(60);
   await expect.poll(top).toBeLessThan(60);
   await dragTo(640);
-  await rail.waitFor({ state: 'hidden' });
+  await tabs.waitFor({ state: 'hidden' });
   expect(await page.getByRole('complementary').count()).toBe(0);
 });
 
 test('full screen shows only the stage, the panel, the actions and the timeline', async ({ open }) => {
   const { page } = await open('#/play?s=naive', LAPTOP);
   await waitForPlayground(page);
-  await button(page, 'Full screen').click();
+  await unfoldActions(page);
+  await chooseFromMenu(page, /^Full screen/);
   await page.getByRole('heading', { level: 1 }).waitFor({ state: 'hidden' });
-  expect(await page.getByRole('navigation', { name: 'Drawers' }).isVisible()).toBe(false);
+  expect(await button(page, 'Details').isVisible()).toBe(false);
   expect(await panel(page).isVisible()).toBe(true);
   expect(await action(page, 'Kill').isVisible()).toBe(true);
-  expect(await button(page, 'Play').isVisible()).toBe(true);
+  expect(await button(page, 'Play$').isVisible()).toBe(true);
   await page.keyboard.press('KeyF');
   await page.getByRole('heading', { level: 1 }).waitFor();
+});
+
+test('at 1366 px, each of the four views takes one click, and a scenario’s slider has a track of 140 px', async ({
+  open,
+}) => {
+  const { page } = await open('#/play?s=kill-the-leader&t=700', LAPTOP);
+  await waitForPlayground(page);
+  expect((await panel(page).getByRole('slider').first().boundingBox())!.width).toBeGreaterThanOrEqual(140);
+  for (const [view, region] of [
+    ['Messages', 'Who said what to whom, and when?'],
+    ['State machine', 'State machine'],
+    ['Result', 'Result'],
+    ['Picture', 'Who is doing what?'],
+  ] as const) {
+    await page.getByRole('radiogroup', { name: 'View' }).getByText(view).click();
+    await page.getByRole('region', { name: region, exact: true }).waitFor();
+  }
+});
+
+test.for([
+  ['light', LAPTOP],
+  ['dark', PHONE],
+  ['projector', PROJECTOR],
+] as const)('in the %s theme, the pane, a menu and Details are accessible', async ([theme, device], { open }) => {
+  const { page } = await open(`#/play?s=naive&t=3000&sel=worker-1&theme=${theme}`, {
+    ...device,
+    reducedMotion: 'reduce',
+  });
+  await page
+    .getByRole('complementary', { name: /^State machine/ })
+    .getByRole('group')
+    .first()
+    .waitFor();
+  expect.soft(await findAccessibilityViolations(page), 'the pane').toEqual([]);
+  await button(page, 'Menu$').click();
+  await page.getByRole('menu').waitFor();
+  expect.soft(await findAccessibilityViolations(page), 'the menu').toEqual([]);
+  await page.keyboard.press('Escape');
+  for (const tab of ['What if', 'Guarantees']) {
+    await readDrawer(page, tab);
+    expect.soft(await findAccessibilityViolations(page), tab).toEqual([]);
+  }
+});
+
+/**
+ * The controls that don't respond across 44 px in both directions. Hit testing counts pseudo-elements, and finds
+ * controls that are clipped or covered. The timeline's markers are shortcuts to what its track does.
+ */
+const findSmallTouchAreas = (page: Page): Promise<string[]> =>
+  page
+    .locator('button, a, input')
+    .filter({ visible: true })
+    .evaluateAll((controls) =>
+      controls.flatMap((control) => {
+        const isMarker = (element: Element | null) =>
+          element?.matches(':has(> [aria-label="Moment of the run"]) > button');
+        if (isMarker(control)) return [];
+        const target = control.closest('label') ?? control;
+        target.scrollIntoView({ block: 'center' });
+        const { x, y, width, height } = target.getBoundingClientRect();
+        const countHits = (dx: number, dy: number) =>
+          Array.from({ length: 89 }, (_, px) =>
+            document.elementFromPoint(x + width / 2 + dx * (px - 44), y + height / 2 + dy * (px - 44)),
+          ).filter((hit) => target.contains(hit) || (isMarker(hit) && hit?.parentElement === target.parentElement))
+            .length;
+        const size = [countHits(1, 0), countHits(0, 1)];
+        return Math.min(...size) >= 44
+          ? []
+          : [`${control.ariaLabel || target.textContent || target.parentElement?.textContent}: ${size.join(' × ')}`];
+      }),
+    );
+
+test.for([
+  ['at 360 px', { width: 360, height: 640 }],
+  ['on a phone’s side', PHONE_LANDSCAPE.viewport],
+] as const)('%s, nothing overflows, and every control has a touch area of 44 px', async ([, viewport], { open }) => {
+  for (const link of [
+    'play?s=sandbox-queue&set=failureProbability:1&t=12000',
+    'play?s=kill-the-leader&t=700',
+    'play?s=one-slow-worker&t=2000',
+    'play?s=kill-the-leader&ui=stage',
+    'learn/04-consensus?stage=observe',
+    'learn/04-consensus?step=sandbox',
+  ]) {
+    const { page } = await open(`#/${link}`, { ...PHONE, viewport, reducedMotion: 'reduce' });
+    await waitUntilPlayable(page);
+    await page.waitForLoadState('networkidle');
+    expect.soft(await getHorizontalOverflow(page), link).toBe(0);
+    expect.soft(await findSmallTouchAreas(page), link).toEqual([]);
+    await page.close();
+  }
 });

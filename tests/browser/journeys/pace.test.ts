@@ -8,13 +8,16 @@ test('killing the leader changes the headline and the caption before the next fr
   await waitUntilPlayable(page);
   await button(page, 'Play').click();
   await page
-    .locator('header')
+    .getByRole('region', { name: 'How it is doing' })
     .getByText(/^server\s\d\sleads/)
     .waitFor();
   const after = await action(page, 'Kill the leader').evaluate(async (kill: HTMLElement) => {
     kill.click();
     await new Promise(requestAnimationFrame);
-    return [document.querySelector('header p'), document.querySelector('[role="status"] p')].map((p) => p?.textContent);
+    return [
+      document.querySelector('[aria-label="How it is doing"] > p'),
+      document.querySelector('[role="status"] p'),
+    ].map((p) => p?.textContent);
   });
   expect(after).toEqual([expect.stringMatching(/^no leader/), expect.stringMatching(/Kill the leader|crashes/)]);
 });

@@ -18,7 +18,9 @@ import {
   type OpenPage,
   PHONE,
   PROJECTOR,
+  pickTool,
   scrubTo,
+  tapView,
   test,
   waitForSeek,
 } from '../../support/journey.ts';
@@ -37,7 +39,7 @@ const controls = (page: Page) => page.getByRole('region', { name: 'Controls' });
 const status = (page: Page) => page.locator('[data-status]');
 const slider = (page: Page, name: string) => controls(page).getByRole('slider', { name });
 const fix = (page: Page, name: string) => controls(page).getByRole('switch', { name });
-const tool = (page: Page, name: string) => page.getByRole('radiogroup').getByText(name, { exact: true });
+const readout = (page: Page) => page.getByRole('region', { name: 'How it is doing' });
 const expectPlaying = (page: Page) => button(page, 'Pause').waitFor();
 
 /** The commands in the page's address, as their values without the time: `crash:worker-1`. */
@@ -89,13 +91,13 @@ describe.each(INPUTS)('by $input', ({ input, device, press }) => {
     await node(page, 'worker-1', /Kill$/).waitFor();
     await press(page, 'worker-1');
     await node(page, 'worker-1', /crashed.*Restart$/).waitFor();
-    await tool(page, 'Freeze').click();
+    await pickTool(page, 'Freeze');
     await press(page, 'worker-1');
     await press(page, 'worker-2');
     await node(page, 'worker-2', /Resume$/).waitFor();
-    await tool(page, 'Slow').click();
+    await pickTool(page, 'Slow');
     for (let count = 0; count < 3; count++) await press(page, 'worker-2');
-    await tool(page, 'Kill').click();
+    await pickTool(page, 'Kill');
     await press(page, 'result-store');
     if (input === 'keyboard') await page.keyboard.press('Escape');
     await expectActions(page, [
@@ -106,7 +108,7 @@ describe.each(INPUTS)('by $input', ({ input, device, press }) => {
       'slow:worker-2:4',
       'slow:worker-2:1',
     ]);
-    await tool(page, 'Inspect').click();
+    await pickTool(page, 'Inspect');
     await press(page, 'worker-3');
     const pane = page.getByRole('complementary', { name: 'State machine of worker 3' });
     await pane.getByRole('group').first().waitFor();
@@ -186,7 +188,7 @@ test('the status line names a harm, Why? asks about it and then resumes, and a s
   await status(page)
     .getByText(/just lost/)
     .waitFor();
-  await controls(page).getByRole('button', { name: 'Why?' }).click();
+  await readout(page).getByRole('button', { name: 'Why?' }).click();
   await page.getByRole('heading', { name: /^Why is job \d+ lost/ }).waitFor();
   await button(page, 'Play').waitFor();
   await page.keyboard.press('Escape');
@@ -202,7 +204,7 @@ test.for([LAPTOP, PHONE])('Try it flips the switch in the running run, and the h
   await status(page)
     .getByText(/duplicate/)
     .waitFor();
-  await button(page, 'Why?').click();
+  await readout(page).getByRole('button', { name: 'Why?' }).click();
   await page.getByRole('heading', { name: 'Switch on “Timeout renewal”' }).waitFor();
   await button(page, 'Try it').first().click();
   await expectPlaying(page);
@@ -212,18 +214,17 @@ test.for([LAPTOP, PHONE])('Try it flips the switch in the running run, and the h
 
 test('on a phone, Messages has a way back to the picture', async ({ open }) => {
   const page = await openPlaying(open, 'sandbox-queue', PHONE);
-  await button(page, 'More').tap();
-  await page.getByRole('menu').getByText('Messages').tap();
+  await tapView(page, 'Messages');
   await button(page, 'Back to the picture').tap();
   await node(page, 'worker-1').waitFor();
-  await page.getByRole('combobox', { name: 'Playground' }).waitFor();
+  await button(page, 'What a click does').waitFor();
   await expectPlaying(page);
 });
 
 test('Result shows what the user did, and leads back to the picture', async ({ open }) => {
   const page = await openPlaying(open, 'sandbox-queue', LAPTOP);
   await button(page, 'Kill a worker').click();
-  await button(page, 'Result').click();
+  await page.getByRole('radiogroup', { name: 'View' }).getByText('Result').click();
   await page
     .getByText(/^You killed worker \d at /)
     .first()
@@ -298,7 +299,8 @@ test('Share opens the same moment with the same desk, paused, and rewinding move
   await status(page)
     .getByText(/still thinks that it leads, but can’t commit/)
     .waitFor();
-  await button(page, 'State machine').click();
+  await pickTool(page, 'Inspect');
+  await node(page, 'server-1').click();
   await button(page, 'Pause').click();
   const link = await getShareLink(page);
 
@@ -307,8 +309,9 @@ test('Share opens the same moment with the same desk, paused, and rewinding move
   await button(other, 'Play').waitFor();
   await other.getByRole('complementary', { name: /^State machine/ }).waitFor();
   expect(await getPositionMicros(other)).toBe(await getPositionMicros(page));
-  expect(await controls(other).getByRole('definition').evaluateAll(toMarkup)).toEqual(
-    await controls(page).getByRole('definition').evaluateAll(toMarkup),
+  await readout(other).getByRole('definition').first().waitFor();
+  expect(await readout(other).getByRole('definition').evaluateAll(toMarkup)).toEqual(
+    await readout(page).getByRole('definition').evaluateAll(toMarkup),
   );
   expect(await status(other).innerText()).toBe(await status(page).innerText());
   expect(await fix(other, 'Pre-vote').isChecked()).toBe(true);
@@ -321,15 +324,13 @@ test('Share opens the same moment with the same desk, paused, and rewinding move
 
 const toMarkup = (elements: readonly Element[]) => elements.map(({ innerHTML }) => innerHTML);
 
-test('reduced motion opens it paused, and a phone then shows the timeline in place of the controls', async ({
-  open,
-}) => {
+test('reduced motion opens it paused, and a phone then shows the timeline above the controls', async ({ open }) => {
   const { page } = await open('#/play?s=sandbox-raft', { ...PHONE, reducedMotion: 'reduce' });
   await expect.poll(() => getPositionMicros(page)).toBe(800_000);
-  expect(await slider(page, 'Message loss').isVisible()).toBe(false);
-  await button(page, 'Play').tap();
-  await slider(page, 'Message loss').waitFor();
-  await page.getByRole('tab', { name: 'Try' }).tap();
+  expect(await slider(page, 'Message loss').isVisible()).toBe(true);
+  await button(page, 'Play$').tap();
+  await page.getByRole('region', { name: 'Transport' }).waitFor({ state: 'detached' });
+  await page.getByRole('tab', { name: 'Dares' }).tap();
   await page.getByText('Kill as many servers as you can').waitFor();
 });
 
@@ -354,7 +355,7 @@ test('Keep playing opens the desk on a verdict’s run, also after a reload, and
 
 test('an embed has the tools, takes taps, and leaves a swipe to the page around it', async ({ open }) => {
   const page = await openPlaying(open, 'sandbox-queue&ui=stage', PHONE);
-  await tool(page, 'Freeze').tap();
+  await pickTool(page, 'Freeze');
   expect(await controls(page).count()).toBe(0);
   expect(await node(page, 'worker-1').evaluate((element) => getComputedStyle(element.parentElement!).touchAction)).toBe(
     'manipulation',
@@ -366,19 +367,22 @@ test('an embed has the tools, takes taps, and leaves a swipe to the page around 
   await node(page, 'worker-1', /Resume$/).waitFor();
 });
 
-/** The elements of the desk that scroll, or whose content is cut off. */
+/** The controls and meters that scroll, or whose content is cut off. */
 const findOverflows = (page: Page) =>
-  controls(page).evaluate((panel) =>
-    [panel, ...panel.querySelectorAll('div, fieldset, section, button, label, dt, p')]
-      .filter((element) => element.clientWidth > 1 && element.checkVisibility())
-      .filter(
-        (element) =>
-          element.scrollWidth > element.clientWidth + 1 ||
-          element.getBoundingClientRect().bottom > innerHeight + 1 ||
-          (getComputedStyle(element).overflowY !== 'visible' && element.scrollHeight > element.clientHeight + 1),
-      )
-      .map((element) => element.textContent),
-  );
+  controls(page)
+    .or(readout(page))
+    .evaluateAll((regions) =>
+      regions
+        .flatMap((region) => [region, ...region.querySelectorAll('div, fieldset, section, button, label, dt, p')])
+        .filter((element) => element.clientWidth > 1 && element.checkVisibility())
+        .filter(
+          (element) =>
+            element.scrollWidth > element.clientWidth + 1 ||
+            element.getBoundingClientRect().bottom > innerHeight + 1 ||
+            (getComputedStyle(element).overflowY !== 'visible' && element.scrollHeight > element.clientHeight + 1),
+        )
+        .map((element) => element.textContent),
+    );
 
 describe.each([
   { name: 'laptop', device: LAPTOP, theme: 'light' },
@@ -388,15 +392,21 @@ describe.each([
   test('every desk fits without scrolling, and is accessible', async ({ open }) => {
     const { page } = await open(`#/play?s=sandbox-raft&theme=${theme}`, device);
     for (const sandbox of inWorldOrder(SANDBOXES)) {
-      if (name === 'phone') await page.getByRole('combobox', { name: 'Playground' }).selectOption(sandbox.preset);
-      else await page.getByRole('navigation', { name: 'Playgrounds' }).getByText(sandbox.name).click();
+      if (name === 'laptop')
+        await page.getByRole('navigation', { name: 'Playgrounds' }).getByText(sandbox.name).click();
+      else {
+        await button(page, 'Playgrounds').click();
+        await page.getByRole('menuitemradio', { name: sandbox.name }).click();
+      }
       await page.getByRole('heading', { name: `Playground: ${sandbox.name}` }).waitFor();
       await expectPlaying(page);
       expect(page.url()).toContain(`theme=${theme}`);
-      for (const tab of name === 'phone' ? ['Break it', 'Fix it', 'Try'] : [undefined]) {
+      for (const tab of name === 'phone' ? ['Break it', 'Fix it', 'Dares'] : [undefined]) {
         if (tab !== undefined) await page.getByRole('tab', { name: tab }).tap();
-        expect(await findOverflows(page), `${sandbox.name} ${tab}`).toEqual([]);
+        expect.soft(await findOverflows(page), `${sandbox.name} ${tab}`).toEqual([]);
       }
+      for (const track of name === 'laptop' ? await controls(page).getByRole('slider').all() : [])
+        expect((await track.boundingBox())!.width, sandbox.name).toBeGreaterThanOrEqual(140);
       expect(await getHorizontalOverflow(page)).toBe(0);
       expect(await findAccessibilityViolations(page), sandbox.name).toEqual([]);
     }

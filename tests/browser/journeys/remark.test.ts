@@ -1,6 +1,7 @@
 import {
   action,
   button,
+  chooseFromMenu,
   expect,
   getPositionMicros,
   getShareLink,
@@ -18,8 +19,7 @@ test('a remark pauses a shared run and highlights its targets; an earlier action
   const { page } = await open('#/play?s=kill-the-leader&t=900', LAPTOP);
   await waitForPlayground(page);
   expect(await button(page, 'Add a remark').count()).toBe(0);
-  await page.getByRole('heading', { level: 1 }).getByRole('button').click();
-  await page.getByRole('menuitem', { name: /^Add a remark/ }).click();
+  await chooseFromMenu(page, /^Add a remark/);
   await page.getByRole('textbox', { name: 'Your remark' }).waitFor();
   await page.keyboard.type('Server 4 waits ');
   await page.locator('[data-address="server-4"]').click();
@@ -42,7 +42,7 @@ test('a remark pauses a shared run and highlights its targets; an earlier action
   await speedUpPlayback(reader);
   await play(reader);
   await waitForRemark();
-  await button(reader, '(Play|Resume)').waitFor();
+  await button(reader, '(Play|Resume)$').waitFor();
 
   // A further action hides the remark, which may no longer be true.
   await action(page, 'Kill the leader').click();

@@ -19,7 +19,7 @@ import { liveTest } from '../../support/liveSession.ts';
 const RECAP = '#/learn/04-consensus?step=recap';
 
 const controls = (page: Page) => page.getByRole('region', { name: 'Controls' });
-const dares = (page: Page) => page.getByRole('list', { name: 'Things to try' }).getByRole('listitem');
+const dares = (page: Page) => page.getByRole('list', { name: 'Dares' }).getByRole('listitem');
 const crashed = (page: Page, server: number) => node(page, `server-${server}`, CRASHED_LABEL);
 
 async function killServer(page: Page, server: number): Promise<void> {

@@ -1,23 +1,5 @@
 import type { Page } from 'playwright';
-import {
-  action,
-  betAndRun,
-  button,
-  expect,
-  getPositionMicros,
-  getShareLink,
-  getSideNumber,
-  LAPTOP,
-  node,
-  PHONE,
-  panel,
-  pause,
-  play,
-  primaryButton,
-  scrubTo,
-  test,
-  waitForPlayground,
-} from '../../support/journey.ts';
+import {action, betAndRun, button, expect, getPositionMicros, getShareLink, getSideNumber, LAPTOP, node, openDetails, PHONE, panel, pause, play, primaryButton, scrubTo, test, waitForPlayground, unfoldActions} from '../../support/journey.ts';
 
 const ROUND_TRIP_MICROS = 200_000;
 
@@ -84,13 +66,14 @@ test('on a laptop a user breaks the dual write, then the outbox, and switches th
   await action(page, 'Kill the web app').click();
   await expectVerdict(['No saved job is left undone']);
 
-  await button(page, 'What if').click();
+  await openDetails(page, 'What if');
   await page.getByRole('combobox', { name: 'Sending the job' }).selectOption({ label: 'Outbox' });
   expect(await page.getByRole('combobox', { name: 'Adding a like' }).count()).toBe(0);
-  await button(page, 'Guide').click();
+  await button(page, 'Close the details').click();
   await expectVerdict([]);
 
   await scrubTo(page, 7_500);
+  await unfoldActions(page);
   await action(page, 'Kill the relay').click();
   await scrubTo(page, 17_000);
   // The user has taken over, so the script no longer restarts the web app.
@@ -98,8 +81,8 @@ test('on a laptop a user breaks the dual write, then the outbox, and switches th
   await action(page, 'Restart').click();
   await expectVerdict(['No duplicate effects']);
 
-  await button(page, 'What if').click();
+  await openDetails(page, 'What if');
   await page.getByRole('switch', { name: 'Inbox' }).click();
-  await button(page, 'Guide').click();
+  await button(page, 'Close the details').click();
   await expectVerdict([]);
 });

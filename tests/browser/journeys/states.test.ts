@@ -60,12 +60,12 @@ async function expectElection(page: Page, kill: () => Promise<void>): Promise<vo
 test('on a laptop, K in the States view turns a follower into a candidate and a leader', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
   await waitForPlayground(page);
-  await clickView(page, 'States');
+  await clickView(page, 'State machine');
   await expectElection(page, () => page.keyboard.press('k'));
 });
 
 test('on a phone, a tap on Kill does the same', async ({ open }) => {
-  const { page } = await open('#/play?s=kill-the-leader', PHONE);
+  const { page } = await open('#/play?s=kill-the-leader&t=700', PHONE);
   await waitForPlayground(page);
   await tapView(page, 'State machine');
   await expectElection(page, () => action(page, 'Kill').tap());
@@ -74,15 +74,15 @@ test('on a phone, a tap on Kill does the same', async ({ open }) => {
 test('the arrows and Space drive the run after a click on the switch, and the switch after Tab', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=600', LAPTOP);
   await waitForPlayground(page);
-  await clickView(page, 'States');
+  await clickView(page, 'State machine');
   await chart(page).waitFor();
   await page.keyboard.press('ArrowRight');
   await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(600_000);
-  expect(await page.getByRole('radio', { name: 'States' }).isChecked()).toBe(true);
+  expect(await page.getByRole('radio', { name: 'State machine' }).isChecked()).toBe(true);
   await page.keyboard.press('Space');
   await button(page, 'Pause').waitFor();
 
-  await button(page, 'Share').focus();
+  await button(page, 'Details').focus();
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('ArrowLeft');
@@ -94,7 +94,7 @@ test('“Show its states” opens the chart of that process, and so do its link,
 }) => {
   const { page } = await open('#/play?s=naive&t=600', LAPTOP);
   await waitForPlayground(page);
-  await node(page, 'producer-1').click();
+  await node(page, 'producer-1').click({ button: 'right' });
   await menuItem(page, /^Show its states/).click();
   await token(page, /^Producer 1:/).waitFor();
   const link = await getShareLink(page);
@@ -114,7 +114,7 @@ test('“Show its states” opens the chart of that process, and so do its link,
 test('a process with a single state offers no chart', async ({ open }) => {
   const { page } = await open('#/play?s=poison&t=15000', LAPTOP);
   await waitForPlayground(page);
-  await node(page, 'dead-letter-queue').press('Enter');
+  await node(page, 'dead-letter-queue').press('Shift+F10');
   await menuItem(page, /^Inspect/).waitFor();
   expect(await menuItem(page, /^Show its states/).count()).toBe(0);
 });
@@ -132,7 +132,7 @@ test.for([
   ['a comparison', '#/play?s=herd&vs=herd-with-jitter&t=500&e=5'],
 ] as const)('%s has no view switch, so a menu offers no states', async ([, link], { open }) => {
   const { page } = await open(link, LAPTOP);
-  await page.locator('[data-address^="server"], [data-address^="worker"]').first().press('Enter');
+  await page.locator('[data-address^="server"], [data-address^="worker"]').first().press('Shift+F10');
   await menuItem(page, /^Inspect/).waitFor();
   expect(await menuItem(page, /^Show its states/).count()).toBe(0);
 });
@@ -140,13 +140,15 @@ test.for([
 test('the bar stays on one line at every width, with touch-sized targets on phones', async ({ open }) => {
   const { page } = await open('#/learn/04-consensus?stage=context&t=600', PHONE);
   const bar = page.locator('header', { has: page.getByRole('button', { name: 'Share' }) });
-  // In a lesson, a phone has this bar while its drawers are open.
-  await button(page, 'Explore').tap();
-  await button(page, 'The stage shows').waitFor();
+  await button(page, 'Steps').waitFor();
   const sizes = [{ width: 320, height: 640 }, PHONE.viewport, PHONE_LANDSCAPE.viewport];
   for (const size of [...sizes, { width: 740, height: 900 }, PROJECTOR.viewport]) {
     await page.setViewportSize(size);
-    const control = sizes.includes(size) ? button(page, 'The stage shows') : bar.getByRole('radiogroup');
+    const control = sizes.includes(size)
+      ? button(page, 'Menu$')
+      : size === PROJECTOR.viewport
+        ? bar.getByRole('radiogroup')
+        : button(page, 'View');
     const box = await control.boundingBox();
     expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(44);
     expect(await bar.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
@@ -165,7 +167,7 @@ liveTest(
     const phone = await room.openParticipant();
     await expectSameRun(presenter, [phone]);
 
-    await node(presenter, 'producer-1').click();
+    await node(presenter, 'producer-1').click({ button: 'right' });
     await menuItem(presenter, /^Show its states/).click();
     await token(phone, /^Producer 1:/).waitFor();
     const late = await room.openParticipant();
@@ -184,7 +186,7 @@ liveTest(
     await getStageRegion(phone).waitFor();
 
     // Opening a run resets a participant's view, although the presenter's view is unchanged.
-    await clickView(presenter, 'States');
+    await clickView(presenter, 'State machine');
     await chart(phone).waitFor();
     await presenter.evaluate(() => location.assign('#/play?s=split-vote&view=states'));
     await expect.poll(() => phone.url()).toContain('split-vote');

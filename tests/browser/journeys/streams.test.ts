@@ -18,7 +18,7 @@ test('on a phone a user kills a consumer, sees the repeats coming, asks why and 
   await action(page, 'Kill a consumer').click();
   await node(page, 'consumer-1', 'crashed').waitFor({ state: 'attached' });
   await scrubTo(page, 4_500);
-  await button(page, '(Play|Resume)').waitFor();
+  await button(page, '(Play|Resume)$').waitFor();
   await page.getByText('You have taken over.').first().waitFor();
   await button(page, 'Close this notice').click();
   await page.getByText('Records 1, 2, 4 and 5 will be processed again: they are not committed.').first().waitFor();

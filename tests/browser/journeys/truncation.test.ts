@@ -7,19 +7,7 @@ import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { isRound } from '../../../src/state/gameRound.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
-import {
-  button,
-  expect,
-  freezeClock,
-  getStageRegion,
-  PHONE,
-  PHONE_LANDSCAPE,
-  PROJECTOR,
-  panel,
-  primaryButton,
-  test,
-  waitForPlayground,
-} from '../../support/journey.ts';
+import {button, expect, freezeClock, getStageRegion, openDetails, PHONE, PHONE_LANDSCAPE, PROJECTOR, panel, primaryButton, test, unfoldActions, waitForPlayground} from '../../support/journey.ts';
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 640 } };
 /** Only the start of each run is searched, to keep the test fast. */
@@ -50,12 +38,12 @@ function getHeadline(scenario: Scenario) {
 function getActionLabels(scenario: Scenario): string {
   const { actions } = getWorld(scenario);
   const chosen = actions.filter(({ id }) => scenario.actions?.includes(id));
-  return chosen.map(({ shortLabel, label }) => shortLabel ?? label).join(' ');
+  return chosen.map(({ label }) => label).join(' ');
 }
 
 async function show(page: Page, { scenario, atMs }: Omit<Shown, 'text'>): Promise<void> {
   await page.goto(new URL(`#/play?s=${scenario.preset}${atMs === undefined ? '' : `&t=${atMs}`}`, page.url()).href);
-  await page.getByRole('heading', { level: 1 }).getByRole('button', { name: scenario.title }).waitFor();
+  await page.getByRole('heading', { level: 1, name: scenario.title }).waitFor();
   await waitForPlayground(page);
 }
 
@@ -103,7 +91,7 @@ test('a small phone shows the library’s longest texts in full, and covers no b
   const sideLabel = findLongest((scenario) =>
     Object.values(scenario.compare ?? {}).map(({ label }) => ({ text: label, atMs: getEndMs(scenario) })),
   );
-  const actions = findLongest((scenario) => [{ text: getActionLabels(scenario) }]);
+  const actions = findLongest((scenario) => [{ text: getActionLabels(scenario), atMs: (scenario.opensAtMs ?? 0) + 1 }]);
   const caption = findLongest((scenario) =>
     narrate({ ...scenario, untilMs: getEndMs(scenario) }, getWorld(scenario)).captions.flatMap(
       ({ text, atMs, about }) => (about ? [{ text, atMs: Math.ceil(atMs) }] : []),
@@ -116,7 +104,12 @@ test('a small phone shows the library’s longest texts in full, and covers no b
   expect.soft(await findFaults(page)).toEqual([]);
   for (const shown of [title, headline, sideLabel, actions]) {
     await show(page, shown);
-    if (shown !== actions) await page.locator('header, [role="tab"]').getByText(shown.text).first().waitFor();
+    if (shown !== actions)
+      await page
+        .locator('header button, [aria-label="How it is doing"], [role="tab"]')
+        .getByText(shown.text)
+        .first()
+        .waitFor();
     await page.evaluate(() => document.fonts.ready.then(() => {}));
     expect.soft(await findFaults(page), shown.text).toEqual([]);
   }
@@ -140,7 +133,7 @@ test('on a small phone, a long verdict and “Why?” leave the picture upright 
   await button(page, 'Show the verdict').click();
   await panel(page).getByText('The price').waitFor();
   await expectLegibleStage();
-  await panel(page).getByRole('button', { name: 'Kill the leader' }).click({ trial: true });
+  await button(page, 'What a click does').click({ trial: true });
   await panel(page).getByRole('button', { name: 'Why?' }).click();
   await panel(page).getByRole('listitem').first().waitFor();
   await expectLegibleStage();
@@ -155,7 +148,7 @@ test('on a phone on its side, nothing covers the actions', async ({ open }) => {
 test('on the wall, the first fix is in view beside a legible comparison', async ({ open }) => {
   const { page } = await open('#/play?s=busy-or-dead&t=30000&theme=projector', PROJECTOR);
   await waitForPlayground(page);
-  await button(page, 'Guarantees').click();
+  await openDetails(page, 'Guarantees');
   await button(page, 'What would have saved it').click();
   const fixes = page.getByRole('region', { name: 'What would have saved it?' });
   const first = (await fixes.getByRole('button', { name: 'Try it' }).first().boundingBox())!;
@@ -165,9 +158,10 @@ test('on the wall, the first fix is in view beside a legible comparison', async 
   expect(await findFaults(page)).toEqual([]);
 });
 
-test('on the wall, three sliders and Undo fit beside the panel', async ({ open }) => {
+test('on the wall, three sliders fit below a verdict', async ({ open }) => {
   const { page } = await open('#/play?s=slow-spell&t=18000&theme=projector', PROJECTOR);
   await waitForPlayground(page);
   await panel(page).getByText('The price').waitFor();
+  await unfoldActions(page);
   await expect.poll(() => findFaults(page)).toEqual([]);
 });

@@ -88,7 +88,7 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
       clickedKinds.add(kind);
       fireEvent.keyDown(button, { key: 'ContextMenu' });
       const items = within(await screen.findByRole('menu')).getAllByRole('menuitem');
-      const labels = items.map((item) => document.getElementById(item.getAttribute('aria-labelledby')!)!.textContent);
+      const labels = items.map((item) => item.textContent);
       expect(labels, address).toEqual(expect.arrayContaining([...(offers[kind] ?? FAULTS)]));
       // Every node has a link to another one.
       expect(

@@ -1,4 +1,24 @@
-import {betAndRun, button, CRASHED_LABEL, expect, getPositionMicros, getShareLink, goToStep, LAPTOP, menuItem, node, openDetails, PHONE, pause, primaryButton, scrubTo, speedUpPlayback, test, unfoldActions, waitForPlayground} from '../../support/journey.ts';
+import {
+  betAndRun,
+  button,
+  CRASHED_LABEL,
+  expect,
+  getPositionMicros,
+  getShareLink,
+  goToStep,
+  LAPTOP,
+  menuItem,
+  node,
+  openDetails,
+  PHONE,
+  pause,
+  primaryButton,
+  scrubTo,
+  speedUpPlayback,
+  test,
+  unfoldActions,
+  waitForPlayground,
+} from '../../support/journey.ts';
 
 test('on a phone a user bets, kills the leader, rewinds, and shares the moment', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', PHONE);

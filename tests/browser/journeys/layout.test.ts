@@ -1,6 +1,32 @@
 import type { Page } from 'playwright';
 import { type Box, overlap } from '../../../src/scene/parts/box.ts';
-import {action, button, CRASHED_LABEL, chooseFromMenu, expect, findAccessibilityViolations, getHorizontalOverflow, getStageRegion, LAPTOP, node, openDetails, PHONE, PHONE_LANDSCAPE, PROJECTOR, panel, pause, play, primaryButton, readDrawer, scrubTo, speedUpPlayback, test, unfoldActions, waitForPlayground, waitUntilPlayable} from '../../support/journey.ts';
+import {
+  action,
+  button,
+  CRASHED_LABEL,
+  chooseFromMenu,
+  expect,
+  findAccessibilityViolations,
+  getHorizontalOverflow,
+  getStageRegion,
+  LAPTOP,
+  node,
+  openDetails,
+  PHONE,
+  PHONE_LANDSCAPE,
+  PROJECTOR,
+  panel,
+  pause,
+  play,
+  primaryButton,
+  readDrawer,
+  scrubTo,
+  speedUpPlayback,
+  test,
+  unfoldActions,
+  waitForPlayground,
+  waitUntilPlayable,
+} from '../../support/journey.ts';
 
 /** One scenario of each world. */
 const SCENARIOS = ['kill-the-leader', 'naive', 'kill-the-coordinator'];

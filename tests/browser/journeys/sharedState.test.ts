@@ -1,5 +1,25 @@
 import type { Page } from 'playwright';
-import {action, betAndRun, button, expect, getPositionMicros, getShareLink, getSideNumber, LAPTOP, node, openDetails, PHONE, panel, pause, play, primaryButton, scrubTo, test, waitForPlayground, unfoldActions} from '../../support/journey.ts';
+import {
+  action,
+  betAndRun,
+  button,
+  expect,
+  getPositionMicros,
+  getShareLink,
+  getSideNumber,
+  LAPTOP,
+  node,
+  openDetails,
+  PHONE,
+  panel,
+  pause,
+  play,
+  primaryButton,
+  scrubTo,
+  test,
+  unfoldActions,
+  waitForPlayground,
+} from '../../support/journey.ts';
 
 const ROUND_TRIP_MICROS = 200_000;
 

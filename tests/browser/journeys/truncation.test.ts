@@ -7,7 +7,21 @@ import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { isRound } from '../../../src/state/gameRound.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
-import {button, expect, freezeClock, getStageRegion, openDetails, PHONE, PHONE_LANDSCAPE, PROJECTOR, panel, primaryButton, test, unfoldActions, waitForPlayground} from '../../support/journey.ts';
+import {
+  button,
+  expect,
+  freezeClock,
+  getStageRegion,
+  openDetails,
+  PHONE,
+  PHONE_LANDSCAPE,
+  PROJECTOR,
+  panel,
+  primaryButton,
+  test,
+  unfoldActions,
+  waitForPlayground,
+} from '../../support/journey.ts';
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 640 } };
 /** Only the start of each run is searched, to keep the test fast. */

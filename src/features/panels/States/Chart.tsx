@@ -115,8 +115,8 @@ export function Chart({ model, layout, scale, selectedArrowId, selectedArrowRef,
             ref={arrow.id === selectedArrowId ? selectedArrowRef : undefined}
             type="button"
             aria-pressed={onArrowClick && arrow.id === selectedArrowId}
-            aria-label={`${model.getArrowName(arrow)}: ${text} ${badge}`}
-            title={`${causes.join(' or ')}. ${describeCount(count, isCurrent)}`}
+            aria-label={`${model.getArrowName(arrow)}: ${text}${badge && ` ${badge}`}. ${describeCount(count, isCurrent)}`}
+            title={causes.join(' or ')}
             className={cx(styles.label, styles[label.anchor], label.isVertical && styles.vertical, className)}
             style={{ left: label.at[0], top: label.at[1], maxInlineSize: label.maxLength }}
             disabled={onArrowClick === undefined}

@@ -60,8 +60,8 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
 
   const enterStep = useEffectEvent((run: Scenario) => {
     const state = session.getState();
-    // After a reload or *Back*, the history entry has the moment at which the user left the run. On a slow
-    // device, the opening moment is saved before the steps have loaded, which says nothing about the user.
+    // After a reload or *Back*, the history entry has the moment at which the user left the run. Hiding or
+    // reloading the page before the steps have loaded saves the opening moment, which the user didn't choose.
     const { opensAtMs = 0 } = state.scenario;
     const hasMoved = (getSavedViewMs() ?? opensAtMs) !== opensAtMs;
     if (bareLink && !isFollowing && !state.hasDesk && !hasMoved) {

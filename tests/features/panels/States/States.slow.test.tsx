@@ -43,9 +43,9 @@ describe('the States view', () => {
   it('shows each server in its state, and follows the leader', async () => {
     const session = renderStates('kill-the-leader-scripted', 1_000);
     const [first, second] = getElections(session);
-    await findButton(`${toName(second!)}: leader`);
-    button(`${toName(first!)}: down`);
-    expect(screen.getAllByRole('button', { name: /^Server \d: follower$/ })).toHaveLength(3);
+    await findButton(new RegExp(`^${toName(second!)}: leader\\.`));
+    button(new RegExp(`^${toName(first!)}: down\\.`));
+    expect(screen.getAllByRole('button', { name: /^Server (\d): follower\. S\1$/ })).toHaveLength(3);
     details().getByRole('button', { name: new RegExp(`${toName(second!)} leader$`) });
     await details().findByText(/^It wins a majority \(“request vote reply” from server \d\)\.$/);
     expect(getFact('Term')).toBe('2');
@@ -53,12 +53,12 @@ describe('the States view', () => {
 
   it('counts what has happened up to the moment on screen, also after rewinding', async () => {
     const session = renderStates('kill-the-leader-scripted', 1_500);
-    await findButton('Candidate to leader: wins a majority 2×');
+    await findButton('Candidate to leader: wins a majority 2×. Taken 2 times');
     const [first] = getElections(session);
     act(() => session.getState().seek(first!.atMicros));
-    await findButton('Candidate to leader: wins a majority 1×');
+    await findButton('Candidate to leader: wins a majority 1×. Taken 1 time');
     act(() => session.getState().seek(first!.atMicros - 1));
-    await screen.findByRole('button', { name: 'Candidate to leader: wins a majority', description: /Not taken yet$/ });
+    await findButton('Candidate to leader: wins a majority. Not taken yet');
   });
 
   it('forgets the transitions of a future that an action has replaced', async () => {
@@ -125,7 +125,7 @@ describe('the States view', () => {
 
   it('counts self-transitions, which the trace does not show', async () => {
     renderStates('split-vote', preset('split-vote').untilMs);
-    await findButton(/^Candidate again: times out, tries again \d+×/);
+    await findButton(/^Candidate again: times out, tries again \d+×\. Taken \d+ times/);
     expect(screen.queryByRole('group', { name: 'Pre-candidate' })).toBeNull();
   });
 

@@ -5,7 +5,8 @@ export type PlayerMode = 'playground' | 'scenario' | 'comparison' | 'text' | 'go
 /** Everything that decides which parts the player shows. */
 export type PlayerSituation = {
   readonly mode: PlayerMode;
-  readonly phase: 'question' | 'run' | 'verdict';
+  /** An `exercise` plays its runs beside an editor or a table, and has no verdict. */
+  readonly phase: 'question' | 'run' | 'verdict' | 'exercise';
   /** A `tablet` is any window between a phone and a laptop. */
   readonly screen: 'laptop' | 'tablet' | 'projector' | 'phone';
   /** A `facilitator` is a wall after *Tools*. A `spectator` follows the presenter, and a `follower` may also act. */
@@ -91,7 +92,7 @@ const byLesson: Restriction = ({ tools, actions }, { step, mode, role, hasRule }
 
 const byRole: Restriction = ({ title, tools, time, actions }, { role, mode, phase, isPaused, hasRule }) => {
   const following: Changes = { title: title === 'lesson' ? title : 'menu', time: 'following' };
-  const isWatching = phase === 'run' || !isPaused;
+  const isWatching = phase === 'run' || phase === 'exercise' || !isPaused;
   switch (role) {
     case 'user':
     case 'facilitator':

@@ -76,7 +76,7 @@ export function useSituation({ round, isInLesson, isCovered, hasDrawer }: PageSt
 function usePhase(): PlayerSituation['phase'] {
   const phase = usePositionStore(({ shown }) => shown?.phase);
   const isExerciseRun = useStepState()?.isOwnRun === true;
-  if (isExerciseRun) return 'run';
+  if (isExerciseRun) return 'exercise';
   return phase === 'run' || phase === 'verdict' ? phase : 'question';
 }
 

@@ -25,9 +25,9 @@ describe('each mode on a laptop', () => {
   });
 });
 
-test('a scenario folds its actions during the question and the verdict', () => {
-  const actions = ['question', 'run', 'verdict'].map((phase) => getParts({ phase }).actions);
-  expect(actions).toEqual(['folded', 'all', 'folded']);
+test('a scenario folds its actions during the question, the verdict and an exercise', () => {
+  const actions = ['question', 'run', 'verdict', 'exercise'].map((phase) => getParts({ phase }).actions);
+  expect(actions).toEqual(['folded', 'all', 'folded', 'folded']);
 });
 
 test('a lesson step has only the offered actions until its verdict, unless a rule needs the others', () => {

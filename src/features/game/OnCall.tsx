@@ -5,8 +5,7 @@ import { formatTimes } from '../../format/inWords.ts';
 import type { Session } from '../../playback/session.ts';
 import { getResolvedAddress } from '../../playback/targets.ts';
 import type { SessionState } from '../../playback/types.ts';
-import { describeCheckers } from '../../simulation/invariants/checker.ts';
-import { MAX_ON_CALL_ACTIONS } from '../../simulation/scenarios/onCall.ts';
+import { findGuardedTitle, MAX_ON_CALL_ACTIONS } from '../../simulation/scenarios/onCall.ts';
 import type { Scenario, ScenarioEntry } from '../../simulation/scenarios/types.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { Button, PlayIcon } from '../../ui/index.ts';
@@ -85,11 +84,7 @@ export function OnCall({ onClose }: OnCallProps) {
 
 function StartScreen({ onClose }: OnCallProps) {
   const session = useSessionStore();
-  const title = useSession(
-    ({ world, opened }) =>
-      world.checkers &&
-      describeCheckers(world, opened.parameters).find(({ id }) => id === getInvariantId(opened))?.title,
-  );
+  const title = useSession(({ world, opened }) => findGuardedTitle(world, opened));
   return (
     <div className={styles.overlay}>
       <section className={styles.start} aria-labelledby="game">

@@ -1,4 +1,5 @@
-import type { Scenario } from './types.ts';
+import { describeCheckers } from '../invariants/checker.ts';
+import type { Scenario, World } from './types.ts';
 
 const PREFIX = 'on-call-';
 
@@ -8,6 +9,10 @@ export const onCallPreset = (outage: string): string => `${PREFIX}${outage}`;
 /** Whether this is an on-call round, in which the player has a few actions to save the run and cannot rewind. */
 export const isOnCall = ({ preset, compare }: Scenario): boolean =>
   preset?.startsWith(PREFIX) === true && compare === undefined;
+
+/** The title of the invariant that the player of a round must preserve. */
+export const findGuardedTitle = (world: World, { parameters, shownWhen }: Scenario): string | undefined =>
+  describeCheckers(world, parameters).find(({ id }) => id === shownWhen?.promise)?.title;
 
 export const MAX_ON_CALL_ACTIONS = 2;
 

@@ -24,7 +24,8 @@ import { useVerdictStage } from './useVerdictStage.ts';
 import { useVerdicts } from './useVerdicts.ts';
 
 export type RunPanelProps = {
-  readonly title: string;
+  /** Undefined if the scenario's menu has the title already. */
+  readonly title: string | undefined;
   /** The text to read before the bet. */
   readonly reading?: ReactNode;
   /** `required` keeps the primary button off until the user has chosen an answer; `optional` also offers to skip. */
@@ -136,11 +137,12 @@ export function RunPanel(props: RunPanelProps) {
       </>
     ),
   };
+  const heading = isBetValid ? opened.question : title;
   function getContent(): ReactNode {
     if (showsTimeline)
       return (
         <p className={cx(styles.muted, styles.overTimeline)} data-optional="">
-          {isBetValid ? opened.question : title}
+          {heading}
         </p>
       );
     switch (phase) {
@@ -172,7 +174,7 @@ export function RunPanel(props: RunPanelProps) {
       case 'run':
         return (
           <>
-            <h2 className={styles.question}>{isBetValid ? opened.question : title}</h2>
+            {heading && <h2 className={styles.question}>{heading}</h2>}
             {isBetValid && live?.role === 'presenter' && <live.Bets answers={opened.answers ?? []} />}
             {/* During a bet, the status line has the hint. */}
             {(isPlainWall || (hasStarted && !hasBet(opened, scenario))) && hasPicture && !isGame && scenario.watch && (

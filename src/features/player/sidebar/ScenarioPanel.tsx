@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { findReplayKind } from '../../../config-check/replayTexts.ts';
 import type { Phase } from '../../../curriculum/step.ts';
 import type { VerdictFix } from '../../../curriculum/verdict.ts';
+import { findGuardedTitle, isOnCall } from '../../../simulation/scenarios/onCall.ts';
 import { getCatalogue, getLoadedPreset } from '../../../state/catalogues.ts';
 import { setShownPlace } from '../../../state/positionStore.ts';
 import { differsFromBaseline } from '../../../state/scenarioChanges.ts';
@@ -53,7 +54,9 @@ export function ScenarioPanel() {
   return (
     <RunPanel
       key={key}
-      title={opened.title}
+      title={
+        isOnCall(opened) ? `Protect this guarantee: ${findGuardedTitle(session.getState().world, opened)}` : undefined
+      }
       betting="optional"
       links={<PanelLink onPress={openWorkshop}>{`Workshop ${workshop.number}`}</PanelLink>}
       getExits={(fix) => ({ next: getNext(fix) })}

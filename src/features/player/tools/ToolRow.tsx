@@ -27,7 +27,7 @@ export const ToolRow = memo(function ToolRow({ toolRow, tools, hasCaption, hasMe
   const isEditingRemark = useRemarkTargets() !== undefined;
   const hasTools = hasPicture && tools !== 'none' && !isEditingRemark;
   const toolInstruction = useToolInstruction();
-  const isBetting = usePositionStore(({ shown }) => shown?.phase === 'bet');
+  const phase = usePositionStore(({ shown }) => shown?.phase);
   const watch = useSession(({ scenario }) => scenario.watch);
   const canRemark = useSession((state) => !state.hasDesk && !state.playing && hasBegun(state));
 
@@ -35,7 +35,7 @@ export const ToolRow = memo(function ToolRow({ toolRow, tools, hasCaption, hasMe
     if (isEditingRemark) return REMARK_INSTRUCTION;
     if (hasTools && toolInstruction !== undefined) return toolInstruction;
     // A phone's question takes the room of the status line, which has this hint elsewhere.
-    return isPhone && isBetting && hasPicture ? watch : undefined;
+    return isPhone && phase === 'bet' && hasPicture ? watch : undefined;
   }
   return (
     <>
@@ -51,7 +51,11 @@ export const ToolRow = memo(function ToolRow({ toolRow, tools, hasCaption, hasMe
             Back to the picture
           </Button>
         )}
-        <Caption hint={getHint()} showsWatch={false} isHidden={!hasCaption || (isPhone && view.current === 'result')} />
+        <Caption
+          hint={getHint()}
+          showsWatch={false}
+          isHidden={!hasCaption || (isPhone && view.current === 'result' && phase === 'verdict')}
+        />
         {canRemark && hasPicture && hasMenus && !isPhone && !isEditingRemark && <AddRemarkButton />}
       </div>
       {presenter && toolRow === 'shown' && <presenter.RecentActions />}

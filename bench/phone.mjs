@@ -110,9 +110,9 @@ function getTapCpuMs(events) {
     .reduce((sum, event) => sum + getCpuMs(event), 0);
 }
 
-/** The presets of the common questions and the real outages. */
-function getFeaturedPresets() {
-  const source = readFileSync(join(ROOT, 'src/app/questions.ts'), 'utf8');
+/** The presets of the real outages. */
+function getOutagePresets() {
+  const source = readFileSync(join(ROOT, 'src/worlds/registry/outages.ts'), 'utf8');
   return [...source.matchAll(/preset: '([\w-]+)'/g)].map(([, preset]) => preset);
 }
 
@@ -141,7 +141,7 @@ export async function benchPhone() {
       }
     }
     console.log(`\n${'while it plays'.padEnd(24)}frames a second   work of a frame: p50     p95`);
-    for (const preset of getFeaturedPresets()) {
+    for (const preset of getOutagePresets()) {
       const { work, perSecond } = await measureFrames(browser, `${url}#/play?s=${preset}`, PHONE);
       const columns = [
         perSecond.toFixed(0).padStart(15),

@@ -3,7 +3,6 @@ import { findStopAt } from '../../playback/stops.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { Scenario, Stop } from '../../simulation/scenarios/types.ts';
 import { startEditingRemark } from '../panels/remarkStore.ts';
-import { markAnnotated } from './authoringStore.ts';
 import { getAttribution } from './authorName.ts';
 import { sanitizeText } from './sanitizeText.ts';
 
@@ -33,5 +32,4 @@ export function saveRemark(session: Session, atMicros: Micros, text: string, at:
   const remark = { when: { atMs: atMicros / 1_000 }, why, ...(at.length > 0 && { at }) };
   const stops = why === '' ? others : [...others, remark];
   write({ ...getAttribution(), stops: stops.length === 0 ? undefined : stops });
-  markAnnotated(session.getState().opened);
 }

@@ -18,7 +18,6 @@ test('a remark pauses a shared run and highlights its targets; an earlier action
 }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=900', LAPTOP);
   await waitForPlayground(page);
-  expect(await button(page, 'Add a remark').count()).toBe(0);
   await chooseFromMenu(page, /^Add a remark/);
   await page.getByRole('textbox', { name: 'Your remark' }).waitFor();
   await page.keyboard.type('Server 4 waits ');

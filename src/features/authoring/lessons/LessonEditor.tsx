@@ -4,7 +4,6 @@ import { Button, PlayIcon, PlusIcon, Select, StatusLine } from '../../../ui/inde
 import { UndoIcon } from '../../panels/actionIcons.tsx';
 import { setOpenDrawer } from '../../panels/drawerStore.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
-import { useEditingLesson } from '../authoringStore.ts';
 import { AuthorTools } from './AuthorTools.tsx';
 import { getCustomContent } from './adaptCustomLesson.ts';
 import { CardEditor } from './CardEditor.tsx';
@@ -19,7 +18,6 @@ import { useLoadedLesson } from './useLoadedLesson.ts';
 export function LessonEditor() {
   const editor = useCustomLessonEditor();
   const { lessons: saved, current, isOwn, status, undoSnapshot, undo, deleted, restoreDeleted } = editor;
-  useEditingLesson(isOwn);
   /** Counts the cards that the author has added, whose text is then selected for typing. */
   const [addedCount, setAddedCount] = useState(0);
   const root = useRef<HTMLDivElement>(null);

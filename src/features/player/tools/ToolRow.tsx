@@ -1,9 +1,7 @@
 import { memo } from 'react';
 import { usePresenter } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
-import { hasBegun } from '../../../state/runProgress.ts';
 import { Button, ChevronLeftIcon, useIsPhone } from '../../../ui/index.ts';
-import { AddRemarkButton } from '../../authoring/AddRemarkButton.tsx';
 import { useRemarkTargets } from '../../panels/remarkStore.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { Caption } from '../overlay/Caption.tsx';
@@ -29,7 +27,6 @@ export const ToolRow = memo(function ToolRow({ toolRow, tools, hasCaption, hasMe
   const toolInstruction = useToolInstruction();
   const phase = usePositionStore(({ shown }) => shown?.phase);
   const watch = useSession(({ scenario }) => scenario.watch);
-  const canRemark = useSession((state) => !state.hasDesk && !state.playing && hasBegun(state));
 
   function getHint(): string | undefined {
     if (isEditingRemark) return REMARK_INSTRUCTION;
@@ -56,7 +53,6 @@ export const ToolRow = memo(function ToolRow({ toolRow, tools, hasCaption, hasMe
           showsWatch={false}
           isHidden={!hasCaption || (isPhone && view.current === 'result' && phase === 'verdict')}
         />
-        {canRemark && hasPicture && hasMenus && !isPhone && !isEditingRemark && <AddRemarkButton />}
       </div>
       {presenter && toolRow === 'shown' && <presenter.RecentActions />}
     </>

@@ -4,12 +4,13 @@ import { useFollowing } from '../../state/liveSession.ts';
 import { Button, ChevronDownIcon, Switch } from '../../ui/index.ts';
 import type { DeskSwitch } from '../../worlds/shared/picture/desk.ts';
 import { ACTION_ICONS } from '../panels/actionIcons.tsx';
+import { performStageAction } from '../panels/actions.ts';
 import { getSwitchCommands, readSwitch } from '../panels/deskSwitches.ts';
 import { deferPanelUpdates } from '../panels/sessionThrottle.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { BreakSlider } from './BreakSlider.tsx';
 import styles from './Controls.module.css';
-import { type Controls, type DeskButton, pressButton } from './controls.ts';
+import type { Controls, DeskButton } from './controls.ts';
 import { useDesk } from './useDesk.ts';
 
 type ControlGroupProps = {
@@ -54,7 +55,9 @@ export function BreakControls({ buttons, sliders }: Controls) {
   );
 }
 
-function BreakButton({ action }: { readonly action: DeskButton }) {
+type BreakButtonProps = { readonly action: DeskButton; readonly isLocked?: boolean; readonly isShort?: boolean };
+
+export function BreakButton({ action, isLocked, isShort }: BreakButtonProps) {
   const session = useSessionStore();
   const verb = useSession(({ frame }) => action.command(frame.view)?.do);
   const label = useSession(({ world, frame }) =>
@@ -63,13 +66,13 @@ function BreakButton({ action }: { readonly action: DeskButton }) {
   return (
     <Button
       kind={verb === 'crash' ? 'danger' : 'quiet'}
-      icon={ACTION_ICONS[action.icon]}
+      icon={!isShort && ACTION_ICONS[action.icon]}
       title={action.key === undefined ? action.sentence : `${action.sentence} (${action.key})`}
       aria-keyshortcuts={action.key}
-      aria-disabled={verb === undefined}
-      onClick={() => deferPanelUpdates(() => pressButton(session, action))}
+      aria-disabled={isLocked || verb === undefined}
+      onClick={() => isLocked || deferPanelUpdates(() => performStageAction(session, action))}
     >
-      {label}
+      {isShort ? (action.shortLabel ?? label) : label}
     </Button>
   );
 }

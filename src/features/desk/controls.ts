@@ -46,14 +46,6 @@ function toSlider(world: World, action: StageAction): DeskSlider | undefined {
   return { ...slider, isShownIfUnused: true };
 }
 
-export function pressButton(session: Session, button: DeskButton): void {
-  const { frame, hasDesk, perform } = session.getState();
-  const command = button.command(frame.view);
-  if (command === undefined) return;
-  if (!hasDesk) ensurePlaying(session);
-  perform(command);
-}
-
 /** Returns false if there was nothing to change. With `continuesGesture`, the change joins the last undo step. */
 export function moveSlider(session: Session, slider: DeskSlider, value: number, continuesGesture: boolean): boolean {
   const { frame, hasDesk, performAll, setParameter } = session.getState();

@@ -6,12 +6,6 @@ import type { StageAction } from '../../simulation/scenarios/types.ts';
 
 type PressAction = Extract<StageAction, { readonly kind: 'press' }>;
 
-/** Performs a command and makes its effect visible: a paused run starts playing, and a finished one is extended. */
-export function performAndPlay(session: Session, command: Command): void {
-  ensurePlaying(session);
-  session.getState().perform(command);
-}
-
 /** Performs commands at the playhead, for menus. A paused run stays paused; a finished one is extended. */
 export function performAtPlayhead(session: Session, ...commands: Command[]): void {
   const { viewMicros, untilMicros, extendRun } = session.getState();
@@ -56,11 +50,13 @@ export function tapNthNode(session: Session, position: number): boolean {
   return address !== undefined && tapNode(session, address);
 }
 
-/** Performs a stage action. Returns false if it currently has no target. */
-export function performStageAction(session: Session, action: PressAction): boolean {
-  const command = action.command(session.getState().frame.view);
-  if (command !== undefined) performAndPlay(session, command);
-  return command !== undefined;
+/** Performs a stage action, if it has a target. A scenario plays on to show its effect, and a paused playground waits. */
+export function performStageAction(session: Session, action: PressAction): void {
+  const { frame, hasDesk, perform } = session.getState();
+  const command = action.command(frame.view);
+  if (command === undefined) return;
+  if (!hasDesk) ensurePlaying(session);
+  perform(command);
 }
 
 /** Performs the action whose button carries this key. A mode without tools allows it only if the run asks for it. */

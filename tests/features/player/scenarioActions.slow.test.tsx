@@ -1,8 +1,8 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
-import { moveSlider, pressButton, readSlider, toControls } from '../../../src/features/desk/controls.ts';
-import { ensurePlaying, performAndPlay } from '../../../src/features/panels/actions.ts';
+import { moveSlider, readSlider, toControls } from '../../../src/features/desk/controls.ts';
+import { ensurePlaying, performStageAction } from '../../../src/features/panels/actions.ts';
 import { useCutPreviewStore } from '../../../src/features/panels/cutPreviewStore.ts';
 import { runTransportShortcut } from '../../../src/features/panels/transportKeys.ts';
 import { ScenarioActions } from '../../../src/features/player/panel/ScenarioActions.tsx';
@@ -183,7 +183,9 @@ describe('toControls', () => {
       return;
     }
     const command = action.kind === 'press' ? action.command(frame.view) : cutOffCommand(action, frame.view, value);
-    if (command !== undefined) performAndPlay(session, command);
+    if (command === undefined) return;
+    ensurePlaying(session);
+    session.getState().perform(command);
   }
 
   function expectSameOutcome(id: string, action: StageAction, delayMicros: number): void {
@@ -194,7 +196,7 @@ describe('toControls', () => {
     const { buttons, sliders } = toControls(world, [action]);
     if (action.kind === 'press') {
       const hasTarget = action.command(frame.view) !== undefined;
-      pressButton(session, buttons[0]!);
+      performStageAction(session, buttons[0]!);
       performAsReleased(reference, action, 0);
       expect(session.getState().playing, label).toBe(hasTarget);
     } else {

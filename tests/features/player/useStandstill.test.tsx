@@ -1,6 +1,6 @@
 import { act, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { performAndPlay } from '../../../src/features/panels/actions.ts';
+import { ensurePlaying } from '../../../src/features/panels/actions.ts';
 import { useStandstill } from '../../../src/features/player/lesson/useStandstill.ts';
 import { stopTheCluster } from '../../../src/worlds/replicated-queue/teaching/goals.ts';
 import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
@@ -16,7 +16,10 @@ test('a goal with `playsForMs` plays that long after each press, and then stands
 
   for (const target of ['server-2', 'server-3']) {
     const pressedAtMicros = session.getState().viewMicros;
-    act(() => performAndPlay(session, { do: 'elect', target }));
+    act(() => {
+      ensurePlaying(session);
+      session.getState().perform({ do: 'elect', target });
+    });
     await screen.findByText('locked');
     act(() => {
       while (session.getState().playing) session.getState().advance(1);

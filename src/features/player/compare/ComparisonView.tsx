@@ -4,6 +4,7 @@ import { describeTargetMismatch } from '../../../playback/targets.ts';
 import { SIDES } from '../../../simulation/scenarios/compare.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { Button, cx, useMediaQuery } from '../../../ui/index.ts';
+import { getTabId } from '../../../ui/TabList.tsx';
 import { PanelBoundary } from '../../panels/PanelBoundary.tsx';
 import { useRunAnalysisQuery } from '../../panels/RunAnalysis/runAnalysisStore.ts';
 import { Stage } from '../../panels/Stage/index.ts';
@@ -11,7 +12,7 @@ import { SessionContext, useFrame, useSession, useSessionStore } from '../../pan
 import { releasePointerFocus } from '../releasePointerFocus.ts';
 import { ComparisonChart } from './ComparisonChart.tsx';
 import styles from './ComparisonView.module.css';
-import { getTabId, SideTabs } from './SideTabs.tsx';
+import { SideTabs } from './SideTabs.tsx';
 
 export type ComparisonViewProps = {
   readonly second: Session;

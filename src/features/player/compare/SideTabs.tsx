@@ -1,9 +1,10 @@
-import type { KeyboardEvent, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import type { Session } from '../../../playback/session.ts';
 import { SIDES } from '../../../simulation/scenarios/compare.ts';
 import type { SideName } from '../../../simulation/scenarios/types.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { cx } from '../../../ui/index.ts';
+import { getTabId, Tab } from '../../../ui/TabList.tsx';
 import { SessionContext, useHeadline, useSession, useSessionStore } from '../../panels/useSession.ts';
 import { releasePointerFocus } from '../releasePointerFocus.ts';
 import { SideMenu } from './SideMenu.tsx';
@@ -16,8 +17,6 @@ type SideTabsProps = {
   /** Controls at the end of the row. */
   readonly children: ReactNode;
 };
-
-export const getTabId = (panelId: string, side: SideName): string => `${panelId}-${side}`;
 
 /** A tab for each side of a comparison, with its name, its menu and its number. It follows the ARIA tabs pattern. */
 export function SideTabs({ sessions, panelId, children }: SideTabsProps) {
@@ -45,44 +44,23 @@ export function SideTabs({ sessions, panelId, children }: SideTabsProps) {
 function SideTab({ side, panelId }: { readonly side: SideName; readonly panelId: string }) {
   const { selectSide } = useSessionStore().getState();
   const label = useSession(({ scenario }) => scenario.compare?.[side].label);
-  const isSelected = useSession(({ selectedSide }) => selectedSide === side);
+  const current = useSession(({ selectedSide }) => selectedSide);
+  const isSelected = current === side;
   const isHidden = useSession(({ isOneSideShown }) => isOneSideShown) && !isSelected;
   const isQuestionOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
   const headline = useHeadline(true);
-  const id = getTabId(panelId, side);
-
-  function onKeyDown(event: KeyboardEvent): void {
-    const other = side === 'first' ? 'second' : 'first';
-    const targets: Record<string, SideName> = { ArrowLeft: other, ArrowRight: other, Home: 'first', End: 'second' };
-    const target = targets[event.key];
-    // With Alt, the arrows belong to the browser's history.
-    if (target === undefined || event.altKey) return;
-    event.preventDefault();
-    selectSide(target);
-    document.getElementById(getTabId(panelId, target))?.focus();
-  }
-
+  const id = `${panelId}-${side}-number`;
+  const onSelect = (next: SideName) => {
+    selectSide(next);
+    releasePointerFocus();
+  };
   return (
     <div className={cx(styles.tab, isSelected && styles.selected, isHidden && styles.hidden)}>
-      <button
-        id={id}
-        type="button"
-        role="tab"
-        aria-selected={isSelected}
-        aria-controls={panelId}
-        aria-describedby={`${id}-number`}
-        tabIndex={isSelected ? 0 : -1}
-        className={styles.name}
-        onClick={() => {
-          selectSide(side);
-          releasePointerFocus();
-        }}
-        onKeyDown={onKeyDown}
-      >
+      <Tab tab={side} ids={SIDES} {...{ panelId, current, onSelect }} className={styles.name} aria-describedby={id}>
         {label}
-      </button>
+      </Tab>
       <SideMenu side={side} className={styles.menu} />
-      <span id={`${id}-number`} className={styles.number}>
+      <span id={id} className={styles.number}>
         {isQuestionOpen ? '' : headline}
       </span>
     </div>

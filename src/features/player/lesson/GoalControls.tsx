@@ -3,10 +3,8 @@ import type { Goal } from '../../../curriculum/goal.ts';
 import { getStageActions } from '../../../simulation/scenarios/stageActions.ts';
 import type { StageAction } from '../../../simulation/scenarios/types.ts';
 import { Button, cx, useIsPhone } from '../../../ui/index.ts';
+import { BreakButton } from '../../desk/Controls.tsx';
 import { moveSlider, toControls } from '../../desk/controls.ts';
-import { ACTION_ICONS } from '../../panels/actionIcons.tsx';
-import { performStageAction } from '../../panels/actions.ts';
-import { deferPanelUpdates } from '../../panels/sessionThrottle.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import styles from './GoalControls.module.css';
 import type { Tuning } from './useTuning.ts';
@@ -16,10 +14,6 @@ type GoalControlsProps = {
   /** Set for a tuned goal. Other goals' controls act on the open run, and start it. */
   readonly tuning: Tuning | undefined;
   readonly isLocked: boolean;
-};
-
-type ControlProps<Kind extends StageAction['kind']> = GoalControlsProps & {
-  readonly action: Extract<StageAction, { readonly kind: Kind }>;
 };
 
 /** A goal's buttons in one row, and a row of values for each slider. One may be a decoy, so none stands out. */
@@ -34,7 +28,12 @@ export function GoalControls(props: GoalControlsProps) {
       {buttons.length > 0 && (
         <Row label={props.goal.buttonsLabel}>
           {buttons.map((action) => (
-            <ActionButton key={action.id} {...props} action={action} />
+            <BreakButton
+              key={action.id}
+              action={action}
+              isLocked={props.isLocked}
+              isShort={!!props.goal.buttonsLabel}
+            />
           ))}
         </Row>
       )}
@@ -61,26 +60,7 @@ function Row({ label, children }: { readonly label: string | undefined; readonly
   );
 }
 
-function ActionButton({ goal, action, isLocked }: ControlProps<'press'>) {
-  const session = useSessionStore();
-  const verb = useSession(({ frame }) => action.command(frame.view)?.do);
-  const label = useSession(({ frame }) => action.getCurrentLabel?.(frame.view) ?? action.label);
-  const isShort = goal.buttonsLabel !== undefined;
-  return (
-    <Button
-      kind={verb === 'crash' ? 'danger' : 'quiet'}
-      icon={!isShort && ACTION_ICONS[action.icon]}
-      title={action.sentence}
-      aria-keyshortcuts={action.key}
-      aria-disabled={isLocked || verb === undefined}
-      onClick={() => isLocked || deferPanelUpdates(() => performStageAction(session, action))}
-    >
-      {isShort ? (action.shortLabel ?? label) : label}
-    </Button>
-  );
-}
-
-function ValueRow({ goal, action, tuning, isLocked }: ControlProps<'parameter' | 'cutOff'>) {
+function ValueRow({ goal, action, tuning, isLocked }: GoalControlsProps & { readonly action: StageAction }) {
   const session = useSessionStore();
   const { world, frame } = session.getState();
   const slider = toControls(world, [action]).sliders[0]!;

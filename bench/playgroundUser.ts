@@ -1,7 +1,8 @@
 import { getSwitchCommands } from '../src/features/panels/deskSwitches.ts';
 import type { Command, WorldView } from '../src/simulation/kernel/types.ts';
+import type { DeskSlider } from '../src/simulation/scenarios/sliders.ts';
 import type { World } from '../src/simulation/scenarios/types.ts';
-import type { Desk, DeskSlider } from '../src/worlds/shared/picture/desk.ts';
+import type { Desk } from '../src/worlds/shared/picture/desk.ts';
 
 /** The commands of one click or drag, at the moment in view. */
 export type Gesture = (view: WorldView) => readonly Command[];

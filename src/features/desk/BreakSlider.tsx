@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'react';
+import type { DeskSlider } from '../../simulation/scenarios/sliders.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { useFollowing } from '../../state/liveSession.ts';
 import { cx, Slider } from '../../ui/index.ts';
-import type { DeskSlider } from '../../worlds/shared/picture/desk.ts';
 import { setCutPreview } from '../panels/cutPreviewStore.ts';
 import { isShallowEqual, useSession, useSessionStore } from '../panels/useSession.ts';
 import styles from './Controls.module.css';

@@ -2,9 +2,14 @@ import type { Session } from '../../playback/session.ts';
 import type { WorldView } from '../../simulation/kernel/types.ts';
 import { formatParameterValue } from '../../simulation/scenarios/formatParameter.ts';
 import { getSliderMax } from '../../simulation/scenarios/parameters.ts';
+import {
+  type DeskSlider,
+  parameterSlider,
+  partitionSlider,
+  type SliderState,
+} from '../../simulation/scenarios/sliders.ts';
 import type { StageAction, World } from '../../simulation/scenarios/types.ts';
-import type { Desk, DeskSlider, SliderState } from '../../worlds/shared/picture/desk.ts';
-import { parameterSlider, partitionSlider } from '../../worlds/shared/picture/deskControls.ts';
+import type { Desk } from '../../worlds/shared/picture/desk.ts';
 import { ensurePlaying } from '../panels/actions.ts';
 
 /* What buttons and sliders show and do. In a scenario they start a paused run, and in a playground they don't. */

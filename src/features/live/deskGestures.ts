@@ -1,10 +1,10 @@
 import type { SessionState } from '../../playback/types.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
 import { sortedJson } from '../../simulation/scenarios/json.ts';
+import type { SliderState } from '../../simulation/scenarios/sliders.ts';
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import { findDesk, getDesk } from '../../state/worldModules.ts';
 import { snap } from '../../ui/decimals.ts';
-import type { SliderState } from '../../worlds/shared/picture/desk.ts';
 import { getButtons, readSlider } from '../desk/controls.ts';
 import { getSwitchCommands, readSwitch } from '../panels/deskSwitches.ts';
 import { getNodeActions } from '../panels/NodeMenu/nodeActions.ts';

@@ -9,7 +9,6 @@ const PlugIcon = createIcon(<path d="M7 2.8v4M13 2.8v4M4.8 6.8h10.4v2.4a5.2 5.2 
 const AgainIcon = createIcon(<path d="M16 10a6 6 0 1 1-1.8-4.2M16.4 2.8v4h-4" />);
 
 export const UndoIcon = createIcon(<path d="M7.4 4 3.6 7.8l3.8 3.8M3.8 7.8h8a4.3 4.3 0 0 1 0 8.6H8" />);
-export const RedoIcon = createIcon(<path d="m12.6 4 3.8 3.8-3.8 3.8M16.2 7.8h-8a4.3 4.3 0 0 0 0 8.6H12" />);
 
 /** Actions whose label is clear enough have no icon. */
 export const ACTION_ICONS: { readonly [name in StageAction['icon']]?: ReactNode } = {

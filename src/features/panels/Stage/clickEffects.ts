@@ -45,7 +45,7 @@ function getProcessEffect(
 ): ClickEffect | undefined {
   if (tool === 'cut') {
     const commands = getIsolationCommands(state.frame.view.rules(), address, controller.getPeers(address));
-    return commands[0] && { verb: commands[0].do === 'cut' ? 'Cut off' : 'Reconnect', commands };
+    return commands[0] && { verb: commands[0].do === 'cut' ? 'Disconnect' : 'Reconnect', commands };
   }
   const effect = getToolEffect(tool, state, address);
   const awaited = canAct ? findAwaitedCommand(state, address) : undefined;

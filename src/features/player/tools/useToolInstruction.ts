@@ -15,7 +15,7 @@ const PURPOSES: { readonly [tool in Tool]: string } = {
   kill: 'to kill it, or a link to cut it',
   freeze: 'to freeze it, or a link to cut it',
   slow: 'to slow it down, or a link to cut it',
-  cut: 'to cut it off, or a link to cut only that',
+  cut: 'to cut all of its links',
   inspect: 'to see its state machine',
 };
 

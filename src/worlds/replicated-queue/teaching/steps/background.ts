@@ -69,7 +69,7 @@ export const limits: Detour = {
     createPage(
       'limits-faults',
       'Servers and disks that lie',
-      'Raft survives crashes and pauses, but not **Byzantine faults**: wrong messages from bugs or attacks. Other algorithms do, at a higher price.\n\nDisks must keep what they confirm. Under *Details › What if*, switch off *Keep votes on disk*.',
+      'Raft survives crashes and pauses, but not **Byzantine faults**: wrong messages from bugs or attackers. Other algorithms do, at a higher price.\n\nDisks must keep what they confirm. Under *Details › What if*, switch off *Keep votes on disk*.',
     ),
     createPage(
       'limits-time',

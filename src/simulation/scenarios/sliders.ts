@@ -1,0 +1,59 @@
+import type { Address, CommandOf, ParamName, WorldTypes, WorldView } from '../kernel/types.ts';
+import { cutOffCommand } from './cutOff.ts';
+import type { StageAction } from './types.ts';
+
+export type SliderState = {
+  readonly value: number;
+  readonly min: number;
+  readonly max: number;
+  readonly step: number;
+  readonly scale?: 'linear' | 'log' | undefined;
+};
+
+export type DeskSlider<W extends WorldTypes = WorldTypes, Name extends string = ParamName<W>> = {
+  readonly id: string;
+  readonly label: string;
+  /** The parameter that it sets, if any. The slider is hidden in a run that doesn't use it. */
+  readonly parameter?: Name;
+  /** Set if a scenario lists the slider: only the second side of its comparison may use the parameter. */
+  readonly isShownIfUnused?: true;
+  /** Undefined if the run lacks what the slider acts on. */
+  read(view: WorldView<W>): SliderState | undefined;
+  format(value: number, view: WorldView<W>): string;
+  /** Undefined if there is nothing to do. */
+  command(value: number, view: WorldView<W>): CommandOf<W> | undefined;
+  /** The processes that the picture marks while the slider is dragged to this value. */
+  preview?(value: number, view: WorldView<W>): readonly Address[];
+};
+
+export function parameterSlider<W extends WorldTypes>(
+  slider: Pick<DeskSlider<W>, 'id' | 'label' | 'format'> & { readonly parameter: ParamName<W> },
+  range: Omit<SliderState, 'value'>,
+): DeskSlider<W> {
+  const { parameter } = slider;
+  return {
+    ...slider,
+    read: ({ parameters }) => ({ ...range, value: Number(parameters[parameter]) }),
+    command: (value) => ({ do: 'set', parameter, value }) as CommandOf<W>,
+  };
+}
+
+/** The slider for the world's `cutOff` action. */
+export function partitionSlider<W extends WorldTypes>(actions: readonly StageAction<W>[]): DeskSlider<W> {
+  const action = actions.find((candidate) => candidate.kind === 'cutOff')!;
+  return {
+    id: action.id,
+    label: action.label,
+    read(view) {
+      const { most, now } = action.range(view);
+      return most === 0 ? undefined : { value: now, min: 0, max: most, step: 1 };
+    },
+    format(count, view) {
+      if (count > 0) return `${count} of ${action.range(view).of}`;
+      // Single failed links put no process on a side of its own, but "none" would suggest a healthy network.
+      return view.rules().some(({ kind }) => kind === 'cut') ? 'partial' : 'none';
+    },
+    command: (count, view) => cutOffCommand(action, view, count) as CommandOf<W> | undefined,
+    preview: (count, view) => (count === 0 ? [] : action.sides(view, count)[0]!),
+  };
+}

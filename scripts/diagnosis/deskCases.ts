@@ -1,10 +1,10 @@
 import { getButtons, readSlider } from '../../src/features/desk/controls.ts';
 import { createDeskReader, type DeskStatus } from '../../src/features/desk/meters.ts';
 import { getSwitchCommands, readSwitch } from '../../src/features/panels/deskSwitches.ts';
-import { SLOW_FACTOR } from '../../src/features/panels/tools.ts';
 import { createSession, type Session } from '../../src/playback/session.ts';
 import { draw } from '../../src/simulation/kernel/random.ts';
 import type { Command, WorldView } from '../../src/simulation/kernel/types.ts';
+import { SLOW_FACTOR } from '../../src/simulation/scenarios/stageActions.ts';
 import type { World } from '../../src/simulation/scenarios/types.ts';
 import { WORLD_IDS } from '../../src/worlds/registry/ids.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';

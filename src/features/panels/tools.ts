@@ -2,13 +2,12 @@ import type { SessionState } from '../../playback/types.ts';
 import { findBlockingRule } from '../../simulation/kernel/network.ts';
 import type { Address, Command, Rule } from '../../simulation/kernel/types.ts';
 import { getJobNoun } from '../../simulation/scenarios/names.ts';
+import { SLOW_FACTOR } from '../../simulation/scenarios/stageActions.ts';
 import { findDesk } from '../../state/worldModules.ts';
 
 /* What the tools do to the processes and links in the picture. */
 
 export type Tool = 'kill' | 'freeze' | 'slow' | 'cut' | 'inspect';
-
-export const SLOW_FACTOR = 4;
 
 type RunState = Pick<SessionState, 'world' | 'frame'>;
 

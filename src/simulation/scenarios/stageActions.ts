@@ -13,3 +13,6 @@ export function getStageActions(world: World, scenario: Scenario): readonly Stag
   const chosen = ids?.flatMap((id) => world.actions.find((action) => action.id === id) ?? []);
   return chosen ?? world.actions.slice(0, DEFAULT_ACTION_COUNT);
 }
+
+/** How many times as long a process takes once the user has slowed it down. */
+export const SLOW_FACTOR = 4;

@@ -9,6 +9,7 @@ import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { stages } from '../support/stages.ts';
 
 const VIEWPORT = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };
+const MAIN_ACTION_IDS = ['slow-worker', 'kill-worker', 'kill-leader', 'kill-consumer', 'kill-app'];
 const MOMENTS = 8;
 /** Longer and larger runs add only time. */
 const MAX_EVENTS = 2_000;
@@ -53,7 +54,7 @@ function getClaims(headline: string, { nodes }: Scene): readonly { said: string;
 describe.each(Object.entries(HEADLINE_IDS))('the headline and the picture of %s', (worldId, headlineIds) => {
   test('agree throughout the library’s runs, also after the main action', () => {
     const world = getWorld(worldId)!;
-    const main = world.actions.find((action) => action.kind === 'press' && action.isMain);
+    const main = world.actions.find(({ id }) => MAIN_ACTION_IDS.includes(id));
     let checkCount = 0;
     for (const scenario of catalogue.presets.filter((one) => one.world === worldId && one.compare === undefined)) {
       const session = createSession({ world, scenario, now: () => 0 });

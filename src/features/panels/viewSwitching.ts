@@ -1,4 +1,4 @@
 import { createContext } from 'react';
 
-/** Whether the user can switch the stage's view. Games and embeds have no switch, so there would be no way back. */
+/** Whether the user can switch to the view *State machine*, and back. Games, comparisons and embeds can't. */
 export const CanSwitchViewContext = createContext(false);

@@ -165,8 +165,6 @@ export type StageAction<W extends WorldTypes = WorldTypes> = {
       readonly kind: 'press';
       /** The key that the button shows and that performs it. At most one action of a world has it. */
       readonly key?: 'K';
-      /** The world's primary action, shown first. */
-      readonly isMain?: true;
       /** Undefined if there is currently no target. */
       command(view: WorldView<W>): CommandOf<W> | undefined;
       /** The current label of a button that toggles: "Photo store back". */

@@ -89,13 +89,13 @@ test('the arrows and Space drive the run after a click on the switch, and the sw
   await getStageRegion(page).waitFor();
 });
 
-test('“Show its states” opens the chart of that process, and so do its link, a reload and an embed', async ({
+test('“Show its state machine” opens the chart of that process, and so do its link, a reload and an embed', async ({
   open,
 }) => {
   const { page } = await open('#/play?s=naive&t=600', LAPTOP);
   await waitForPlayground(page);
   await node(page, 'producer-1').click({ button: 'right' });
-  await menuItem(page, /^Show its states/).click();
+  await menuItem(page, /^Show its state machine/).click();
   await token(page, /^Producer 1:/).waitFor();
   const link = await getShareLink(page);
   expect(link).toMatch(/sel=producer-1&view=states/);
@@ -116,7 +116,7 @@ test('a process with a single state offers no chart', async ({ open }) => {
   await waitForPlayground(page);
   await node(page, 'dead-letter-queue').press('Shift+F10');
   await menuItem(page, /^Inspect/).waitFor();
-  expect(await menuItem(page, /^Show its states/).count()).toBe(0);
+  expect(await menuItem(page, /^Show its state machine/).count()).toBe(0);
 });
 
 test('a self-learner opens a step in the States view, and the next step shows the picture', async ({ open }) => {
@@ -134,7 +134,7 @@ test.for([
   const { page } = await open(link, LAPTOP);
   await page.locator('[data-address^="server"], [data-address^="worker"]').first().press('Shift+F10');
   await menuItem(page, /^Inspect/).waitFor();
-  expect(await menuItem(page, /^Show its states/).count()).toBe(0);
+  expect(await menuItem(page, /^Show its state machine/).count()).toBe(0);
 });
 
 test('the bar stays on one line at every width, with touch-sized targets on phones', async ({ open }) => {
@@ -168,7 +168,7 @@ liveTest(
     await expectSameRun(presenter, [phone]);
 
     await node(presenter, 'producer-1').click({ button: 'right' });
-    await menuItem(presenter, /^Show its states/).click();
+    await menuItem(presenter, /^Show its state machine/).click();
     await token(phone, /^Producer 1:/).waitFor();
     const late = await room.openParticipant();
     await token(late, /^Producer 1:/).waitFor();

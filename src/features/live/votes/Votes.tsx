@@ -8,7 +8,7 @@ import { VoteCard } from './VoteCard.tsx';
  * Shows the open vote request in a run where people vote as the servers. The local user or the live participants answer
  * it.
  */
-export function Votes() {
+export default function Votes() {
   const session = useSessionStore();
   const presenter = usePresenter();
   const question = useSession(() => getOpenQuestion(session)) as CastVoteQuestion | undefined;

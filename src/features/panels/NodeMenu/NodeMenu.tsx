@@ -116,7 +116,7 @@ export function NodeMenu({
     });
   }
   if (onShowStates !== undefined) {
-    items.push({ id: 'states', label: 'Show its states', icon: <StatesIcon />, onSelect: onShowStates });
+    items.push({ id: 'states', label: 'Show its state machine', icon: <StatesIcon />, onSelect: onShowStates });
   }
   items.push({
     id: 'inspect',

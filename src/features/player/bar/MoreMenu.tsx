@@ -6,16 +6,7 @@ import { createLink } from '../../../state/links.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
 import { getRepositoryLinks } from '../../../state/repository.ts';
 import { getViewKeys } from '../../../state/viewLink.ts';
-import {
-  FullScreenIcon,
-  Menu,
-  MenuButton,
-  type MenuItem,
-  type MenuProps,
-  MoreIcon,
-  ShareIcon,
-  useIsPhone,
-} from '../../../ui/index.ts';
+import { Menu, MenuButton, type MenuItem, type MenuProps, MoreIcon, useIsPhone } from '../../../ui/index.ts';
 import { findRemarkAt, openRemarkEditor } from '../../authoring/remarks.ts';
 import { useEditItems } from '../../panels/editItems.ts';
 import { TimeMenu } from '../../panels/Transport/TimeMenu.tsx';
@@ -85,13 +76,12 @@ function Items({ menu, open, view, commands, round, hasShare, hasScenarios }: It
         sentence: violation,
         onSelect: () => openDrawer({ drawer: 'what-if' }),
       },
-      hasShare && { id: 'share', label: 'Share', icon: <ShareIcon />, onSelect: commands.share },
+      hasShare && { id: 'share', label: 'Share', onSelect: commands.share },
       controlsRun && isPhone && { id: 'time', label: 'Time and speed …', onSelect: () => open('time') },
       ...(controlsRun ? editItems : []),
       !isPhone && {
         id: 'fullscreen',
         label: 'Full screen',
-        icon: <FullScreenIcon />,
         onSelect: commands.toggleFullscreen,
       },
       hasScenarios && { id: 'scenarios', label: 'Scenarios …', onSelect: () => open('scenarios') },

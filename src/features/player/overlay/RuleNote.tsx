@@ -4,26 +4,15 @@ import { Button, PopoverButton } from '../../../ui/index.ts';
 import { exercises } from '../../../worlds/registry/exercises.ts';
 import { rerecordRule, rerecordRuleOnChange } from '../../exercises/ruleRecording.ts';
 import { importRuleCode } from '../../exercises/savedRule.ts';
-import { Votes } from '../../live/votes/Votes.tsx';
-import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import styles from './RuleNote.module.css';
-
-export type RuleNoteProps = {
-  readonly code: string | undefined;
-};
-
-/** Shows what makes the decisions in a run with a custom rule: participants' votes, or code. */
-export default function RuleNote({ code }: RuleNoteProps) {
-  const isVoted = useIsVoteRun();
-  return isVoted ? <Votes /> : <CodeNote code={code} />;
-}
 
 /**
  * Shows the code of a rule that someone else wrote. The code runs only after the user agrees, and the run can then be
  * changed like any other.
  */
-function CodeNote({ code }: { readonly code: string | undefined }) {
+export default function RuleNote() {
+  const code = useSession(({ scenario }) => scenario.code);
   const session = useSessionStore();
   const name = useSession(({ scenario }) => scenario.rule?.name);
   const exercise = exercises.find(({ rule }) => rule === name);

@@ -3,13 +3,16 @@ import type { SessionState } from '../../../playback/types.ts';
 import { getStageActions } from '../../../simulation/scenarios/stageActions.ts';
 import { useIsCodeAllowed } from '../../../state/allowedCodeStore.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
+import { lazyComponent } from '../../../ui/index.ts';
 import { BreakControls, ControlGroup } from '../../desk/Controls.tsx';
 import { type Controls, type DeskButton, toControls } from '../../desk/controls.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { isShallowEqual, useSession } from '../../panels/useSession.ts';
-import { RuleNote } from '../overlay/lazyRuleNote.ts';
 import type { PlayerParts } from '../playerParts.ts';
 import { useRunKey } from '../sidebar/useRunKey.ts';
+
+// Lazy, because it imports the exercises of every world.
+const RuleNote = lazyComponent('the rule', () => import('../overlay/RuleNote.tsx'));
 
 export const ACTIONS_TITLE = 'What you can do';
 
@@ -28,10 +31,9 @@ export function useScenarioControls(): Controls {
 /** Shows the code of the run's rule. It also records the rule's decisions again after an edit, so it is always mounted. */
 export function RecordedRule() {
   const hasRule = useSession(({ opened }) => opened.rule !== undefined);
-  const code = useSession(({ scenario }) => scenario.code);
   const isVote = useIsVoteRun();
   const { isFollowing } = useFollowing();
-  return hasRule && !isVote && !isFollowing && <RuleNote code={code} />;
+  return hasRule && !isVote && !isFollowing && <RuleNote />;
 }
 
 export const ScenarioActions = memo(function ScenarioActions({ actions }: Pick<PlayerParts, 'actions'>) {

@@ -29,7 +29,7 @@ export function StageArea({ view, canSeek, hasSweep, children }: StageAreaProps)
   return (
     <div className={styles.area}>
       <div className={cx(styles.stage, hasVoteCard && styles.withVoteCard)}>
-        <CanSwitchViewContext value={view.offered.length > 1}>
+        <CanSwitchViewContext value={view.offered.includes('states')}>
           <RunView view={view.current} isSmall={isPhone} canSeek={canSeek} />
         </CanSwitchViewContext>
         {children}

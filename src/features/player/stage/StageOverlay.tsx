@@ -1,13 +1,14 @@
 import { memo, useEffect } from 'react';
 import { useFollowing, useParticipant } from '../../../state/liveSession.ts';
-import { useIsPhone } from '../../../ui/index.ts';
+import { lazyComponent, useIsPhone } from '../../../ui/index.ts';
 import { overlayRef } from '../../panels/overlayHeight.ts';
 import { stopEditingRemark, useRemarkTargets } from '../../panels/remarkStore.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { RemarkEditor } from '../lazyAuthoring.ts';
-import { RuleNote } from '../overlay/lazyRuleNote.ts';
 import { Notice, type NoticeProps } from './Notice.tsx';
 import styles from './StageArea.module.css';
+
+const Votes = lazyComponent('the vote', () => import('../../live/votes/Votes.tsx'));
 
 /** What lies over the stage's lower edge: a notice, the remark editor, or a vote's card. */
 export const StageOverlay = memo(function StageOverlay(props: NoticeProps) {
@@ -22,7 +23,7 @@ export const StageOverlay = memo(function StageOverlay(props: NoticeProps) {
       <div ref={overlayRef} className={styles.overlay}>
         {isEditingRemark ? <RemarkEditor /> : <Notice {...props} />}
       </div>
-      {isFollowing ? !isPhone && participant && <participant.Vote /> : isVote && <RuleNote code={undefined} />}
+      {isFollowing ? !isPhone && participant && <participant.Vote /> : isVote && <Votes />}
     </>
   );
 });

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import type { StageView } from '../../../simulation/scenarios/stageView.ts';
-import { getOfferedViews, getShownView } from '../../../state/offeredViews.ts';
+import { getShownView } from '../../../state/offeredViews.ts';
 import { useIsPhone } from '../../../ui/index.ts';
 import { setOpenDrawer } from '../../panels/drawerStore.ts';
-import { isShallowEqual, useSession, useSessionStore } from '../../panels/useSession.ts';
+import { useSession, useSessionStore } from '../../panels/useSession.ts';
 
 export type StageViewState = {
   readonly current: StageView;
@@ -12,11 +12,10 @@ export type StageViewState = {
   readonly selectNext: () => void;
 };
 
-/** The view that the stage shows: the chosen one, or the picture if the mode or the run lacks it. */
-export function useStageView(views: readonly StageView[]): StageViewState {
+/** The view that the stage shows: the chosen one, or the picture if the mode lacks it. */
+export function useStageView(offered: readonly StageView[]): StageViewState {
   const session = useSessionStore();
   const isPhone = useIsPhone();
-  const offered = useSession((state) => getOfferedViews(state).filter((view) => views.includes(view)), isShallowEqual);
   const current = useSession(({ stageView }) => (offered.includes(stageView) ? stageView : 'picture'));
   return useMemo(() => {
     function select(view: StageView): void {

@@ -24,7 +24,6 @@ export const distributionActions: readonly StageAction<Distribution>[] = [
     label: 'Slow down a worker',
     icon: 'pause',
     sentence: 'The worker with the longest queue needs four times as long from now on.',
-    isMain: true,
     command(view) {
       const target = getBusiestWorker(view);
       return target === undefined || view.process(target)!.slowFactor > 1

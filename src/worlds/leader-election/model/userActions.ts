@@ -39,7 +39,6 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
     icon: 'kill',
     sentence: 'The coordinator that leads crashes. It can’t tell anyone.',
     key: 'K',
-    isMain: true,
     command: (view) => (findLeader(view) === undefined ? undefined : { do: 'crash', target: 'leader' }),
   },
   {

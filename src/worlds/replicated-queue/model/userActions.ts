@@ -62,7 +62,6 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     icon: 'kill',
     sentence: 'The leader crashes. It can’t tell anyone.',
     key: 'K',
-    isMain: true,
     command: (view) => (findLeaderAddress(view) === undefined ? undefined : { do: 'crash', target: 'leader' }),
   },
   {

@@ -71,7 +71,6 @@ export const sharedStateActions: readonly Action[] = [
     icon: 'kill',
     sentence: 'The web app crashes, or else the app that holds a lock or a job.',
     key: 'K',
-    isMain: true,
     getCurrentLabel: ({ parameters }) => (parameters.task === 'upload' ? 'Kill the web app' : 'Kill an app'),
     command: (view) => crash(view, view.parameters.task === 'upload' ? WEB_APP : getBusiestApp(view)),
   },

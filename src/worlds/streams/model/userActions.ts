@@ -40,7 +40,6 @@ export const streamsActions: readonly StageAction<Streams>[] = [
     icon: 'kill',
     sentence: 'The consumer with the most uncommitted records crashes.',
     key: 'K',
-    isMain: true,
     command(view) {
       const target = getBusiestConsumer(view);
       return target === undefined ? undefined : { do: 'crash', target };

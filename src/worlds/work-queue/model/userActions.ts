@@ -27,7 +27,6 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     icon: 'kill',
     sentence: 'A worker crashes, a busy one if possible. It loses everything it had in memory.',
     key: 'K',
-    isMain: true,
     command(view) {
       const target = resolveRole('busy-worker', view) ?? resolveRole('idle-worker', view);
       return target === undefined ? undefined : { do: 'crash', target };

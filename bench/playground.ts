@@ -2,15 +2,15 @@ import { cpus } from 'node:os';
 import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
 import { WindowNarrator } from '../src/analysis/windowNarrator.ts';
-import { createDeskReader } from '../src/features/desk/meters.ts';
 import { getBands } from '../src/features/panels/bands.ts';
 import { createSceneController } from '../src/features/panels/Stage/sceneController.ts';
+import { createPlaygroundReader } from '../src/features/player/readout/meters.ts';
 import { getCaptionWindows } from '../src/narration/captionWindow.ts';
 import { createSession } from '../src/playback/session.ts';
 import { layoutTimelineBands } from '../src/scene/charts/timelineBands.ts';
 import { readLink } from '../src/simulation/scenarios/link.ts';
 import { createLinkWriter } from '../src/simulation/scenarios/linkPacking.ts';
-import { isSandbox } from '../src/simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../src/simulation/scenarios/playgroundPreset.ts';
 import { saveUndoHistory } from '../src/state/undoStorage.ts';
 import { WORLD_IDS } from '../src/worlds/registry/ids.ts';
 import { getLoaders } from '../src/worlds/registry/loaders.ts';
@@ -49,29 +49,29 @@ function measureCpuMs(work: () => void): number {
   return readCpuMs() - startMs;
 }
 
-/** A playing sandbox, with what the page and its worker compute for it. */
+/** A running playground, with what the page and its worker compute for it. */
 async function openPlayground(worldId: string) {
-  const { catalogue, stage, desks } = await getLoaders(worldId).play();
-  const desk = desks[0]!;
-  const sandbox = catalogue.presets.find(isSandbox)!;
-  const session = createSession({ world: catalogue.worlds[0]!, scenario: sandbox, getPreset: () => sandbox });
+  const { catalogue, stage, playgrounds } = await getLoaders(worldId).play();
+  const playground = playgrounds[0]!;
+  const base = catalogue.presets.find(isPlaygroundPreset)!;
+  const session = createSession({ world: catalogue.worlds[0]!, scenario: base, getPreset: () => base });
   const { world, play, advance, performAll } = session.getState();
   const finishSeek = () => {
     while (session.getState().pendingSeekMicros !== undefined) advance(0);
   };
   finishSeek();
   play();
-  const routine = createRoutine(desk, world, session.getState().frame.view);
+  const routine = createRoutine(playground, world, session.getState().frame.view);
   const scene = createSceneController(session, stage, VIEWPORT);
   scene.setShapesOnCanvasGetter(() => true);
-  const readDesk = createDeskReader(session, desk);
-  let narrator = new WindowNarrator(sandbox, world);
+  const readPlayground = createPlaygroundReader(session, playground);
+  let narrator = new WindowNarrator(base, world);
 
   let shownFrame = session.getState().frame;
-  /** The picture and the desk follow every frame that differs. */
+  /** The picture and the meters follow every frame that differs. */
   function updateStage(): void {
     scene.renew();
-    if (session.getState().frame !== shownFrame) readDesk();
+    if (session.getState().frame !== shownFrame) readPlayground();
     shownFrame = session.getState().frame;
   }
 
@@ -134,23 +134,23 @@ async function openPlayground(worldId: string) {
 
   /** Asks *Why?* during each slider's fault, and then switches on the first fix during the first fault. */
   async function measureForks() {
-    const faults = listSliderFaults(desk, session.getState().frame.view);
+    const faults = listSliderFaults(playground, session.getState().frame.view);
     const waitsMs: number[] = [];
     for (const [begin, end] of faults) {
       perform(begin);
       playFrames(FAULT_SECONDS, 1_000);
-      const waitMs = await measureOffersMs(session, desk);
+      const waitMs = await measureOffersMs(session, playground);
       if (waitMs !== undefined) waitsMs.push(waitMs);
       perform(end);
       playFrames(FAULT_SECONDS, 1_000);
     }
     perform(faults[0]![0]);
-    perform(chooseOther(desk.fixes[0]!));
-    const play = () => playFrames(TWIN_FRAMES, 60_000 / FRAMES_PER_MINUTE, createTwinUpdater(session, desk));
+    perform(chooseOther(playground.fixes[0]!));
+    const play = () => playFrames(TWIN_FRAMES, 60_000 / FRAMES_PER_MINUTE, createTwinUpdater(session, playground));
     return { waitsMs, frameMs: measureCpuMs(play) / TWIN_FRAMES };
   }
 
-  return { id: sandbox.preset!, session, playMinute, measureForks };
+  return { id: base.preset!, session, playMinute, measureForks };
 }
 
 async function warmUp(worldId: string): Promise<void> {

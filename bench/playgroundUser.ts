@@ -1,18 +1,18 @@
 import type { Command, WorldView } from '../src/simulation/kernel/types.ts';
 import { type FixRow, getSettingCommands, readOption } from '../src/simulation/scenarios/fixRows.ts';
-import type { DeskSlider } from '../src/simulation/scenarios/sliders.ts';
+import type { PlaygroundSlider } from '../src/simulation/scenarios/sliders.ts';
 import type { World } from '../src/simulation/scenarios/types.ts';
-import type { Desk } from '../src/worlds/shared/picture/desk.ts';
+import type { Playground } from '../src/worlds/shared/picture/playground.ts';
 
 /** The commands of one click or drag, at the moment in view. */
 export type Gesture = (view: WorldView) => readonly Command[];
 
 /** Each slider at its end, and back where it was. */
 export const listSliderFaults = (
-  desk: Desk,
+  playground: Playground,
   initial: WorldView,
 ): readonly (readonly [begin: Gesture, end: Gesture])[] =>
-  desk.sliders
+  playground.sliders
     .filter(({ isCapacity }) => !isCapacity)
     .map((slider) => {
       const { value, max } = slider.read(initial)!;
@@ -20,14 +20,14 @@ export const listSliderFaults = (
     });
 
 /**
- * A user's minute at the desk. Each slider goes halfway to its end and back, each switch on and off, and a process is
+ * A user's minute in a playground. Each slider goes halfway to its end and back, each switch on and off, and a process is
  * killed and restarted. Every minute is the same, so that its costs can be compared.
  */
-export function createRoutine(desk: Desk, world: World, initial: WorldView): readonly Gesture[] {
+export function createRoutine(playground: Playground, world: World, initial: WorldView): readonly Gesture[] {
   const mainKind = world.processes.find(({ isMain }) => isMain)!.kind;
   const target = initial.addresses().find((address) => initial.process(address)!.kind === mainKind)!;
   const faults: readonly (readonly [begin: Gesture, end: Gesture])[] = [
-    ...desk.sliders.map((slider) => {
+    ...playground.sliders.map((slider) => {
       const { value, max, step } = slider.read(initial)!;
       const halfway = value + step * Math.ceil((max - value) / step / 2);
       return [drag(slider, Number(halfway.toFixed(3))), drag(slider, value)] as const;
@@ -35,7 +35,7 @@ export function createRoutine(desk: Desk, world: World, initial: WorldView): rea
     [() => [{ do: 'crash', target }], () => [{ do: 'restart', target }]],
   ];
   return faults.flatMap(([begin, end], index) => {
-    const fix = desk.fixes[index];
+    const fix = playground.fixes[index];
     if (fix === undefined) return [begin, end];
     const opening = readOption(fix, initial.parameters) ?? fix.options[0]!;
     return [
@@ -56,6 +56,6 @@ export const chooseOther =
   };
 
 const drag =
-  (slider: DeskSlider, value: number): Gesture =>
+  (slider: PlaygroundSlider, value: number): Gesture =>
   (view) =>
     slider.commands(value, view);

@@ -1,23 +1,24 @@
 import process from 'node:process';
-import { createDeskCase } from './diagnosis/deskCases.ts';
-import { probeDesk } from './diagnosis/deskProbe.ts';
 import { createCase, readCase } from './diagnosis/libraryCases.ts';
 import { probeLibrary } from './diagnosis/libraryLaws.ts';
+import { createPlaygroundCase } from './diagnosis/playgroundCases.ts';
+import { probePlayground } from './diagnosis/playgroundProbe.ts';
 import type { Probe } from './diagnosis/probe.ts';
 
 /* Plays as a user would, asks “Why?”, and checks the answers against laws. Prints a line of JSON for each run, then the rates. */
 
-const USAGE = 'Usage: npm run probe -- library|desk|long-desk SEED COUNT, or npm run probe -- LINK…';
+const USAGE = 'Usage: npm run probe -- library|playground|long-playground SEED COUNT, or npm run probe -- LINK…';
 
 const SAMPLERS: { readonly [kind: string]: (seed: number, index: number) => Promise<Probe> } = {
   library: async (seed, index) => probeLibrary(createCase(seed, index)),
-  desk: async (seed, index) => probeDesk(await createDeskCase(seed, index, false)),
-  'long-desk': async (seed, index) => probeDesk(await createDeskCase(seed, index, true)),
+  playground: async (seed, index) => probePlayground(await createPlaygroundCase(seed, index, false)),
+  'long-playground': async (seed, index) => probePlayground(await createPlaygroundCase(seed, index, true)),
 };
 
 export async function main(args: readonly string[]): Promise<number> {
   const [kind = '', seed, count] = args;
-  const sample = SAMPLERS[kind];
+  // Up to 1.5.0, the kinds were `desk` and `long-desk`.
+  const sample = SAMPLERS[kind.replace('desk', 'playground')];
   const total = sample === undefined ? args.length : Number(count);
   if (!(total > 0)) {
     console.error(USAGE);

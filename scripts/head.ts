@@ -32,7 +32,7 @@ const createPolicy = (inlineScripts: readonly string[]) =>
   ].join('; ');
 
 /**
- * An inline script that preloads the playground and the world of a scenario link. Otherwise the browser would discover
+ * An inline script that preloads the player and the world of a scenario link. Otherwise the browser would discover
  * them only after the entry chunk has run.
  */
 function createPreloadScript(
@@ -45,7 +45,7 @@ function createPreloadScript(
   const [, preset] = /^#\\/(?:play|learn).*?(?:[?&]s=([\\w-]+)|$)/.exec(hash) ?? [];
   const [files] = ${JSON.stringify(worlds)}.find(([, presets]) => presets.split(' ').includes(preset)) ?? [];
   const fetchFirst = (rel, href, as) => document.head.append(Object.assign(document.createElement('link'), { rel, href, as, crossOrigin: '' }));
-  if (/^#\\/(play|learn)/.test(hash)) for (const href of [...${JSON.stringify(getChunkFiles('playground'))}, ...(files ?? [])])
+  if (/^#\\/(play|learn)/.test(hash)) for (const href of [...${JSON.stringify(getChunkFiles('player'))}, ...(files ?? [])])
     href.endsWith('.css') ? fetchFirst('preload', href, 'style') : fetchFirst('modulepreload', href, 'script');
 }`;
 }
@@ -64,10 +64,7 @@ export function headPlugin(): Plugin {
           if (chunk?.type !== 'chunk') throw new Error(`The page has no file ${name}.`);
           return chunk;
         };
-        const entryFiles = ['page', 'playground'].flatMap((name) => [
-          getChunk(name).fileName,
-          ...getChunk(name).imports,
-        ]);
+        const entryFiles = ['page', 'player'].flatMap((name) => [getChunk(name).fileName, ...getChunk(name).imports]);
         const getChunkFiles = (name: string): readonly string[] => {
           const { fileName, imports, viteMetadata } = getChunk(name);
           const extraImports = imports.filter((one) => !entryFiles.includes(one));

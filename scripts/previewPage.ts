@@ -4,7 +4,7 @@ import '../src/ui/tokens.css';
 import { createClipRenderer } from '../src/features/panels/Stage/clipRenderer.ts';
 import type { Size } from '../src/scene/parts/box.ts';
 import { msToMicros } from '../src/simulation/kernel/time.ts';
-import { isSandbox } from '../src/simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../src/simulation/scenarios/playgroundPreset.ts';
 import { catalogue } from '../src/worlds/registry/library.ts';
 import type { Preview } from './previews.ts';
 
@@ -20,7 +20,7 @@ async function renderPreviewImage(moment: Pick<Preview, 'preset' | 'atMs'> & Siz
   const scenario = getPreset(preset)!;
   const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
   const film = await createClipRenderer(
-    { world, scenario, getPreset, viewMicros: msToMicros(atMs), hasDesk: isSandbox(scenario) },
+    { world, scenario, getPreset, viewMicros: msToMicros(atMs), isPlayground: isPlaygroundPreset(scenario) },
     { width, height },
   );
   film.draw();

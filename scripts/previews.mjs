@@ -32,7 +32,7 @@ const unknown = ids.find((id) => !previewFactories.has(id));
 if (unknown !== undefined) fail(`No preview page is called "${unknown}".`);
 const selected = [...previewFactories].filter(([id]) => ids.length === 0 || ids.includes(id));
 
-// One page draws all images on a canvas, so the playground never has to load.
+// One page draws all images on a canvas, so the player never has to load.
 const folder = mkdtempSync(join(tmpdir(), 'lockstep-previews-'));
 await build({
   configFile: false,

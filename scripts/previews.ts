@@ -5,14 +5,14 @@ import type { Lesson } from '../src/curriculum/lesson.ts';
 import { toWorkshopPageId, toWorldPageId } from '../src/features/share/previewPages.ts';
 import { createSession } from '../src/playback/session.ts';
 import { msToMicros } from '../src/simulation/kernel/time.ts';
-import { isSandbox } from '../src/simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../src/simulation/scenarios/playgroundPreset.ts';
 import type { Scenario, World } from '../src/simulation/scenarios/types.ts';
 import { to } from '../src/state/route.ts';
 import { isAnswerRevealed } from '../src/state/runProgress.ts';
 import { type ByWorld, getForWorld, WORLD_IDS, type WorldId } from '../src/worlds/registry/ids.ts';
 import { lessons } from '../src/worlds/registry/lessons.ts';
 import { catalogue } from '../src/worlds/registry/library.ts';
-import { SANDBOXES } from '../src/worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../src/worlds/registry/playgrounds.ts';
 import { isListed } from '../src/worlds/registry/worldIndex.ts';
 
 /*
@@ -53,7 +53,7 @@ export const shared: readonly Scenario[] = catalogue.presets.filter(({ preset })
 export const previewFactories: ReadonlyMap<string, () => Preview> = new Map([
   ...shared.map((scenario) => [scenario.preset!, () => createPreview(scenario)] as const),
   ...[
-    ...catalogue.presets.filter(isSandbox).map(createPlaygroundPreview),
+    ...catalogue.presets.filter(isPlaygroundPreset).map(createPlaygroundPreview),
     ...lessons.map(createWorkshopPreview),
     ...WORLD_IDS.map(createWorldPreview),
   ].map((preview) => [preview.id, () => preview] as const),
@@ -75,13 +75,13 @@ function createWorkshopPreview({ id, number, title, about, world }: Lesson): Pre
     title: `Workshop ${number} · ${title}`,
     description: about,
     link: { href: to.lesson(id), label: 'Open this workshop' },
-    ...getOpeningPicture(getForWorld(SANDBOXES, world).preset),
+    ...getOpeningPicture(getForWorld(PLAYGROUNDS, world).preset),
   };
 }
 
 /** For any run without a page of its own. */
 function createWorldPreview(world: WorldId): Preview {
-  const { name, preset } = SANDBOXES[world];
+  const { name, preset } = PLAYGROUNDS[world];
   return {
     id: toWorldPageId(world),
     title: `${name}: a simulated run`,

@@ -1,4 +1,4 @@
-// Checks answers to “Why?” off the script: npm run --silent probe -- desk 1 60
+// Checks answers to “Why?” off the script: npm run --silent probe -- playground 1 60
 import { bundleAndRun } from './bundle.mjs';
 
 await bundleAndRun('scripts/diagnosisLaws.ts');

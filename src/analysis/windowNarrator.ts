@@ -22,7 +22,7 @@ const MAX_CATCH_UP_EVENTS = 2_000;
 type Checkpoint = { readonly snapshot: SimulationSnapshot; readonly bookmark: EventsBookmark };
 
 /**
- * Narrates a run under the desk, one window at a time. It keeps the run's indexed trace and checkpoints between calls,
+ * Narrates a playground, one window at a time. It keeps the run's indexed trace and checkpoints between calls,
  * so an action costs one window, however long the run is. The result depends only on the scenario and the window.
  */
 export class WindowNarrator {

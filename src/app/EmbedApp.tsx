@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import Playground from '../features/player/Playground.tsx';
+import PlayerPage from '../features/player/PlayerPage.tsx';
 import styles from './EmbedApp.module.css';
 import { EmbedLayout } from './embed/EmbedLayout.tsx';
 import { useRoute } from './useRoute.ts';
@@ -18,7 +18,7 @@ export default function EmbedApp() {
   }, []);
   return (
     <main className={styles.main}>
-      <Playground query={query} Layout={EmbedLayout} />
+      <PlayerPage query={query} Layout={EmbedLayout} />
     </main>
   );
 }

@@ -1,5 +1,5 @@
 import { splitFragment, to } from '../state/route.ts';
-import { SANDBOXES } from '../worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../worlds/registry/playgrounds.ts';
 import { workshops } from '../worlds/registry/workshops/workshops.prepared.ts';
 
 /** The real address of one that people guess from the header's labels. Undefined for any other address. */
@@ -34,6 +34,6 @@ const findLesson = (slug: string): string | undefined =>
   workshops.find(({ number, title }) => number === Number(slug) || toSlug(title) === slug)?.lesson;
 
 function findSetup(slug: string): string | undefined {
-  const listings = Object.values(SANDBOXES).flatMap((tab) => [tab, ...tab.setups]);
+  const listings = Object.values(PLAYGROUNDS).flatMap((tab) => [tab, ...tab.setups]);
   return listings.find(({ name }) => toSlug(name) === slug)?.preset;
 }

@@ -1,4 +1,4 @@
-import type { DeskRun } from '../forks/deskRun.ts';
+import type { PlaygroundRun } from '../forks/playgroundRun.ts';
 import type { Task } from '../forks/task.ts';
 import { getSampleMicros } from '../playback/alarms.ts';
 import { getEntryMicros } from '../playback/editableScenario.ts';
@@ -24,29 +24,29 @@ export const countSamplesBefore = (scenario: Scenario, micros: Micros): number =
 
 /** Judges a set-up's dares at any moment of a run. It takes each sample once, until an edit changes the run before it. */
 export class DareTracker {
-  private run: DeskRun | undefined;
+  private run: PlaygroundRun | undefined;
   private readonly samples: DareSample[] = [];
 
   /** The task may be dropped at any point, and must be when the run is edited. The next one continues its work. */
-  *read(run: DeskRun, micros: Micros): Task<readonly DareProgress[]> {
-    const { scenario, desk } = run;
+  *read(run: PlaygroundRun, micros: Micros): Task<readonly DareProgress[]> {
+    const { scenario, playground } = run;
     this.samples.splice(this.countValidSamples(run));
     this.run = run;
     const count = countSamplesBefore(scenario, micros);
-    const figureIds = new Set(desk.dares.flatMap(listFigures));
+    const figureIds = new Set(playground.dares.flatMap(listFigures));
     while (this.samples.length < count) {
       this.samples.push(takeSample(run, this.samples.length, figureIds));
       yield;
     }
     const samples = this.samples.slice(0, count);
-    return desk.dares.map((dare) => {
+    return playground.dares.map((dare) => {
       const met = judge(dare, samples);
       const isSolved = met.length === dare.stages.length;
       return { metCount: met.length, solvedAtMicros: isSolved ? getSampleTime(scenario, met.at(-1)!) : undefined };
     });
   }
 
-  private countValidSamples({ history, scenario }: DeskRun): number {
+  private countValidSamples({ history, scenario }: PlaygroundRun): number {
     if (history !== this.run?.history) return 0;
     const editMicros = findFirstScriptDifference(this.run.scenario.script, scenario.script);
     return editMicros === undefined ? this.samples.length : countSamplesBefore(scenario, editMicros);
@@ -63,7 +63,7 @@ const listFigures = ({ stages }: Dare): readonly string[] =>
 
 /** A run has 3,600 samples before it restarts, so they keep only the figures that the dares read. */
 function takeSample(
-  { scenario, desk, world, history }: DeskRun,
+  { scenario, playground, world, history }: PlaygroundRun,
   index: number,
   figureIds: ReadonlySet<string>,
 ): DareSample {
@@ -71,6 +71,6 @@ function takeSample(
   const verbs = scenario.script
     .filter((entry) => getEntryMicros(entry) > fromMicros && getEntryMicros(entry) <= atMicros)
     .map((entry) => entry.do);
-  const sample = takeDareSample(desk, world, history.peek(atMicros), verbs);
+  const sample = takeDareSample(playground, world, history.peek(atMicros), verbs);
   return { ...sample, figures: new Map([...sample.figures].filter(([id]) => figureIds.has(id))) };
 }

@@ -1,12 +1,12 @@
 import { formatMs } from '../format/duration.ts';
 import type { WorldView } from '../simulation/kernel/types.ts';
 import { type FixOption, type FixRow, isSwitch, readOption } from '../simulation/scenarios/fixRows.ts';
-import type { DeskSlider } from '../simulation/scenarios/sliders.ts';
+import type { PlaygroundSlider } from '../simulation/scenarios/sliders.ts';
 import type { Dare, DareCondition, Setup } from '../worlds/shared/picture/setup.ts';
 
 /** A control whose position keeps a stage from being met. */
 type Need =
-  | { readonly slider: DeskSlider; readonly bound: 'min' | 'max' | 'exact'; readonly value: number }
+  | { readonly slider: PlaygroundSlider; readonly bound: 'min' | 'max' | 'exact'; readonly value: number }
   | { readonly row: FixRow; readonly options: readonly FixOption[] };
 
 /** A stage's first need. After the first stage, naming a row's option would give away the fix. */
@@ -25,7 +25,7 @@ export function findNeed({ sliders, fixes }: Setup, dare: Dare, stageIndex: numb
 }
 
 function findSliderNeed(
-  slider: DeskSlider,
+  slider: PlaygroundSlider,
   { min = -Infinity, max = Infinity }: DareCondition,
   view: WorldView,
 ): Need | undefined {

@@ -1,6 +1,6 @@
 import type { FixOption } from '../simulation/scenarios/fixRows.ts';
 import { formatAmount } from '../simulation/scenarios/harm.ts';
-import type { DeskRun } from './deskRun.ts';
+import type { PlaygroundRun } from './playgroundRun.ts';
 import type { Samples } from './samples.ts';
 import type { Tally } from './tallies.ts';
 
@@ -18,7 +18,7 @@ export const measure = (tally: Tally, samples: Samples, others: Samples): Differ
 });
 
 /** Both amounts as counts of events. Durations count in seconds of viewing. */
-function toCounts({ scenario }: DeskRun, { tally, amount, other }: Difference) {
+function toCounts({ scenario }: PlaygroundRun, { tally, amount, other }: Difference) {
   const unit = tally.resolution ?? (tally.unit === 'ms' ? 1_000 * scenario.speed : 1);
   const low = Math.min(amount, other) / unit;
   const high = Math.max(amount, other) / unit;
@@ -26,7 +26,7 @@ function toCounts({ scenario }: DeskRun, { tally, amount, other }: Difference) {
 }
 
 /** Where a difference is expected, half is enough, if the gap is two or the result is zero. */
-export function isClear(run: DeskRun, difference: Difference, isExpected: boolean): boolean {
+export function isClear(run: PlaygroundRun, difference: Difference, isExpected: boolean): boolean {
   const { low, high, gap } = toCounts(run, difference);
   if (isExpected && low <= high / 2 && gap >= (low === 0 ? 1 : 2)) return true;
   return gap > 0 && gap >= Math.max(CLEAR_DEVIATIONS * Math.sqrt(high + low), CLEAR_SHARE * high);
@@ -35,7 +35,7 @@ export function isClear(run: DeskRun, difference: Difference, isExpected: boolea
 const isGain = ({ tally, amount, other }: Difference): boolean => (tally.isWork ? amount > other : amount < other);
 
 /** A fix that has worked has also had its known price, so that needs no test against chance. */
-function isNoticeable(run: DeskRun, difference: Difference): boolean {
+function isNoticeable(run: PlaygroundRun, difference: Difference): boolean {
   const { high, gap } = toCounts(run, difference);
   return gap >= Math.max(1, CLEAR_SHARE * high);
 }
@@ -46,7 +46,7 @@ export const onlyPostpones = (differences: readonly Difference[], chosen: readon
 
 /** The clear gains and prices of choosing some options in place of others. Expected ones come first, and otherwise the order stays. */
 export function selectClear(
-  run: DeskRun,
+  run: PlaygroundRun,
   differences: readonly Difference[],
   chosen: readonly FixOption[],
   replaced: readonly FixOption[] = [],
@@ -66,8 +66,8 @@ export function selectClear(
   const losses = differences.filter((difference) => !isGain(difference));
   if (gains.length === 0) return { gains, prices: select(losses, getAims(replaced)) };
   // A fix that works is expected to have its intended effect, such as dead letters.
-  const intendedIds = run.desk.alarms.flatMap(({ isIntended, metricId }) => (isIntended ? metricId! : []));
-  const sharedPrices = run.desk.fixes
+  const intendedIds = run.playground.alarms.flatMap(({ isIntended, metricId }) => (isIntended ? metricId! : []));
+  const sharedPrices = run.playground.fixes
     .filter(({ options }) => options.some((option) => chosen.includes(option)))
     .flatMap(({ sharedPrice }) => sharedPrice ?? []);
   return { gains, prices: select(losses, [...getAims(replaced), ...intendedIds, ...sharedPrices], chosen) };

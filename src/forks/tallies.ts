@@ -1,9 +1,9 @@
 import { formatMs } from '../format/duration.ts';
 import { formatCount } from '../format/format.ts';
 import { countedHarm, type Harm, SEVERITY, type Severity } from '../simulation/scenarios/harm.ts';
-import type { DeskAlarm } from '../worlds/shared/picture/desk.ts';
+import type { PlaygroundAlarm } from '../worlds/shared/picture/playground.ts';
 import type { SetupTally } from '../worlds/shared/picture/setup.ts';
-import type { DeskRun } from './deskRun.ts';
+import type { PlaygroundRun } from './playgroundRun.ts';
 import { readLevel, readPeak, readRaisedMs, readRise, type Samples } from './samples.ts';
 
 /** A number about a stretch of a run. */
@@ -25,17 +25,17 @@ export type Tally = {
 };
 
 /** The world's harms, the alarms that measure their own time, the work, and the set-up's own. The worst comes first. */
-export function getTallies(run: DeskRun): readonly Tally[] {
+export function getTallies(run: PlaygroundRun): readonly Tally[] {
   const levelIds = getLevelIds(run);
-  const harms = run.desk.harmRules.harms
+  const harms = run.playground.harmRules.harms
     .filter((harm) => isTallied(harm, run))
     .map((harm) => toTally(harm, levelIds.includes(harm.id)));
-  const states = run.desk.alarms.flatMap((alarm) => toStateTally(alarm) ?? []);
-  const optional = (run.desk.tallies ?? []).map(toOptionalTally);
+  const states = run.playground.alarms.flatMap((alarm) => toStateTally(alarm) ?? []);
+  const optional = (run.playground.tallies ?? []).map(toOptionalTally);
   return [...harms, ...states, getWorkTally(run), ...optional].sort((a, b) => b.severity - a.severity);
 }
 
-export const getTallyId = ({ tally, metricId }: DeskAlarm): string => tally?.id ?? metricId!;
+export const getTallyId = ({ tally, metricId }: PlaygroundAlarm): string => tally?.id ?? metricId!;
 
 /** An alarm's level that is none of the world's harms is some part of the backlog. */
 export const toBacklogTally = (id: string): Tally =>
@@ -49,18 +49,18 @@ export const toBacklogTally = (id: string): Tally =>
     true,
   );
 
-function getLevelIds({ world, desk, history: { frontier } }: DeskRun): readonly string[] {
+function getLevelIds({ world, playground, history: { frontier } }: PlaygroundRun): readonly string[] {
   const values = world.metrics.flatMap((metric) => metric.getValues(frontier.foldState(metric.id), frontier.nowMicros));
   return [
     ...values.filter(({ window }) => window === 'now').map(({ id }) => id),
-    ...desk.meters.filter(({ kind }) => kind === 'level').map(({ metricId }) => metricId),
+    ...playground.meters.filter(({ kind }) => kind === 'level').map(({ metricId }) => metricId),
   ];
 }
 
-function isTallied(harm: Harm, { desk, scenario }: DeskRun): boolean {
+function isTallied(harm: Harm, { playground, scenario }: PlaygroundRun): boolean {
   if (harm.statistic || harm.isResidual || harm.appliesTo?.(scenario) === false) return false;
   // Only an alarm tells that a duration is the time in a state, and not an age or a sum over processes.
-  if (harm.unit === 'ms') return desk.alarms.some(({ tally }) => tally?.id === harm.id);
+  if (harm.unit === 'ms') return playground.alarms.some(({ tally }) => tally?.id === harm.id);
   return harm.unit !== 'backlog' || harm.getFloor?.(scenario.parameters) !== Number.POSITIVE_INFINITY;
 }
 
@@ -73,7 +73,7 @@ function toTally(
   return { ...common, kind: unit === 'ms' ? 'time' : 'total', read: (samples) => readRise(samples, id) };
 }
 
-function toStateTally(alarm: DeskAlarm): Tally | undefined {
+function toStateTally(alarm: PlaygroundAlarm): Tally | undefined {
   if (alarm.tally?.words === undefined) return undefined;
   const { id, words } = alarm.tally;
   return {
@@ -100,7 +100,7 @@ function toOptionalTally({ metricId, id = metricId, kind, unit, severity, resolu
   };
 }
 
-function getWorkTally({ desk, scenario }: DeskRun): Tally {
-  const { id, noun } = desk.harmRules.work.find(({ appliesTo }) => appliesTo?.(scenario.parameters) ?? true)!;
+function getWorkTally({ playground, scenario }: PlaygroundRun): Tally {
+  const { id, noun } = playground.harmRules.work.find(({ appliesTo }) => appliesTo?.(scenario.parameters) ?? true)!;
   return { ...toTally(countedHarm(id, SEVERITY.delay, noun), false), isWork: true };
 }

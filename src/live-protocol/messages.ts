@@ -24,7 +24,7 @@ const sanitizedText = (maxLength: number) =>
     v.transform((text) => [...text].slice(0, maxLength).join('')),
   );
 
-/** The presenter's run as opened, its current form if it was changed, and whether it is played under the desk. */
+/** The presenter's run as opened, its current form if it was changed, and whether it is a playground (`hasDesk`). */
 const run = v.strictObject({ opened: link, now: v.optional(link), hasDesk: v.optional(v.literal(true)) });
 
 /**

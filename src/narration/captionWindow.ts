@@ -6,7 +6,7 @@ import { MIN_DISPLAY_MS } from './scheduleCaptions.ts';
 import type { Caption } from './types.ts';
 
 /*
- * A run under the desk is narrated in windows. They lie on a fixed grid, so that a moment has the same caption however
+ * A playground is narrated in windows. They lie on a fixed grid, so that a moment has the same caption however
  * the playhead got there. Durations are in wall-clock time.
  */
 

@@ -29,7 +29,7 @@ export function findSilentInstants({ scenario, world, entries }: RecordedRun): R
   return new Set(changes.map(({ atMicros }) => atMicros).filter(isSilent));
 }
 
-/** Under the desk, every setting is changed with a control that shows its value, so no such change gets a caption. */
+/** In a playground, every setting is changed with a control that shows its value, so no such change gets a caption. */
 export function findSettingInstants(scenario: Scenario): ReadonlySet<Micros> {
   const otherActions = findOtherActionTimes(scenario);
   return new Set(scenario.script.map(({ atMs }) => msToMicros(atMs)).filter((atMicros) => !otherActions.has(atMicros)));

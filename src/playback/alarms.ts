@@ -1,8 +1,8 @@
 import type { Micros } from '../simulation/kernel/types.ts';
-import { isSandbox } from '../simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import type { DeskAlarm, DeskMoment } from '../worlds/shared/picture/desk.ts';
-import { viewingToMicros } from './freePlay.ts';
+import type { PlaygroundAlarm, PlaygroundMoment } from '../worlds/shared/picture/playground.ts';
+import { viewingToMicros } from './playground.ts';
 
 /** In viewing time. */
 export const SAMPLE_INTERVAL_MS = 500;
@@ -11,13 +11,17 @@ export const SAMPLE_INTERVAL_MS = 500;
 export const getSampleMicros = (scenario: Scenario): Micros => viewingToMicros(scenario, SAMPLE_INTERVAL_MS);
 
 /** `amount` is the recent rise of the alarm's total, or else its level. */
-export const isRaised = (alarm: DeskAlarm, amount: number, scenario: Scenario, moment: DeskMoment): boolean =>
-  isMet(alarm.when, amount, scenario, moment) && (alarm.applies?.(moment) ?? true);
+export const isRaised = (
+  alarm: PlaygroundAlarm,
+  amount: number,
+  scenario: Scenario,
+  moment: PlaygroundMoment,
+): boolean => isMet(alarm.when, amount, scenario, moment) && (alarm.applies?.(moment) ?? true);
 
-function isMet(when: DeskAlarm['when'], amount: number, scenario: Scenario, { view }: DeskMoment): boolean {
+function isMet(when: PlaygroundAlarm['when'], amount: number, scenario: Scenario, { view }: PlaygroundMoment): boolean {
   if (when === undefined) return true;
   if (when.kind === 'rising') return amount > 0;
   if (when.kind === 'zero') return amount === 0;
   const floor = when.getFloor?.(view.parameters);
-  return amount >= (isSandbox(scenario) ? (when.threshold ?? floor) : (floor ?? when.threshold))!;
+  return amount >= (isPlaygroundPreset(scenario) ? (when.threshold ?? floor) : (floor ?? when.threshold))!;
 }

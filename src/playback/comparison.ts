@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
-import type { Playable } from './player.ts';
+import type { Playable } from './frameLoop.ts';
 import { createSession, type Session, type SessionOptions } from './session.ts';
 import { ACTION_BUDGET_MS, FRAME_BUDGET_MS } from './sessionCore.ts';
 import type { SessionActions, SessionState } from './types.ts';
@@ -101,12 +101,12 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
   }
 
   const state = (): ReturnType<Playable['getState']> => {
-    const { playing, pendingSeekMicros, pause, hasDesk } = first.getState();
+    const { playing, pendingSeekMicros, pause, isPlayground } = first.getState();
     const { second } = store.getState();
     return {
       playing,
       pendingSeekMicros: pendingSeekMicros ?? second?.getState().pendingSeekMicros,
-      hasDesk,
+      isPlayground,
       pause,
       advance,
     };

@@ -33,7 +33,7 @@ export type DerivedState = Pick<
   | 'frame'
   | 'frontier'
   | 'edited'
-  | 'hasDesk'
+  | 'isPlayground'
 >;
 
 /** While playing, time-dependent metrics refresh at least this often (wall time). */
@@ -57,7 +57,7 @@ export class DerivedStateCache {
   /** `forceRefresh` bypasses the throttling of time-dependent values, for example after a seek. */
   compute(inputs: Inputs, forceRefresh: boolean): DerivedState {
     const { recording, viewMicros } = inputs;
-    const { world, opened, preset, current, side, history, untilMicros, hasDesk } = recording;
+    const { world, opened, preset, current, side, history, untilMicros, isPlayground } = recording;
     const before = this.last?.current === current ? this.last.state : undefined;
     if (before === undefined) {
       this.frame = undefined;
@@ -72,14 +72,14 @@ export class DerivedStateCache {
       scenario: current.scenario,
       marks: this.marks(current, frontier, before),
       disabledMarks: before?.disabledMarks ?? createDisabledMarks(current),
-      stops: before?.stops ?? (hasDesk ? [] : getValidStops(current.scenario, preset)),
+      stops: before?.stops ?? (isPlayground ? [] : getValidStops(current.scenario, preset)),
       viewMicros,
       frontierMicros: history.frontierMicros,
       untilMicros,
       frame: this.frame!,
       frontier,
       edited: before?.edited ?? isEdited(opened, current),
-      hasDesk,
+      isPlayground,
     };
     this.last = { state, current };
     return state;
@@ -117,9 +117,9 @@ export class DerivedStateCache {
   }
 }
 
-/** A run under the desk grows by itself, so its length is no edit. */
-const isEdited = (opened: Scenario, { scenario, hasDesk }: EditableScenario): boolean =>
-  !isSameScenario(opened, hasDesk ? { ...scenario, untilMs: opened.untilMs } : scenario);
+/** A playground grows by itself, so its length is no edit. */
+const isEdited = (opened: Scenario, { scenario, isPlayground }: EditableScenario): boolean =>
+  !isSameScenario(opened, isPlayground ? { ...scenario, untilMs: opened.untilMs } : scenario);
 
 function createFrame({ world, history }: Recording, runView: RunView): RunFrame {
   return new RunFrame(

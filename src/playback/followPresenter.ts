@@ -1,7 +1,7 @@
 import type { Micros } from '../simulation/kernel/types.ts';
 import type { ComparisonStore } from './comparison.ts';
 import type { EditableScenario } from './editableScenario.ts';
-import { PAUSED_WHILE_AWAY, type Playable } from './player.ts';
+import { PAUSED_WHILE_AWAY, type Playable } from './frameLoop.ts';
 import type { Session } from './session.ts';
 import { ACTION_BUDGET_MS, FRAME_BUDGET_MS } from './sessionCore.ts';
 import { toSpeedState } from './speed.ts';

@@ -25,12 +25,12 @@ export function createOpenActions(core: SessionCore): OpenActions {
 
   /** Captures the current state as the inverse of a step that is being undone or redone. */
   function captureStep({ atMicros, opened: other }: Pick<UndoStep, 'atMicros' | 'opened'>): UndoStep {
-    const { current, opened, hasDesk } = recording;
+    const { current, opened, isPlayground } = recording;
     if (other === undefined) return { state: current, atMicros };
     // The runs before and after a restart each have their own time.
     return {
       state: current,
-      atMicros: hasDesk ? playhead.micros : atMicros,
+      atMicros: isPlayground ? playhead.micros : atMicros,
       opened,
       previousRun: core.state.previousRun,
     };
@@ -43,7 +43,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
     const previousRun = isOpening ? step.previousRun : recording.captureRun();
     if (isOpening) core.load(step.opened, step.state);
     else recording.switchTo(step.state);
-    const playing = recording.hasDesk && core.state.playing;
+    const playing = recording.isPlayground && core.state.playing;
     core.seek(
       { toMicros: recording.clamp(step.atMicros) },
       { previousRun, playing, notice: undefined, ...(isOpening && { selection: undefined, baseline: [] }) },
@@ -71,7 +71,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
       // Subscribers recognise a new run by the identity of `opened`.
       const scenario = given === recording.opened ? { ...given } : given;
       const { state, steps } = at?.edits ?? {
-        state: recording.createInitialState(scenario, at?.hasDesk),
+        state: recording.createInitialState(scenario, at?.isPlayground),
         steps: at?.isUrlNavigation ? undoStack.getSaved(scenario) : historyAfterOpening(scenario),
       };
       replaceScenario(scenario, state, steps);
@@ -123,8 +123,8 @@ export function createOpenActions(core: SessionCore): OpenActions {
 
     redo() {
       const step = undoStack.redo(captureStep);
-      // An action comes a microsecond after its step's time. Under the desk, a paused run must show it.
-      const isGesture = step?.state.hasDesk === true && step.opened === undefined;
+      // An action comes a microsecond after its step's time. In a playground, a paused run must show it.
+      const isGesture = step?.state.isPlayground === true && step.opened === undefined;
       restoreStep(isGesture ? { ...step, atMicros: step.atMicros + 1 } : step);
     },
 
@@ -138,7 +138,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
           toMicros: recording.clamp(playhead.micros),
           frontierMicros: Math.min(previousRun.frontierMicros, recording.untilMicros),
         },
-        { previousRun: currentRun, notice: undefined, playing: recording.hasDesk && core.state.playing },
+        { previousRun: currentRun, notice: undefined, playing: recording.isPlayground && core.state.playing },
       );
     },
   };

@@ -2,9 +2,9 @@ import { invariant } from '../simulation/kernel/invariant.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Fold, Micros } from '../simulation/kernel/types.ts';
 import { getSideScenario } from '../simulation/scenarios/compare.ts';
+import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
 import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
 import { findFirstScriptDifference, haveSameStart } from '../simulation/scenarios/runDifference.ts';
-import { isSandbox } from '../simulation/scenarios/sandbox.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import { withTerms } from '../simulation/scenarios/terms.ts';
 import type { Scenario, SideName, World } from '../simulation/scenarios/types.ts';
@@ -12,8 +12,8 @@ import { clamp } from '../utils/math.ts';
 import { divergenceFold } from './divergence.ts';
 import { type EditableScenario, getEntryMicros, toEditableScenario } from './editableScenario.ts';
 import { playbackFolds } from './folds.ts';
-import { canHaveDesk, getExtendedUntilMs, toDeskState } from './freePlay.ts';
 import { History } from './history.ts';
+import { canBePlayground, getExtendedUntilMs, toPlaygroundState } from './playground.ts';
 import type { CapturedRun } from './undoStack.ts';
 
 export type RecordingOptions = {
@@ -29,8 +29,8 @@ export type RecordingOptions = {
   readonly hash?: boolean;
   /** The side of a comparison; defaults to the first. The second side never plays on its own, it follows the first. */
   readonly side?: SideName;
-  /** Whether the scenario opens under the desk. By default, only a sandbox does. */
-  readonly hasDesk?: boolean | undefined;
+  /** Whether the scenario opens as a playground. By default, only a set-up's preset does. */
+  readonly isPlayground?: boolean | undefined;
 };
 
 /** The current scenario and the history of its run. */
@@ -49,7 +49,7 @@ export class Recording {
     this.now = options.now ?? (() => performance.now());
     this.world = withTerms(options.world, options.scenario);
     this.opened = options.scenario;
-    this.current = this.createInitialState(this.opened, options.hasDesk);
+    this.current = this.createInitialState(this.opened, options.isPlayground);
     this.history = this.createHistory(this.current.scenario);
   }
 
@@ -58,20 +58,20 @@ export class Recording {
     return this.options.getPreset?.(this.opened.preset);
   }
 
-  get hasDesk(): boolean {
-    return this.current.hasDesk === true;
+  get isPlayground(): boolean {
+    return this.current.isPlayground === true;
   }
 
   /** The edit state in which a scenario opens. */
-  createInitialState(scenario: Scenario, wantsDesk = isSandbox(scenario)): EditableScenario {
-    const hasDesk = wantsDesk && canHaveDesk(scenario);
-    if (!hasDesk) return toEditableScenario(scenario);
-    return toDeskState(scenario, this.getWorldOf(scenario), this.options.getPreset?.(scenario.preset));
+  createInitialState(scenario: Scenario, wantsPlayground = isPlaygroundPreset(scenario)): EditableScenario {
+    const isPlayground = wantsPlayground && canBePlayground(scenario);
+    if (!isPlayground) return toEditableScenario(scenario);
+    return toPlaygroundState(scenario, this.getWorldOf(scenario), this.options.getPreset?.(scenario.preset));
   }
 
-  /** Under the desk, extends the run well beyond a time. */
+  /** In a playground, extends the run well beyond a time. */
   extendBeyond(micros: Micros): void {
-    if (!this.hasDesk) return;
+    if (!this.isPlayground) return;
     const { scenario } = this.current;
     const untilMs = getExtendedUntilMs(scenario, micros);
     if (untilMs > scenario.untilMs) this.current = { ...this.current, scenario: { ...scenario, untilMs } };
@@ -116,7 +116,7 @@ export class Recording {
   switchTo(next: EditableScenario): void {
     const before = getSideScenario(this.current.scenario, this.side);
     const after = getSideScenario(next.scenario, this.side);
-    this.current = { scenario: next.scenario, own: next.own, off: next.off, hasDesk: next.hasDesk };
+    this.current = { scenario: next.scenario, own: next.own, off: next.off, isPlayground: next.isPlayground };
     if (haveSameStart(before, after)) {
       const fromMicros = findFirstScriptDifference(before.script, after.script);
       if (fromMicros !== undefined) this.history.branch(fromMicros, toKernelScript(after, this.world));

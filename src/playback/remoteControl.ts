@@ -1,5 +1,5 @@
 import type { Command, Json } from '../simulation/kernel/types.ts';
-import type { DeskButton } from '../worlds/shared/picture/setup.ts';
+import type { PlaygroundButton } from '../worlds/shared/picture/setup.ts';
 import type { SessionActions } from './types.ts';
 
 /**
@@ -10,7 +10,7 @@ export type RemoteControl = {
   /** Replaces `perform` and `performAll`. */
   onPerform(commands: readonly Command[]): void;
   /** Replaces `toggleArmed`. */
-  onToggleArmed(button: DeskButton): void;
+  onToggleArmed(button: PlaygroundButton): void;
   /** Replaces `setParameter`. */
   onSetParameter(name: string, value: Json): void;
   /** Replaces `play` and `extendRun`, which also run as a side effect of other user actions. */

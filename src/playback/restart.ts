@@ -9,11 +9,11 @@ import type { Scenario } from '../simulation/scenarios/types.ts';
 import { clamp } from '../utils/math.ts';
 import { getEntryMicros } from './editableScenario.ts';
 import { getResolvedCommands, isIssuedByEntry } from './folds.ts';
-import { getExtendedUntilMs, viewingToMicros } from './freePlay.ts';
+import { getExtendedUntilMs, viewingToMicros } from './playground.ts';
 import type { SessionCore } from './sessionCore.ts';
 import type { SessionState } from './types.ts';
 
-/* A run under the desk starts again from time to time, which bounds its memory and keeps it within the limits. */
+/* A playground starts again from time to time, which bounds its memory and keeps it within the limits. */
 
 export const PLAYGROUND_RESTARTED = 'The playground has started again with the same settings.';
 

@@ -91,10 +91,10 @@ export class SessionCore {
     if (stop !== undefined) this.showStop(stop);
   };
 
-  /** *Auto*, except under the desk, where a slowdown would make the controls feel slow. */
+  /** *Auto*, except in a playground, where a slowdown would make the controls feel slow. */
   getDefaultSpeedState(): ReturnType<typeof toSpeedState> {
-    const { opened, hasDesk } = this.recording;
-    return toSpeedState(hasDesk ? opened.speed : 'auto', opened);
+    const { opened, isPlayground } = this.recording;
+    return toSpeedState(isPlayground ? opened.speed : 'auto', opened);
   }
 
   get state(): SessionState {

@@ -1,6 +1,6 @@
 import type { Micros } from '../simulation/kernel/types.ts';
-import type { DeskButton } from '../worlds/shared/picture/setup.ts';
-import { viewingToMicros } from './freePlay.ts';
+import type { PlaygroundButton } from '../worlds/shared/picture/setup.ts';
+import { viewingToMicros } from './playground.ts';
 import type { SessionCore } from './sessionCore.ts';
 import type { ArmedButton, SessionState } from './types.ts';
 
@@ -9,10 +9,10 @@ import type { ArmedButton, SessionState } from './types.ts';
 const POLL_INTERVAL_MS = 50;
 const MAX_WAIT_MS = 8_000;
 
-export const findArmed = ({ armed }: SessionState, button: DeskButton): ArmedButton | undefined =>
+export const findArmed = ({ armed }: SessionState, button: PlaygroundButton): ArmedButton | undefined =>
   armed.find((entry) => entry.button === button);
 
-export function toggleArmed(core: SessionCore, button: DeskButton, actor: string | undefined): void {
+export function toggleArmed(core: SessionCore, button: PlaygroundButton, actor: string | undefined): void {
   const state = core.store.getState();
   const existing = findArmed(state, button);
   if (existing !== undefined) return existing.actor === actor ? disarm(core, existing) : undefined;

@@ -1,4 +1,4 @@
-import { isSandboxPreset } from '../simulation/scenarios/sandbox.ts';
+import { isPlaygroundId } from '../simulation/scenarios/playgroundPreset.ts';
 import { isObject } from '../utils/values.ts';
 import { listStoredKeys, readStored, tryWriteStored } from './storage.ts';
 
@@ -20,7 +20,7 @@ const isSavedRun = (value: unknown): value is SavedRun =>
   isObject(value) && [value.key, value.title, value.link].every((field) => typeof field === 'string');
 
 /** Releases up to 1.5.0 listed drafts and copies together, unmarked. Only a playground's key proves a draft there. */
-export const isDraft = ({ key, isAutomatic }: SavedRun): boolean => isAutomatic === true || isSandboxPreset(key);
+export const isDraft = ({ key, isAutomatic }: SavedRun): boolean => isAutomatic === true || isPlaygroundId(key);
 
 /** Returns the list of drafts, newest first. It may hold an older release's copies too. */
 export const readDrafts = (): readonly SavedRun[] => (readStored(DRAFTS_KEY, Array.isArray) ?? []).filter(isSavedRun);

@@ -51,6 +51,6 @@ export function toLessonLink(link: string, lesson: string | undefined, stage?: s
   return `#/learn/${lesson}?${place}${query}`;
 }
 
-/** A link to a sandbox, whose world need not be loaded. */
-export const toSandboxLink = (preset: string, theme: string | undefined): string =>
+/** A link to a playground, whose world need not be loaded. */
+export const toPlaygroundLink = (preset: string, theme: string | undefined): string =>
   `#/play?s=${preset}${theme ? `&theme=${theme}` : ''}`;

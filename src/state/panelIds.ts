@@ -10,8 +10,8 @@ export type PanelId = (typeof OPTIONAL_PANEL_IDS | typeof COMMON_PANEL_IDS)[numb
 /** A link may name the lesson editor as its panel, in any world. */
 export const EDITOR_PANEL_ID = 'editor';
 
-/** A link with this panel opens its run under the desk. */
-export const DESK_PANEL_ID = 'desk';
+/** A link with this panel opens its run as a playground. */
+export const PLAYGROUND_PANEL_ID = 'desk';
 
 /** The panels that a world offers, its own first. */
 export function getPanelIds(world: World): readonly PanelId[] {

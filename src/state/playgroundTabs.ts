@@ -3,18 +3,26 @@ import type { Session } from '../playback/session.ts';
 import { EMPTY_UNDO_HISTORY, type UndoHistory } from '../playback/undoStack.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
 import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
-import { isSandbox } from '../simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { findForWorld } from '../worlds/registry/ids.ts';
-import { SANDBOXES, type WorldTab } from '../worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS, type WorldTab } from '../worlds/registry/playgrounds.ts';
 import { getLoadedWorld } from './catalogues.ts';
 import { getSavedViewMs, isCurrentEntry } from './historyEntries.ts';
 import { getNextDetourState } from './lessonPosition.ts';
-import { createLink, createVerifiedLink, isTooLongForLink, toSandboxLink } from './links.ts';
+import { createLink, createVerifiedLink, isTooLongForLink, toPlaygroundLink } from './links.ts';
 import { isString } from './storage.ts';
 import { readTabValue, writeTabValue } from './tabStorage.ts';
-import { decodeUndoHistory, encodeUndoHistory, isValidEditState, migrateEditState } from './undoStorage.ts';
+import {
+  decodeEditState,
+  decodeUndoHistory,
+  encodeEditState,
+  encodeUndoHistory,
+  isValidEditState,
+  type SavedEditState,
+  type SavedHistory,
+} from './undoStorage.ts';
 import { getViewKeys } from './viewLink.ts';
 
 /* Remembers the latest run of each playground, by preset, so that the playground's tab can reopen it. */
@@ -28,6 +36,11 @@ export type TabRun = {
   readonly speed: number | 'auto';
 };
 
+type SavedTabRun = Omit<TabRun, 'state' | 'steps'> & {
+  readonly state: SavedEditState;
+  readonly steps: SavedHistory['steps'];
+};
+
 /** The runs left since the page loaded. Only a reload needs their copies in `sessionStorage`. */
 export const tabRuns = new Map<string, TabRun>();
 
@@ -38,7 +51,7 @@ let getCurrentPreset: (() => string | undefined) | undefined;
 /** Opens a playground as the user left it, in a new history entry. Does nothing if it is already open. */
 export function openPlaygroundTab(preset: string, theme: string | undefined): void {
   if (preset === getCurrentPreset?.()) return;
-  history.pushState({ opensTab: true, ...getNextDetourState() }, '', toSandboxLink(preset, theme));
+  history.pushState({ opensTab: true, ...getNextDetourState() }, '', toPlaygroundLink(preset, theme));
   window.dispatchEvent(new PopStateEvent('popstate', { state: history.state }));
 }
 
@@ -62,7 +75,7 @@ export function trackPlaygroundTabs(session: Session, getEntry: () => string | u
     // A participant's session gets the presenter's run before tracking stops.
     if (session.isRemoteControlled()) return;
     const run = session.getState();
-    if (!run.hasDesk || !isSandbox(run.scenario)) return;
+    if (!run.isPlayground || !isPlaygroundPreset(run.scenario)) return;
     latest.set(run.opened, {
       state: session.getEditableScenario(),
       steps: session.steps(),
@@ -77,7 +90,7 @@ export function trackPlaygroundTabs(session: Session, getEntry: () => string | u
     if (run === undefined || entry === undefined) return;
     tabRuns.set(opened.preset!, { ...run, entry });
     unsaved.add(opened.preset!);
-    const tab = findForWorld(SANDBOXES, opened.world);
+    const tab = findForWorld(PLAYGROUNDS, opened.world);
     if (tab && hasSetup(tab, opened.preset)) writeTabValue(getLastSetupKey(tab), opened.preset);
   }
 
@@ -109,18 +122,19 @@ export function trackPlaygroundTabs(session: Session, getEntry: () => string | u
 function storeTabRun(preset: string, run: TabRun): void {
   const key = getStorageKey(preset);
   writeTabValue(key, undefined);
-  const isStored = writeTabValue(key, { ...run, steps: encodeUndoHistory(run.steps) });
-  if (!isStored) writeTabValue(key, { ...run, steps: EMPTY_UNDO_HISTORY });
+  const saved: SavedTabRun = { ...run, state: encodeEditState(run.state), steps: encodeUndoHistory(run.steps) };
+  const isStored = writeTabValue(key, saved);
+  if (!isStored) writeTabValue(key, { ...saved, steps: EMPTY_UNDO_HISTORY });
 }
 
 /** Undefined if the stored run is missing or invalid. */
 function loadTabRun(linked: Scenario): TabRun | undefined {
   try {
-    const run: TabRun | null = JSON.parse(sessionStorage.getItem(getStorageKey(linked.preset)) ?? 'null');
+    const run: SavedTabRun | null = JSON.parse(sessionStorage.getItem(getStorageKey(linked.preset)) ?? 'null');
     if (run === null) return undefined;
     const { view, speed } = run;
     const world = getLoadedWorld(linked.world)!;
-    const state = migrateEditState(world, run.state);
+    const state = decodeEditState(world, run.state);
     const isValidRun = isValidEditState(world, state) && createLink(state.scenario) !== undefined;
     const isValidView = createVerifiedLink(linked, { ...view }) !== undefined && (speed === 'auto' || speed > 0);
     if (!isValidRun || !isValidView || state.scenario.preset !== linked.preset) return undefined;
@@ -136,7 +150,7 @@ function loadTabRun(linked: Scenario): TabRun | undefined {
  */
 export function findTabRun(linked: Scenario): TabRun | undefined {
   const isNewEntry = getSavedViewMs() === undefined;
-  if (!isSandbox(linked) || (isNewEntry && history.state?.opensTab !== true)) return undefined;
+  if (!isPlaygroundPreset(linked) || (isNewEntry && history.state?.opensTab !== true)) return undefined;
   const run = tabRuns.get(linked.preset!) ?? loadTabRun(linked);
   if (run === undefined || isNewEntry) return run;
   if (!isCurrentEntry(run.entry)) return undefined;

@@ -1,4 +1,4 @@
-import { SANDBOXES } from '../worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../worlds/registry/playgrounds.ts';
 
 /** Routes are in the URL fragment, so that the site works from any folder of any static host. */
 export type Route =
@@ -114,7 +114,7 @@ export const shortenQuery = (query: string): string =>
 /** The hrefs of the site's pages. */
 export const to = {
   front: '#/',
-  playground: `#/play?s=${SANDBOXES['replicated-queue'].preset}`,
+  playground: `#/play?s=${PLAYGROUNDS['replicated-queue'].preset}`,
   play: (preset: string) => `#/play?s=${encodeURIComponent(preset)}`,
   lesson: (lesson: string, stage = '', step = '') =>
     `#/learn/${encodeURIComponent(lesson)}${toSearch({ stage, step })}`,

@@ -19,15 +19,23 @@ type Script = Scenario['script'];
 /** A script as the first `sharedCount` entries of the previous step's, and then `rest`. */
 type ScriptDelta = { readonly sharedCount: number; readonly rest: Script };
 
-/** Steps that earlier releases saved have their whole script, and no `delta`. */
-type SavedStep = UndoStep & { readonly delta?: ScriptDelta };
+/** The stored format, released in 1.5.0, has its own name for `isPlayground`. */
+export type SavedEditState = Omit<EditableScenario, 'isPlayground'> & { readonly hasDesk: boolean | undefined };
 
-type SavedHistory = {
+export const encodeEditState = ({ isPlayground, ...state }: EditableScenario): SavedEditState => ({
+  ...state,
+  hasDesk: isPlayground,
+});
+
+/** Steps that earlier releases saved have their whole script, and no `delta`. */
+type SavedStep = Omit<UndoStep, 'state'> & { readonly state: SavedEditState; readonly delta?: ScriptDelta };
+
+export type SavedHistory = {
   readonly scenario: Scenario;
   readonly steps: { readonly undone: readonly SavedStep[]; readonly redone: readonly SavedStep[] };
 };
 
-const withScript = (step: UndoStep, script: Script): UndoStep => ({
+const withScript = (step: SavedStep, script: Script): SavedStep => ({
   ...step,
   state: { ...step.state, scenario: { ...step.state.scenario, script } },
 });
@@ -39,10 +47,11 @@ const encodeSteps = (steps: readonly UndoStep[]): readonly SavedStep[] =>
     const previous = steps[index - 1]?.state.scenario.script ?? [];
     const firstChange = script.findIndex((entry, position) => entry !== previous[position]);
     const sharedCount = firstChange < 0 ? script.length : firstChange;
-    return { ...withScript(step, []), delta: { sharedCount, rest: script.slice(sharedCount) } };
+    const saved = { ...step, state: encodeEditState(step.state) };
+    return { ...withScript(saved, []), delta: { sharedCount, rest: script.slice(sharedCount) } };
   });
 
-function decodeSteps(saved: readonly SavedStep[]): readonly UndoStep[] {
+function applyDeltas(saved: readonly SavedStep[]): readonly SavedStep[] {
   let script: Script = [];
   return saved.map(({ delta, ...step }) => {
     if (delta === undefined) return step;
@@ -62,14 +71,15 @@ const withDefaults = (world: World, scenario: Scenario): Scenario => ({
   parameters: { ...getDefaultParameters(world), ...scenario.parameters },
 });
 
-export const migrateEditState = (world: World, state: EditableScenario): EditableScenario => ({
+export const decodeEditState = (world: World, { hasDesk, ...state }: SavedEditState): EditableScenario => ({
   ...state,
+  isPlayground: hasDesk,
   scenario: withDefaults(world, state.scenario),
 });
 
-const migrateStep = (world: World, step: UndoStep): UndoStep => ({
+const decodeStep = (world: World, step: SavedStep): UndoStep => ({
   ...step,
-  state: migrateEditState(world, step.state),
+  state: decodeEditState(world, step.state),
   ...(step.opened && { opened: withDefaults(world, step.opened) }),
 });
 
@@ -78,8 +88,8 @@ export const isValidEditState = (world: World, { scenario, own, off }: EditableS
 
 /** Undefined if a step is invalid. Throws if the data has another shape. */
 export function decodeUndoHistory(world: World, saved: SavedHistory['steps']): UndoHistory | undefined {
-  const undone = decodeSteps(saved.undone).map((step) => migrateStep(world, step));
-  const redone = decodeSteps(saved.redone).map((step) => migrateStep(world, step));
+  const undone = applyDeltas(saved.undone).map((step) => decodeStep(world, step));
+  const redone = applyDeltas(saved.redone).map((step) => decodeStep(world, step));
   const isValid = [...undone, ...redone].every(({ state }) => isValidEditState(world, state));
   return isValid ? { undone, redone } : undefined;
 }

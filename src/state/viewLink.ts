@@ -1,23 +1,23 @@
 import type { SessionState } from '../playback/types.ts';
 import { isAddress } from '../simulation/scenarios/addresses.ts';
 import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
-import { isSandbox } from '../simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
 import { getShownView } from './offeredViews.ts';
-import { DESK_PANEL_ID } from './panelIds.ts';
+import { PLAYGROUND_PANEL_ID } from './panelIds.ts';
 
 /**
- * The link keys that reproduce the stage's view, a comparison's sides and the desk. They include the selected process where it determines
- * what is shown: a statechart, a lane, or the desk's pane.
+ * The link keys that reproduce the stage's view, a comparison's sides and the playground. They include the selected process where it determines
+ * what is shown: a statechart, a lane, or the playground's pane.
  */
 export function getViewKeys(state: SessionState): LinkView {
-  const { selection, world, hasDesk, scenario } = state;
+  const { selection, world, isPlayground, scenario } = state;
   const stageView = getShownView(state);
-  const showsSelection = stageView === 'picture' ? hasDesk : stageView !== 'result';
+  const showsSelection = stageView === 'picture' ? isPlayground : stageView !== 'result';
   return {
     ...(stageView !== 'picture' && { stageView }),
     ...getSideKeys(state),
     ...(showsSelection && selection?.kind === 'address' && isAddress(world, selection.id) && { selection }),
-    ...(hasDesk && !isSandbox(scenario) && { panel: DESK_PANEL_ID }),
+    ...(isPlayground && !isPlaygroundPreset(scenario) && { panel: PLAYGROUND_PANEL_ID }),
   };
 }
 

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { findTroubleshootPage } from '../../src/analysis/troubleshootPage.ts';
-import { findAlarmSubject } from '../../src/features/desk/meters.ts';
+import { findAlarmSubject } from '../../src/features/player/readout/meters.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
-import { DeskPlayer } from '../features/desk/support/deskPlayer.ts';
+import { PlaygroundDriver } from '../support/playground/driver.ts';
 import cases from './troubleshootLinks.json' with { type: 'json' };
 
 /* The cases' pages are model-labelled. */
@@ -12,10 +12,13 @@ import cases from './troubleshootLinks.json' with { type: 'json' };
 function findPage(hash: string, ...switchIds: readonly string[]) {
   const link = readLink(hash, catalogue);
   if (!link.ok) throw new Error(link.problem.sentence);
-  const { session, desk, state, read } = new DeskPlayer(link.value.scenario, msToMicros(link.value.view.viewMs!));
+  const { session, playground, state, read } = new PlaygroundDriver(
+    link.value.scenario,
+    msToMicros(link.value.view.viewMs!),
+  );
   const about = findAlarmSubject(session, read().status!.alarm);
   const fixIds = switchIds
-    .flatMap((id) => desk.fixes.find((fix) => fix.id === id)!.options)
+    .flatMap((id) => playground.fixes.find((fix) => fix.id === id)!.options)
     .flatMap((option) => option.fixIds ?? []);
   return findTroubleshootPage(state.scenario, state.world, { about, knownMicros: state.viewMicros, fixIds });
 }

@@ -5,7 +5,7 @@ import { searchSubjects } from '../../src/app/search/subjects.ts';
 import { cloudTable } from '../../src/curriculum/reference/cloud.ts';
 import { concepts } from '../../src/curriculum/reference/concepts.ts';
 import { getCloudHref } from '../../src/state/serviceLinks.ts';
-import { SANDBOXES } from '../../src/worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../../src/worlds/registry/playgrounds.ts';
 import { workshops } from '../../src/worlds/registry/workshops/workshops.prepared.ts';
 
 const findFirstList = (query: string) => findResults(query).lists[0]?.results.map(({ href }) => href) ?? [];
@@ -32,7 +32,7 @@ describe('a query that names a subject', () => {
     expect(findFirstList(title)).toContain(`#/learn/${lesson}`);
   });
 
-  const listings = Object.values(SANDBOXES).flatMap((tab) => [tab, ...tab.setups]);
+  const listings = Object.values(PLAYGROUNDS).flatMap((tab) => [tab, ...tab.setups]);
   it.each(listings)('finds the playground $name first', ({ name, preset }) => {
     expectFirst([`${name} playground`, `sandbox ${name}`], `#/play?s=${preset}`);
     expect(findFirstList(name)).toContain(`#/play?s=${preset}`);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isPlayed, type Step } from '../../src/curriculum/step.ts';
 import { getForWorld } from '../../src/worlds/registry/ids.ts';
-import { SANDBOXES } from '../../src/worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../../src/worlds/registry/playgrounds.ts';
 import { workshops } from './support/workshops.ts';
 
 const MAX_STEPS = 18;
@@ -25,7 +25,7 @@ describe.each(workshops)('the main path of $lesson.id', ({ main, lesson }) => {
 
   it('ends with the last page, and then its world’s playground', () => {
     expect(steps.slice(-2).map((step) => step.id)).toEqual(['recap', 'sandbox']);
-    expect(steps.at(-1)!.preset).toBe(getForWorld(SANDBOXES, lesson.world).preset);
+    expect(steps.at(-1)!.preset).toBe(getForWorld(PLAYGROUNDS, lesson.world).preset);
   });
 
   it('has a goal in its Test stage', () => {

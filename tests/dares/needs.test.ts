@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { describeNeed, describeWindow, findNeed } from '../../src/dares/needs.ts';
 import type { DareCondition } from '../../src/worlds/shared/picture/setup.ts';
-import { openSandbox } from '../features/desk/support/deskPlayer.ts';
+import { openPlayground } from '../support/playground/driver.ts';
 
-const { desk, view } = openSandbox('sandbox-counter', 0);
+const { playground, view } = openPlayground('sandbox-counter', 0);
 
 it.each<[DareCondition, number, string | undefined]>([
   [{ control: 'apps', min: 2 }, 1, 'Needs App instances of at least 2'],
@@ -15,7 +15,7 @@ it.each<[DareCondition, number, string | undefined]>([
   [{ control: 'update', is: ['plain'] }, 0, undefined],
 ])('%j in the stage with index %d says %s', (condition, stageIndex, sentence) => {
   const stage = { say: '', when: [condition] };
-  const need = findNeed(desk, { ...desk.dares[0], stages: [stage, stage] }, stageIndex, view);
+  const need = findNeed(playground, { ...playground.dares[0], stages: [stage, stage] }, stageIndex, view);
   expect(need && describeNeed(need, view)).toBe(sentence);
 });
 

@@ -6,8 +6,8 @@ import { checkChange } from '../../src/simulation/scenarios/scriptValidation.ts'
 import { readSlider } from '../../src/simulation/scenarios/sliders.ts';
 import type { ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import type { Desk } from '../../src/worlds/shared/picture/desk.ts';
-import { getDesk, getSandbox } from '../features/desk/support/deskPlayer.ts';
+import type { Playground } from '../../src/worlds/shared/picture/playground.ts';
+import { getPlayground, getPlaygroundPreset } from '../support/playground/driver.ts';
 
 /** A second of viewing since the playground opened, a control's id, and its value. `command` is a click on the picture. */
 export type Step = readonly [second: number, control: string, value?: Json];
@@ -24,40 +24,40 @@ const TICKS_PER_SECOND = 20;
 const TICKS_PER_SAMPLE = 10;
 const MAX_WAIT_SECONDS = 8;
 
-function getCommands(desk: Desk, world: World, view: WorldView, [, id, value]: Step): readonly Command[] {
+function getCommands(playground: Playground, world: World, view: WorldView, [, id, value]: Step): readonly Command[] {
   if (id === 'command') return [value as Command];
   if (id === 'send-job') return [{ do: 'submit' }];
-  const button = desk.buttons.find((control) => control.id === id);
+  const button = playground.buttons.find((control) => control.id === id);
   if (button) return [button.command(view) ?? []].flat();
-  const row = desk.fixes.find((control) => control.id === id);
+  const row = playground.fixes.find((control) => control.id === id);
   const option = row && listOptions(row, world, view.parameters).find((candidate) => candidate.id === value);
   if (option) return getSettingCommands({ row, option }, view.parameters);
-  const slider = desk.sliders.find((control) => control.id === id);
+  const slider = playground.sliders.find((control) => control.id === id);
   const range = slider && readSlider(slider, world, view);
   if (range && Number(value) >= range.min && Number(value) <= range.max) return slider.commands(Number(value), view);
-  throw new Error(`${desk.preset} doesn’t offer ${id} = ${value}.`);
+  throw new Error(`${playground.preset} doesn’t offer ${id} = ${value}.`);
 }
 
 /** Plays steps with a set-up's controls, without a session. Returns the dares' samples, and the scenario that a link would hold. */
 export function playSetup(preset: string, steps: readonly Step[], seconds: number, variant: Variant = {}) {
-  const sandbox = getSandbox(preset);
-  const { seed = sandbox.seed, shift = 0, pace = 1, waits = true } = variant;
-  const [desk, world] = [getDesk(preset), getWorld(sandbox.world)!];
-  const run = startRun({ ...sandbox, seed }, { ...world, checkers: [] });
+  const base = getPlaygroundPreset(preset);
+  const { seed = base.seed, shift = 0, pace = 1, waits = true } = variant;
+  const [playground, world] = [getPlayground(preset), getWorld(base.world)!];
+  const run = startRun({ ...base, seed }, { ...world, checkers: [] });
   const samples: DareSample[] = [];
   const script: ScenarioEntry[] = [];
   const verbs: string[] = [];
   let pending = steps;
   for (let tick = 0; tick <= (seconds * pace + shift) * TICKS_PER_SECOND; tick++) {
     const second = tick / TICKS_PER_SECOND;
-    run.runUntil(Math.round((sandbox.opensAtMs! + second * 1_000 * sandbox.speed) * 1_000));
-    if (tick % TICKS_PER_SAMPLE === 0) samples.push(takeDareSample(desk, world, run, verbs.splice(0)));
+    run.runUntil(Math.round((base.opensAtMs! + second * 1_000 * base.speed) * 1_000));
+    if (tick % TICKS_PER_SAMPLE === 0) samples.push(takeDareSample(playground, world, run, verbs.splice(0)));
     pending = pending.filter((step) => {
       const waited = second - (step[0] * pace + shift);
-      const wait = waits ? desk.buttons.find(({ id }) => id === step[1])?.wait : undefined;
+      const wait = waits ? playground.buttons.find(({ id }) => id === step[1])?.wait : undefined;
       if (waited < 0 || (waited < MAX_WAIT_SECONDS && wait?.isReady(run.view) === false)) return true;
       const atMicros = run.nowMicros + 1;
-      for (const command of getCommands(desk, world, run.view, step)) {
+      for (const command of getCommands(playground, world, run.view, step)) {
         run.schedule({ atMicros, command });
         script.push({ atMs: atMicros / 1_000, ...command });
         verbs.push(command.do);
@@ -66,7 +66,7 @@ export function playSetup(preset: string, steps: readonly Step[], seconds: numbe
       return false;
     });
   }
-  const scenario = { ...sandbox, seed, script, untilMs: Math.ceil(run.nowMicros / 1_000) };
+  const scenario = { ...base, seed, script, untilMs: Math.ceil(run.nowMicros / 1_000) };
   const checked = checkChange(world, scenario);
   if (!checked.ok) throw new Error(checked.problem.sentence);
   return { samples, scenario, endMicros: run.nowMicros };

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { DareSample } from '../../src/dares/dareSample.ts';
 import { judge } from '../../src/dares/judge.ts';
-import { DeskPlayer, getDesk, SETUP_IDS } from '../features/desk/support/deskPlayer.ts';
 import { askWhatHelps, readTwin } from '../forks/support.ts';
+import { getPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { readCases } from './cases.ts';
 import { playSetup, type Step, type Variant } from './playSetup.ts';
 
@@ -18,11 +18,11 @@ function measure(samples: readonly DareSample[], key: string, fromSecond: number
 }
 
 describe.each(SETUP_IDS)('%s', (preset) => {
-  const { dares, fixes } = getDesk(preset);
+  const { dares, fixes } = getPlayground(preset);
   const cases = readCases(preset);
   const open = (steps: readonly Step[], seconds: number) => {
     const { scenario, endMicros } = playSetup(preset, steps, seconds);
-    return new DeskPlayer(scenario, endMicros);
+    return new PlaygroundDriver(scenario, endMicros);
   };
 
   it('has no harm, and meets no stage of a dare, in three untouched minutes', () => {

@@ -4,19 +4,19 @@ import { tryOffer } from '../../src/forks/help/tryOffer.ts';
 import { takeSample } from '../../src/forks/samples.ts';
 import type { TwinResult } from '../../src/forks/twin/twin.ts';
 import { getEntryMicros } from '../../src/playback/editableScenario.ts';
-import { canHaveDesk, toFreePlay } from '../../src/playback/freePlay.ts';
+import { canBePlayground, toPlayground } from '../../src/playback/playground.ts';
 import { setsRow } from '../../src/simulation/scenarios/fixRows.ts';
 import { readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { DeskPlayer, openSandbox, SETUP_IDS } from '../features/desk/support/deskPlayer.ts';
-import { actAtRandom, createRandom } from '../features/desk/support/randomAction.ts';
 import { freshRun } from '../support/freshRun.ts';
+import { openPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
+import { actAtRandom, createRandom } from '../support/playground/randomAction.ts';
 import { askWhatHelps, getRun, readTwin } from './support.ts';
 
 function* playAtRandom(preset: string, subject: string, actions: number) {
   const random = createRandom(`${subject} ${preset}`);
-  const player = openSandbox(preset);
+  const player = openPlayground(preset);
   for (let count = 0; count < actions; count++) {
     actAtRandom(player, random);
     player.state.play();
@@ -25,7 +25,7 @@ function* playAtRandom(preset: string, subject: string, actions: number) {
 }
 
 /** Returns how many offers it has checked, and leaves the run as it was. */
-function checkOffers(player: DeskPlayer): number {
+function checkOffers(player: PlaygroundDriver): number {
   if (player.status === '') return 0;
   const { world, viewMicros } = player.state;
   const { offers } = askWhatHelps(player);
@@ -59,7 +59,7 @@ describe.each(SETUP_IDS)('under random play in %s', (preset) => {
       const link = readLink(writeLink(scenario, {}, catalogue), catalogue);
       if (!link.ok) throw new Error(link.problem.sentence);
       const result = readTwin(player);
-      expect(toData(result)).toEqual(toData(readTwin(new DeskPlayer(link.value.scenario, viewMicros))));
+      expect(toData(result)).toEqual(toData(readTwin(new PlaygroundDriver(link.value.scenario, viewMicros))));
       if (result !== undefined && ++checked === 20) break;
     }
     expect(checked).toBeGreaterThan(0);
@@ -99,17 +99,17 @@ describe.each(SETUP_IDS)('under random play in %s', (preset) => {
 
 it('Try it reaches every metric after Keep playing, where the script’s recoveries are still to come', () => {
   let checked = 0;
-  for (const scenario of catalogue.presets.filter((preset) => canHaveDesk(preset) && preset.script.length > 1)) {
+  for (const scenario of catalogue.presets.filter((preset) => canBePlayground(preset) && preset.script.length > 1)) {
     const world = getWorld(scenario.world)!;
     const atMicros = Math.max(0, getEntryMicros(scenario.script.at(-1)!) - 1_000);
     const { parameters } = freshRun(world, scenario, atMicros).view;
-    checked += checkOffers(new DeskPlayer(toFreePlay(scenario, world, atMicros, parameters), atMicros));
+    checked += checkOffers(new PlaygroundDriver(toPlayground(scenario, world, atMicros, parameters), atMicros));
   }
   expect(checked).toBeGreaterThan(5);
 });
 
 it('has no twin after the restart until the next change, and still moves a slider back to the preset’s value', () => {
-  const player = openSandbox('sandbox-queue').flip('idempotent');
+  const player = openPlayground('sandbox-queue').flip('idempotent');
   player
     .wait(30 * 60 - 10)
     .slide('load', 6)

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { getTallies, getTallyId } from '../../src/forks/tallies.ts';
 import { Twin } from '../../src/forks/twin/twin.ts';
-import { openSandbox, SETUP_IDS } from '../features/desk/support/deskPlayer.ts';
+import { openPlayground, SETUP_IDS } from '../support/playground/driver.ts';
 import sentences from './sentences.json' with { type: 'json' };
 import { getRun, limitForks, openLink, readTwin, readTwinSentence } from './support.ts';
 
@@ -12,9 +12,9 @@ it.each(sentences)('words the twin: $name', ({ hash, sentence }) => {
 });
 
 it.each(SETUP_IDS)('has a tally for every alarm, aim and price of %s', (preset) => {
-  const player = openSandbox(preset);
+  const player = openPlayground(preset);
   const ids = getTallies(getRun(player)).map(({ id }) => id);
-  const { alarms, fixes } = player.desk;
+  const { alarms, fixes } = player.playground;
   const [levels, others] = [true, false].map((isLevel) =>
     alarms.filter(({ when, tally }) => (when?.kind === 'atLeast' && !tally) === isLevel),
   );
@@ -57,7 +57,7 @@ it('does no work until it is asked to catch up, and continues an abandoned task'
 });
 
 it('kills the twin’s leader when the user kills theirs by its address', () => {
-  const player = openSandbox('replicated-queue').flip('pre-vote').wait(3);
+  const player = openPlayground('replicated-queue').flip('pre-vote').wait(3);
   let differentLeaders = 0;
   for (let round = 0; round < 4; round++) {
     const target = `server-${player.metric('leader')}`;
@@ -73,7 +73,7 @@ it.each([
   ['worker-7', { kind: 'message' }],
   ['producer-1', undefined],
 ])('ends at a dropped message only if it lacks it: from %s', (sender, end) => {
-  const player = openSandbox('sandbox-queue').flip('workers').wait(1);
+  const player = openPlayground('sandbox-queue').flip('workers').wait(1);
   const findMessage = () => player.view.inFlight().find(({ from }) => from === sender);
   player.waitFor(() => findMessage() !== undefined);
   player.perform({ do: 'drop', message: findMessage()!.id }).wait(2);

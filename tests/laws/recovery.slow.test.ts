@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { viewingToMicros } from '../../src/playback/freePlay.ts';
+import { viewingToMicros } from '../../src/playback/playground.ts';
 import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import { writeLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import type { Statement } from '../../src/worlds/shared-state/model/sql/statement.ts';
-import { type DeskPlayer, openSandbox, SETUP_IDS } from '../features/desk/support/deskPlayer.ts';
-import { actAtRandom, createRandom } from '../features/desk/support/randomAction.ts';
 import { freshRun } from '../support/freshRun.ts';
+import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
+import { actAtRandom, createRandom } from '../support/playground/randomAction.ts';
 
 /*
  * Liveness: once every fault has ended and the sliders are back, a playground does every new job again. The switches stay
@@ -25,9 +25,9 @@ const FINISH_SECONDS = 1_800;
 type Exception = {
   readonly preset: string;
   readonly reason: string;
-  readonly provoke: (player: DeskPlayer) => void;
-  readonly applies: (player: DeskPlayer) => boolean;
-  readonly remedy: (player: DeskPlayer) => void;
+  readonly provoke: (player: PlaygroundDriver) => void;
+  readonly applies: (player: PlaygroundDriver) => boolean;
+  readonly remedy: (player: PlaygroundDriver) => void;
 };
 
 const EXCEPTIONS: readonly Exception[] = [
@@ -67,7 +67,7 @@ const EXCEPTIONS: readonly Exception[] = [
 const isCounterUpdate = (statement: Statement): boolean =>
   statement.kind === 'update' && statement.table === 'counters';
 
-function endFaults(player: DeskPlayer, preset: string): void {
+function endFaults(player: PlaygroundDriver, preset: string): void {
   // Acting also discards the actions that a rewind has left in the future.
   player.perform({ do: 'heal' }).wait(0.25);
   for (const { id } of player.view.rules()) player.perform({ do: 'heal', id });
@@ -77,9 +77,9 @@ function endFaults(player: DeskPlayer, preset: string): void {
     if (status === 'paused') player.perform({ do: 'resume', target });
     if (status === 'crashed') player.perform({ do: 'restart', target });
   }
-  for (const button of player.desk.buttons) if (button.isOn?.(player.view)) player.press(button.id);
-  const untouched = openSandbox(preset);
-  for (const { id } of player.desk.sliders) player.slide(id, untouched.readSlider(id)!.value);
+  for (const button of player.playground.buttons) if (button.isOn?.(player.view)) player.press(button.id);
+  const untouched = openPlayground(preset);
+  for (const { id } of player.playground.sliders) player.slide(id, untouched.readSlider(id)!.value);
   expect(player.wait(0.25).view.rules().length).toBe(0);
 }
 
@@ -99,7 +99,7 @@ function getDoneJobId({ kind, address, data }: TraceEntry): unknown {
 }
 
 /** Runs on from the moment in view. Undefined if the playground recovers. */
-function findStall({ state: { world, scenario, viewMicros } }: DeskPlayer): string | undefined {
+function findStall({ state: { world, scenario, viewMicros } }: PlaygroundDriver): string | undefined {
   const toMicros = (seconds: number) => viewingToMicros(scenario, seconds * 1_000);
   const sampleFromMicros = viewMicros + toMicros(SETTLE_SECONDS);
   const sampleToMicros = sampleFromMicros + toMicros(SAMPLE_SECONDS);
@@ -127,7 +127,7 @@ function findStall({ state: { world, scenario, viewMicros } }: DeskPlayer): stri
 describe.each(SETUP_IDS)('the playground of %s', (preset) => {
   test.each(Array.from({ length: RUN_COUNT }, (_, index) => index + 1))('recovers from random play %i', (number) => {
     const random = createRandom(`recovery:${preset}:${number}`);
-    const player = openSandbox(preset);
+    const player = openPlayground(preset);
     for (let count = 0; count < ACTION_COUNT; count++) {
       actAtRandom(player, random);
       // Mostly quick actions, but some faults last long enough to fill a queue or a limit.
@@ -141,7 +141,7 @@ describe.each(SETUP_IDS)('the playground of %s', (preset) => {
 });
 
 test.each(EXCEPTIONS)('$preset still needs its exception: $reason', ({ preset, provoke, applies, remedy }) => {
-  const player = openSandbox(preset);
+  const player = openPlayground(preset);
   expect(applies(player)).toBe(false);
   provoke(player);
   endFaults(player, preset);
@@ -152,7 +152,7 @@ test.each(EXCEPTIONS)('$preset still needs its exception: $reason', ({ preset, p
 });
 
 test('load shedding admits jobs again after a crashed worker has lost more than its limit', () => {
-  const player = openSandbox('sandbox-balancer')
+  const player = openPlayground('sandbox-balancer')
     .press('kill-worker')
     .wait(17)
     .flip('health')

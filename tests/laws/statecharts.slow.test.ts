@@ -11,7 +11,7 @@ import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { getMachines, recordCharts } from '../support/statecharts.ts';
 import { arbitraryUserInteraction, playUserInteraction } from '../support/userInteractions.ts';
 
-/** The view's size on a laptop, on a laptop with an open drawer, and on a phone. */
+/** The view's size on a laptop, on a laptop with Details, and on a phone. */
 const SIZES = [
   { width: 1_310, height: 446 },
   { width: 970, height: 446 },

@@ -3,7 +3,7 @@ import { failurePages } from '../../src/app/failurePages.prepared.ts';
 import { glossary } from '../../src/curriculum/glossary.ts';
 import { RECIPES } from '../../src/recipes/index.ts';
 import { getForWorld } from '../../src/worlds/registry/ids.ts';
-import { SANDBOXES } from '../../src/worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../../src/worlds/registry/playgrounds.ts';
 import { worlds } from '../../src/worlds/registry/worlds.ts';
 import { TRANSIENT_REASON } from '../../src/worlds/shared/model/workItem.ts';
 import { collectLabels, collectProse, type SourceText } from '../support/prose.ts';
@@ -131,7 +131,7 @@ describe('each thing has one name', () => {
   test('a world has the same name everywhere', () => {
     const names = ['Work queues', 'Load balancing', 'Leader election', 'Raft', 'Streams', 'Shared state'];
     expect(worlds.map(({ title }) => title).toSorted()).toEqual(names.toSorted());
-    for (const { id, title } of worlds) expect(getForWorld(SANDBOXES, id).name).toBe(title);
+    for (const { id, title } of worlds) expect(getForWorld(PLAYGROUNDS, id).name).toBe(title);
   });
 
   test.each([

@@ -2,17 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { performKeyAction } from '../../src/features/panels/actions.ts';
 import { startAgain } from '../../src/features/panels/startAgain.ts';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
-import { DeskPlayer, getSandbox, openSandbox } from '../features/desk/support/deskPlayer.ts';
+import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../support/playground/driver.ts';
 
 await Promise.all(['shared-state', 'work-queue'].map((id) => loadCatalogue(id)));
 
 const KILL = 'kill-web-app';
-const getScript = ({ state }: DeskPlayer) => state.scenario.script;
+const getScript = ({ state }: PlaygroundDriver) => state.scenario.script;
 
 /** Without load, the web app never reaches the moment that its button waits for. */
-const openIdleOutbox = () => openSandbox('sandbox-outbox').slide('load', 0).wait(10);
+const openIdleOutbox = () => openPlayground('sandbox-outbox').slide('load', 0).wait(10);
 
-test.each<[preset: string, button: string, harm: string, prepare?: (player: DeskPlayer) => void]>([
+test.each<[preset: string, button: string, harm: string, prepare?: (player: PlaygroundDriver) => void]>([
   ['sandbox-leader', 'pause-leader', 'staleWritesAccepted'],
   ['sandbox-stream', 'kill-consumer', 'duplicates'],
   [
@@ -26,7 +26,7 @@ test.each<[preset: string, button: string, harm: string, prepare?: (player: Desk
 ])('in %s, every waiting press of %s causes %s', (preset, button, harm, prepare) => {
   for (const seed of [1, 2, 3, 4, 5])
     for (const second of [4, 4.37, 4.9, 5.55, 6.2, 7.1]) {
-      const player = new DeskPlayer({ ...getSandbox(preset), seed });
+      const player = new PlaygroundDriver({ ...getPlaygroundPreset(preset), seed });
       prepare?.(player);
       const before = player.wait(second).metric(harm);
       player.pressAndWait(button);
@@ -43,7 +43,7 @@ test('the command lands at the same moment at any frame rate and speed, as one u
     [50, 1],
     [500, 16],
   ].map(([frameMs, factor]) => {
-    const player = openSandbox('sandbox-outbox').pressAndWait(KILL).wait(1).press(KILL).toggleArmed(KILL);
+    const player = openPlayground('sandbox-outbox').pressAndWait(KILL).wait(1).press(KILL).toggleArmed(KILL);
     expect(player.state.armed).toHaveLength(1);
     player.state.setSpeed(player.state.speed * factor!);
     while (player.state.armed.length > 0) player.state.advance(frameMs!);
@@ -67,12 +67,12 @@ describe('an armed button', () => {
     expect(player.toggleArmed(KILL).state.playing).toBe(true);
   });
 
-  test.each<[string, (player: DeskPlayer) => void]>([
+  test.each<[string, (player: PlaygroundDriver) => void]>([
     ['a second press', (player) => player.toggleArmed(KILL)],
     ['a rewind', ({ state }) => state.seek(state.viewMicros - 1)],
     ['Undo', ({ state }) => state.undo()],
     ['Start again', ({ session }) => startAgain(session)],
-    ['another run', ({ state }) => state.open(getSandbox('sandbox-counter'))],
+    ['another run', ({ state }) => state.open(getPlaygroundPreset('sandbox-counter'))],
   ])('is disarmed by %s', (_, act) => {
     const player = openIdleOutbox().toggleArmed(KILL).wait(1);
     act(player);
@@ -87,7 +87,7 @@ describe('an armed button', () => {
 });
 
 test('K presses the set-up’s button, or else the world’s', () => {
-  const [outbox, queue] = [openIdleOutbox(), openSandbox('sandbox-retries')];
+  const [outbox, queue] = [openIdleOutbox(), openPlayground('sandbox-retries')];
   for (const { session } of [outbox, queue]) performKeyAction(session, 'K');
   expect(outbox.state.armed).toMatchObject([{ button: { id: KILL } }]);
   expect(getScript(queue)).toMatchObject([{ do: 'crash' }]);

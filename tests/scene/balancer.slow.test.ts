@@ -7,20 +7,20 @@ import { findToolTarget } from '../../src/scene/toolTargets.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { DESK_SCREENS } from './deskCases.ts';
 import { collectText, findCutOffText, findLayoutProblems } from './layoutProblems.ts';
+import { PLAYGROUND_SCREENS } from './playgroundCases.ts';
 import { getLegendTexts, getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
-const { laptop: LAPTOP, phone: PHONE } = DESK_SCREENS;
+const { laptop: LAPTOP, phone: PHONE } = PLAYGROUND_SCREENS;
 
 const getObject = ({ nodes, staticObjects }: Scene, wanted: string) =>
   [...nodes, ...staticObjects].find(({ key }) => key === wanted)!;
 const getText = (scene: Scene, key: string) => getTexts(getObject(scene, key).marks).join(' ');
 const getState = ({ nodes }: Scene, wanted: string) => nodes.find(({ address }) => address === wanted)!.state;
 
-function createSandbox(parameters: Scenario['parameters'], script: Scenario['script'] = []): Scenario {
-  const sandbox = getPreset('sandbox-balancer');
-  return { ...sandbox, untilMs: 60_000, parameters: { ...sandbox.parameters, ...parameters }, script };
+function createPlaygroundScenario(parameters: Scenario['parameters'], script: Scenario['script'] = []): Scenario {
+  const base = getPreset('sandbox-balancer');
+  return { ...base, untilMs: 60_000, parameters: { ...base.parameters, ...parameters }, script };
 }
 
 describe.each(Object.entries(SCREENS))('a comparison on the %s', (_, { compared }) => {
@@ -55,8 +55,11 @@ describe.each([1, 4, 6, 9, 16])('with %i overloaded workers', (workers) => {
     'the policy and all lanes fit, with "%s" cut off',
     (address) => {
       const script = address === '' ? [] : [{ atMs: 5_000, do: 'partition', sides: [[address], ['rest']] }];
-      const { run, draw } = runTo(createSandbox({ workers, arrivalRatePerSecond: 2 * workers }, script), 5_500);
-      const problems = Object.entries(DESK_SCREENS).flatMap(([name, screen]) => {
+      const { run, draw } = runTo(
+        createPlaygroundScenario({ workers, arrivalRatePerSecond: 2 * workers }, script),
+        5_500,
+      );
+      const problems = Object.entries(PLAYGROUND_SCREENS).flatMap(([name, screen]) => {
         const { scene, layout } = draw(screen);
         expect(getText(scene, 'policy')).toBe('Round robin');
         return [...findLayoutProblems(scene, layout, run.view, screen), ...findCutOffText(scene, layout)].map(
@@ -70,7 +73,7 @@ describe.each([1, 4, 6, 9, 16])('with %i overloaded workers', (workers) => {
 
 it('moves the sides of a partition into labelled islands', () => {
   const script = [{ atMs: 1_000, do: 'partition', sides: [['worker-2', 'worker-4'], ['rest']] }];
-  const { scene, layout } = runTo(createSandbox({}, script), 2_000).draw(LAPTOP);
+  const { scene, layout } = runTo(createPlaygroundScenario({}, script), 2_000).draw(LAPTOP);
   expect(layout.partitionGroups.map(({ members }) => members.join())).toEqual([
     'worker-1,worker-3',
     'worker-2,worker-4',
@@ -80,7 +83,7 @@ it('moves the sides of a partition into labelled islands', () => {
 });
 
 it.each([LAPTOP, PHONE])('sends a rejected job to its pile, $size.width wide', (screen) => {
-  const { scene } = runTo(createSandbox({ openJobsLimit: 1, arrivalRatePerSecond: 20 }), 3_000).draw(screen);
+  const { scene } = runTo(createPlaygroundScenario({ openJobsLimit: 1, arrivalRatePerSecond: 20 }), 3_000).draw(screen);
   const { points } = scene.sprites.find(({ appearance }) => appearance.isRefused)!;
   expect(distanceToBox(points.at(-1)!, getObject(scene, 'rejected').box)).toBe(0);
   expect(getText(scene, 'policy')).toMatch(/limit: 1 job$/);
@@ -90,7 +93,7 @@ it.each([
   { clientTimeoutMs: 3_000, fullMs: 3_000, label: 'time waited (timeout: 3 s)' },
   { clientTimeoutMs: 0, fullMs: 10_000, label: 'time waited (full: 10 s)' },
 ])('gives each waiting job a bar: $label', ({ clientTimeoutMs, fullMs, label }) => {
-  const { scene } = runTo(createSandbox({ clientTimeoutMs, arrivalRatePerSecond: 8 }), 10_000).draw(PHONE);
+  const { scene } = runTo(createPlaygroundScenario({ clientTimeoutMs, arrivalRatePerSecond: 8 }), 10_000).draw(PHONE);
   const { cards, gauges } = getObject(scene, 'worker-1');
   const bars = gauges.filter(({ startMicros, endMicros }) => endMicros - startMicros === msToMicros(fullMs));
   expect(bars.length).toBeGreaterThan(3);
@@ -100,7 +103,7 @@ it.each([
 });
 
 it('lets a finger hit each link on a phone', () => {
-  const { scene, layout } = runTo(createSandbox({}), 0).draw(PHONE, false, { hasDesk: true });
+  const { scene, layout } = runTo(createPlaygroundScenario({}), 0).draw(PHONE, false, { isPlayground: true });
   const links = getDrawnLinks(layout, []);
   expect(links).toHaveLength(5);
   for (const link of links)
@@ -108,7 +111,9 @@ it('lets a finger hit each link on a phone', () => {
 });
 
 it('keeps the labels of a crashed worker inside its lane on a phone', () => {
-  const scenario = createSandbox({ healthCheckMs: 1_000 }, [{ atMs: 7_000, do: 'crash', target: 'worker-2' }]);
+  const scenario = createPlaygroundScenario({ healthCheckMs: 1_000 }, [
+    { atMs: 7_000, do: 'crash', target: 'worker-2' },
+  ]);
   const { scene } = runTo(scenario, 15_000).draw(PHONE);
   const { marks, box } = getObject(scene, 'worker-2');
   expect(getText(scene, 'worker-2')).toMatch(/crashed \d+ lost/);
@@ -120,7 +125,7 @@ it.each([
   ['chooseWorker', 'Your rule'],
   ['admit', 'Round robin limit: your rule'],
 ])('names a learner’s %s rule in place of the setting', (ruleName, text) => {
-  expect(getText(runTo(createSandbox({}), 0).draw(LAPTOP, false, { ruleName }).scene, 'policy')).toBe(text);
+  expect(getText(runTo(createPlaygroundScenario({}), 0).draw(LAPTOP, false, { ruleName }).scene, 'policy')).toBe(text);
 });
 
 it.each([

@@ -11,19 +11,19 @@ import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { stages } from '../support/stages.ts';
-import { DESK_SCREENS } from './deskCases.ts';
 import { findCutOffText, findLayoutProblems } from './layoutProblems.ts';
+import { PLAYGROUND_SCREENS } from './playgroundCases.ts';
 import { getLegendTexts, getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
-const { laptop, phone } = DESK_SCREENS;
-const DESK = { hasDesk: true };
+const { laptop, phone } = PLAYGROUND_SCREENS;
+const PLAYGROUND = { isPlayground: true };
 
 const getNode = ({ nodes }: Scene, address: string) => nodes.find((node) => node.address === address)!;
 const read = (scene: Scene, address: string) => getTexts(getNode(scene, address).marks).join('|');
 
-function getSandbox(script: Scenario['script'] = [], parameters: Scenario['parameters'] = {}): Scenario {
-  const sandbox = getPreset('sandbox-leader');
-  return { ...sandbox, script, parameters: { ...sandbox.parameters, ...parameters } };
+function getPlaygroundPreset(script: Scenario['script'] = [], parameters: Scenario['parameters'] = {}): Scenario {
+  const base = getPreset('sandbox-leader');
+  return { ...base, script, parameters: { ...base.parameters, ...parameters } };
 }
 
 const CUT_LOCK_LINK = [{ atMs: 3_000, do: 'cut', from: 'coordinator-1', to: 'lock-service', bothWays: true }];
@@ -31,7 +31,7 @@ const isolate = (...side: string[]) => [{ atMs: 3_000, do: 'partition', sides: [
 
 describe('a leader whose link to the lock service is cut', () => {
   const drawAt = (atMs: number, parameters = {}) =>
-    runTo(getSandbox(CUT_LOCK_LINK, parameters), atMs).draw(laptop, false, DESK).scene;
+    runTo(getPlaygroundPreset(CUT_LOCK_LINK, parameters), atMs).draw(laptop, false, PLAYGROUND).scene;
 
   it('holds a lease that counts down', () => {
     expect(read(drawAt(2_900), 'lock-service')).toBe('lock service|C1 holds the lease|3 s lease');
@@ -55,9 +55,9 @@ describe('a leader whose link to the lock service is cut', () => {
 });
 
 it.each(['mouse', 'touch'] as const)('a %s hits each lock link and each process, on every screen', (pointer) => {
-  const { draw } = runTo(getSandbox(), 6_000);
-  for (const screen of Object.values(DESK_SCREENS)) {
-    const { scene, layout } = draw(screen, false, DESK);
+  const { draw } = runTo(getPlaygroundPreset(), 6_000);
+  for (const screen of Object.values(PLAYGROUND_SCREENS)) {
+    const { scene, layout } = draw(screen, false, PLAYGROUND);
     const links = getDrawnLinks(layout, []);
     const lockLinks = links.filter(({ to }) => to === 'lock-service');
     expect(lockLinks).toHaveLength(3);
@@ -75,7 +75,7 @@ it.each(['mouse', 'touch'] as const)('a %s hits each lock link and each process,
 it('links the job board to each crowned coordinator, and moves no node for it', () => {
   const session = createSession({
     world: getWorld('leader-election')!,
-    scenario: getSandbox(CUT_LOCK_LINK),
+    scenario: getPlaygroundPreset(CUT_LOCK_LINK),
     now: () => 0,
   });
   const controller = createSceneController(session, stages['leader-election']!, laptop);
@@ -135,10 +135,10 @@ it('names a learner’s storage rule before the first write', () => {
 });
 
 it('keeps the legend’s entries during a failover', () => {
-  const { run, draw } = runTo(getSandbox([{ atMs: 3_000, do: 'crash', target: 'leader' }]), 0);
+  const { run, draw } = runTo(getPlaygroundPreset([{ atMs: 3_000, do: 'crash', target: 'leader' }]), 0);
   for (const atMs of [2_000, 4_000, 6_200, 9_000]) {
     run.runUntil(msToMicros(atMs));
-    expect(getLegendTexts(draw(laptop, false, DESK).scene)).toEqual([
+    expect(getLegendTexts(draw(laptop, false, PLAYGROUND).scene)).toEqual([
       'takeover timer',
       'renewal',
       'renew deadline',
@@ -150,21 +150,29 @@ it('keeps the legend’s entries during a failover', () => {
 
 describe.each(Object.entries({ laptop, phone }))('on a %s', (_, screen) => {
   it('each island says what it can do, and a worker that is cut off says so itself', () => {
-    const { scene } = runTo(getSandbox(isolate('coordinator-1', 'worker-1')), 9_000).draw(screen, false, DESK);
+    const { scene } = runTo(getPlaygroundPreset(isolate('coordinator-1', 'worker-1')), 9_000).draw(
+      screen,
+      false,
+      PLAYGROUND,
+    );
     expect(getTexts(scene.background)).toEqual([expect.stringContaining('can’t assign'), '2 of 3: can assign jobs']);
     expect(read(scene, 'worker-1')).toMatch(/^W1 (no network|network partition)$/);
   });
 
   it('a worker shows the length of its queue', () => {
-    const { run, draw } = runTo(getSandbox([], { processingMs: 10_000 }), 9_000);
+    const { run, draw } = runTo(getPlaygroundPreset([], { processingMs: 10_000 }), 9_000);
     const { line } = run.view.process('worker-1')!.data as { line: readonly unknown[] };
-    expect(read(draw(screen, false, DESK).scene, 'worker-1')).toContain(`+${line.length}`);
+    expect(read(draw(screen, false, PLAYGROUND).scene, 'worker-1')).toContain(`+${line.length}`);
   });
 });
 
 describe('a small picture', () => {
   it('has discs of 64 px at 390 × 300', () => {
-    const { scene } = runTo(getSandbox(), 6_000).draw({ ...phone, size: { width: 390, height: 300 } }, false, DESK);
+    const { scene } = runTo(getPlaygroundPreset(), 6_000).draw(
+      { ...phone, size: { width: 390, height: 300 } },
+      false,
+      PLAYGROUND,
+    );
     expect(getNode(scene, 'coordinator-1').body.width).toBeGreaterThanOrEqual(64);
   });
 
@@ -188,11 +196,11 @@ it.each(['lease', 'session', 'bully', 'static'])(
     const compared = Object.values(SCREENS).map((screen) => ({ ...screen.compared, leastPx: 8, discPx: 0 }));
     const problems = [1, 2, 3, 4, 5, 6, 9].flatMap((coordinators) => {
       const script = [...isolate('coordinator-1'), { atMs: 4_000, do: 'crash', target: 'worker-2' }];
-      const { run, draw } = runTo(getSandbox(script, { strategy, coordinators, workers: coordinators }), 0);
+      const { run, draw } = runTo(getPlaygroundPreset(script, { strategy, coordinators, workers: coordinators }), 0);
       return [2_900, 9_000].flatMap((atMs) => {
         run.runUntil(msToMicros(atMs));
-        return [...Object.values(DESK_SCREENS), ...compared].flatMap((screen) => {
-          const { scene, layout } = draw(screen, false, DESK);
+        return [...Object.values(PLAYGROUND_SCREENS), ...compared].flatMap((screen) => {
+          const { scene, layout } = draw(screen, false, PLAYGROUND);
           const unlabelled = scene.nodes.filter(
             ({ isRound, address }) => isRound && !/[a-z]/.test(read(scene, address)),
           );
@@ -209,11 +217,11 @@ it.each(['lease', 'session', 'bully', 'static'])(
 );
 
 it('animates two writes of one job as two cells', () => {
-  const { run, draw } = runTo(getSandbox(CUT_LOCK_LINK), 3_000);
+  const { run, draw } = runTo(getPlaygroundPreset(CUT_LOCK_LINK), 3_000);
   const fillsByKey = new Map<unknown, unknown>();
   for (let atMs = 3_000; atMs <= 15_000; atMs += 100) {
     run.runUntil(msToMicros(atMs));
-    const { marks } = getNode(draw(laptop, false, DESK).scene, 'storage');
+    const { marks } = getNode(draw(laptop, false, PLAYGROUND).scene, 'storage');
     for (const cell of marks.filter(({ attributes }) => attributes.className === 'card')) {
       const { fill } = cell.marks![0]!.attributes;
       expect(fillsByKey.get(cell.key) ?? fill).toBe(fill);
@@ -228,16 +236,16 @@ it('shows no fencing token in crashed storage that kept it only in memory', () =
   const script = [{ atMs: 5_000, do: 'crash', target: 'storage' }];
   const showsToken = (storageRemembersToken: boolean) =>
     read(
-      runTo(getSandbox(script, { storageRemembersToken }), 5_500).draw(laptop, false, DESK).scene,
+      runTo(getPlaygroundPreset(script, { storageRemembersToken }), 5_500).draw(laptop, false, PLAYGROUND).scene,
       'storage',
     ).includes('highest');
   expect([true, false].map(showsToken)).toEqual([true, false]);
 });
 
 it('keeps the colour of renewals in the legend while nobody leads', () => {
-  const scenario = getSandbox([{ atMs: 5_000, do: 'crash', target: 'coordinator-1' }]);
+  const scenario = getPlaygroundPreset([{ atMs: 5_000, do: 'crash', target: 'coordinator-1' }]);
   const [before, after] = [4_500, 5_500].map((atMs) => {
-    const { staticObjects } = runTo(scenario, atMs).draw(laptop, false, DESK).scene;
+    const { staticObjects } = runTo(scenario, atMs).draw(laptop, false, PLAYGROUND).scene;
     return staticObjects.flatMap(({ marks }) => marks).find(({ key }) => key === 'renewal')!.marks;
   });
   expect(after).toEqual(before);

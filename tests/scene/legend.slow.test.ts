@@ -4,7 +4,7 @@ import { createSession } from '../../src/playback/session.ts';
 import type { Viewport } from '../../src/scene/scene.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { stages } from '../support/stages.ts';
-import { DESK_SCREENS, SANDBOXES } from './deskCases.ts';
+import { PLAYGROUND_SCREENS, PLAYGROUNDS } from './playgroundCases.ts';
 import { createViewport, getLegendTexts, getPreset, runTo } from './support.ts';
 
 const FRAME_MS = 100;
@@ -14,7 +14,7 @@ function openPlayground(preset: string, viewport: Viewport) {
   let nowMs = 0;
   const scenario = getPreset(preset);
   const world = catalogue.worlds.find(({ id }) => id === scenario.world)!;
-  const session = createSession({ world, scenario, hasDesk: true, now: () => 0 });
+  const session = createSession({ world, scenario, isPlayground: true, now: () => 0 });
   const controller = createSceneController(session, stages[world.id]!, viewport, undefined, () => nowMs);
   session.getState().play();
   const play = (seconds: number) =>
@@ -30,9 +30,9 @@ function openPlayground(preset: string, viewport: Viewport) {
 const countChanges = (values: readonly unknown[]) =>
   values.filter((value, i) => i > 0 && value !== values[i - 1]).length;
 
-describe.each(SANDBOXES)('the legend of %s', (preset) => {
+describe.each(PLAYGROUNDS)('the legend of %s', (preset) => {
   it.each(['laptop', 'phone'] as const)('stands still in an untouched run on a %s', (screen) => {
-    const lines = openPlayground(preset, DESK_SCREENS[screen])
+    const lines = openPlayground(preset, PLAYGROUND_SCREENS[screen])
       .play(30)
       .map((scene) => getLegendTexts(scene).join());
     expect(lines[0]).not.toBe('');
@@ -40,7 +40,7 @@ describe.each(SANDBOXES)('the legend of %s', (preset) => {
   });
 
   it('names a cut link, and neither flickers nor moves the picture', () => {
-    const { session, controller, play } = openPlayground(preset, DESK_SCREENS.laptop);
+    const { session, controller, play } = openPlayground(preset, PLAYGROUND_SCREENS.laptop);
     const links = controller.getLinks();
     const { from, to } = links[1] ?? links[0]!;
     session.getState().perform({ do: 'cut', from, to, bothWays: true });
@@ -55,7 +55,7 @@ describe.each(SANDBOXES)('the legend of %s', (preset) => {
 
   it('is left out of comparisons, stills and low stages', () => {
     const { draw } = runTo(getPreset(preset), 1_000);
-    const { laptop } = DESK_SCREENS;
+    const { laptop } = PLAYGROUND_SCREENS;
     for (const { layout } of [
       draw(laptop, true),
       draw(laptop, false, { isStill: true }),
@@ -66,7 +66,7 @@ describe.each(SANDBOXES)('the legend of %s', (preset) => {
 });
 
 it('names lost messages without a break while they occur, and not for long afterwards', () => {
-  const { session, play } = openPlayground('sandbox-leader', DESK_SCREENS.laptop);
+  const { session, play } = openPlayground('sandbox-leader', PLAYGROUND_SCREENS.laptop);
   const setLoss = (value: number) =>
     session.getState().perform({ do: 'set', parameter: 'messageLossProbability', value });
   const healthy = play(1);
@@ -80,9 +80,9 @@ it('names lost messages without a break while they occur, and not for long after
 
 it('names only the forms of message that shared state draws', () => {
   const getLine = (preset: string, viewport: Viewport) =>
-    getLegendTexts(runTo(getPreset(preset), 0).draw(viewport, false, { hasDesk: true }).scene);
-  expect(getLine('sandbox-database', DESK_SCREENS.laptop)).toContain('write');
-  expect(getLine('sandbox-database', DESK_SCREENS.laptop)).not.toContain('commit');
-  expect(getLine('lose-a-like', DESK_SCREENS.laptop)).toContain('commit');
-  expect(getLine('sandbox-database', DESK_SCREENS.phone)).not.toContain('write');
+    getLegendTexts(runTo(getPreset(preset), 0).draw(viewport, false, { isPlayground: true }).scene);
+  expect(getLine('sandbox-database', PLAYGROUND_SCREENS.laptop)).toContain('write');
+  expect(getLine('sandbox-database', PLAYGROUND_SCREENS.laptop)).not.toContain('commit');
+  expect(getLine('lose-a-like', PLAYGROUND_SCREENS.laptop)).toContain('commit');
+  expect(getLine('sandbox-database', PLAYGROUND_SCREENS.phone)).not.toContain('write');
 });

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { SceneObject } from '../../src/scene/scene.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
-import { DESK_SCREENS } from './deskCases.ts';
+import { PLAYGROUND_SCREENS } from './playgroundCases.ts';
 import { getPreset, getTexts, runTo } from './support.ts';
 
-const { laptop: LAPTOP, phone: PHONE } = DESK_SCREENS;
+const { laptop: LAPTOP, phone: PHONE } = PLAYGROUND_SCREENS;
 
 const POISON_ITEMS = Array.from({ length: 300 }, (_, i) => 2 * i + 2);
 const ALL_FAIL = { failureProbability: 1, arrivalRatePerSecond: 3 };
@@ -29,17 +29,17 @@ const [FROM_MS, UNTIL_MS, STEP_MS] = [100_000, 200_000, 100];
 const countEarlier = ({ marks }: SceneObject): number =>
   Number.parseInt(getTexts(marks).find((text) => text.startsWith('+')) ?? '0', 10);
 
-describe.each(LISTS)('under the desk of %s, %s', (id, key, parameters, hasPhoneForm) => {
+describe.each(LISTS)('in the playground of %s, %s', (id, key, parameters, hasPhoneForm) => {
   it.each(hasPhoneForm ? [LAPTOP, PHONE] : [LAPTOP])('clears and fills again, $size.width wide', (viewport) => {
-    const sandbox = getPreset(id);
+    const base = getPreset(id);
     const preset = key === 'result-store' ? (ALBUM_PRESETS[id] ?? id) : id;
     const { run, draw } = runTo(
-      { ...sandbox, preset, untilMs: UNTIL_MS, parameters: { ...sandbox.parameters, ...parameters } },
+      { ...base, preset, untilMs: UNTIL_MS, parameters: { ...base.parameters, ...parameters } },
       0,
     );
     const look = (atMs: number): SceneObject => {
       run.runUntil(msToMicros(atMs));
-      const { nodes, staticObjects } = draw(viewport, false, { hasDesk: true }).scene;
+      const { nodes, staticObjects } = draw(viewport, false, { isPlayground: true }).scene;
       return [...nodes, ...staticObjects].find((object) => object.key === key)!;
     };
     const first = look(FROM_MS);
@@ -62,10 +62,10 @@ describe.each(LISTS)('under the desk of %s, %s', (id, key, parameters, hasPhoneF
   });
 });
 
-it('counts every result of a paged album, and keeps the first ones without a desk', () => {
+it('counts every result of a paged album, and keeps the first ones outside a playground', () => {
   const { draw } = runTo({ ...getPreset('sandbox-queue'), preset: 'idempotent', untilMs: UNTIL_MS }, UNTIL_MS);
-  const getAlbum = (hasDesk: boolean) =>
-    draw(LAPTOP, false, { hasDesk }).scene.nodes.find(({ address }) => address === 'result-store')!;
+  const getAlbum = (isPlayground: boolean) =>
+    draw(LAPTOP, false, { isPlayground }).scene.nodes.find(({ address }) => address === 'result-store')!;
   const [paged, plain] = [getAlbum(true), getAlbum(false)];
   expect(plain.cards[0]!.jobId).toBe(1);
   expect(paged.state).toBe(plain.state);

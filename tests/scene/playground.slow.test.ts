@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { getLoaders } from '../../src/worlds/registry/loaders.ts';
-import { DESK_SCREENS, getDeskCases, SANDBOXES } from './deskCases.ts';
 import { findCutOffText, findHiddenCuts, findLayoutProblems } from './layoutProblems.ts';
+import { getPlaygroundCases, PLAYGROUND_SCREENS, PLAYGROUNDS } from './playgroundCases.ts';
 import { getPreset, getTexts, runTo } from './support.ts';
 
-const CASES = await Promise.all(SANDBOXES.map(async (id) => [id, await getDeskCases(id)] as const));
+const CASES = await Promise.all(PLAYGROUNDS.map(async (id) => [id, await getPlaygroundCases(id)] as const));
 
 /** A known fault: on a phone, eight lanes leave no room for the album's fault tag, nor for a mark on each of its links. */
 const CROWDED_ALBUM = /^phone at \d+ ms: (\d+ on (paused|crashed)|the cut between worker-\d and results is hidden)$/;
@@ -15,8 +15,8 @@ describe.each(CASES)('%s', (_, cases) => {
     const { run, draw } = runTo(scenario, 0);
     const problems = momentsMs.flatMap((atMs) => {
       run.runUntil(msToMicros(atMs));
-      return Object.entries(DESK_SCREENS).flatMap(([name, screen]) => {
-        const { scene, layout } = draw(screen, false, { hasDesk: true });
+      return Object.entries(PLAYGROUND_SCREENS).flatMap(([name, screen]) => {
+        const { scene, layout } = draw(screen, false, { isPlayground: true });
         const found = [
           ...findLayoutProblems(scene, layout, run.view, screen),
           ...findCutOffText(scene, layout),
@@ -41,23 +41,23 @@ it('draws every process that a click can kill, and marks it when it is crashed, 
     [{ do: 'pause' }, 'fault paused'],
     [{ do: 'slow', factor: 4 }, 'fault slow'],
   ] as const;
-  for (const id of SANDBOXES) {
-    const sandbox = getPreset(id);
-    const atMs = sandbox.opensAtMs!;
-    const { externalKinds } = (await getLoaders(sandbox.world).play()).desks[0]!;
-    const { run, draw } = runTo(sandbox, atMs);
-    const screens = Object.entries(DESK_SCREENS);
+  for (const id of PLAYGROUNDS) {
+    const base = getPreset(id);
+    const atMs = base.opensAtMs!;
+    const { externalKinds } = (await getLoaders(base.world).play()).playgrounds[0]!;
+    const { run, draw } = runTo(base, atMs);
+    const screens = Object.entries(PLAYGROUND_SCREENS);
     for (const target of run.view.addresses()) {
       if (externalKinds.includes(run.view.process(target)!.kind)) continue;
       const drawn = screens.filter(([, screen]) =>
-        draw(screen, false, { hasDesk: true }).layout.placements.has(target),
+        draw(screen, false, { isPlayground: true }).layout.placements.has(target),
       );
       const missing = screens.filter((screen) => !drawn.includes(screen)).map(([name]) => ` on the ${name}`);
       leftOut.push(...(drawn.length === 0 ? [''] : missing).map((where) => `${id}: ${target}${where}`));
       for (const [command, badge] of faults) {
-        const faulty = runTo({ ...sandbox, script: [{ atMs, target, ...command }] }, atMs + 1);
+        const faulty = runTo({ ...base, script: [{ atMs, target, ...command }] }, atMs + 1);
         for (const [name, screen] of drawn) {
-          const { nodes } = faulty.draw(screen, false, { hasDesk: true }).scene;
+          const { nodes } = faulty.draw(screen, false, { isPlayground: true }).scene;
           const keys = nodes.find(({ address }) => address === target)!.marks.map(({ key }) => key);
           expect(keys, `${id}, ${target}, ${name}`).toContain(badge);
         }
@@ -70,7 +70,7 @@ it('draws every process that a click can kill, and marks it when it is crashed, 
 it('counts all the jobs that wait for a worker, however many', () => {
   const script = [{ atMs: 0, do: 'slow', target: 'worker-3', factor: 100 }];
   const { draw } = runTo({ ...getPreset('sandbox-balancer'), untilMs: 200_000, script }, 200_000);
-  const { nodes } = draw(DESK_SCREENS.laptop, false, { hasDesk: true }).scene;
+  const { nodes } = draw(PLAYGROUND_SCREENS.laptop, false, { isPlayground: true }).scene;
   const { marks, cards, state } = nodes.find(({ address }) => address === 'worker-3')!;
   const waiting = Number(/(\d+) waiting/.exec(state)![1]);
   expect(waiting).toBeGreaterThan(100);

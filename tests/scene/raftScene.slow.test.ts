@@ -123,8 +123,8 @@ describe('the ring', () => {
     [1, 9],
     [9, 9],
   ])('covers none of %i clients and %i workers', (clients, workers) => {
-    const sandbox = getPreset('sandbox-raft');
-    const { draw } = runTo({ ...sandbox, parameters: { ...sandbox.parameters, clients, workers } }, 1);
+    const base = getPreset('sandbox-raft');
+    const { draw } = runTo({ ...base, parameters: { ...base.parameters, clients, workers } }, 1);
     const smallWindow = createViewport(748, 420);
     for (const viewport of [smallWindow, ...Object.values(SCREENS).map(({ single }) => single)]) {
       const { placements, bounds } = draw(viewport).layout;

@@ -129,7 +129,7 @@ describe('a pool of workers', () => {
 });
 
 it.each(['github-2018-webhooks', 'square-2017', 'sandbox-queue'])('in %s, the lane gets the spare width', (id) => {
-  const { scene } = runTo(getPreset(id), 0).draw(LAPTOP, false, { hasDesk: id === 'sandbox-queue' });
+  const { scene } = runTo(getPreset(id), 0).draw(LAPTOP, false, { isPlayground: id === 'sandbox-queue' });
   expect(getNode(scene, 'broker').body.width).toBeGreaterThan(2 * getNode(scene, 'result-store').body.width);
 });
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { createDeskCase } from '../../scripts/diagnosis/deskCases.ts';
-import { probeDesk } from '../../scripts/diagnosis/deskProbe.ts';
 import { readCase } from '../../scripts/diagnosis/libraryCases.ts';
 import { probeLibrary } from '../../scripts/diagnosis/libraryLaws.ts';
+import { createPlaygroundCase } from '../../scripts/diagnosis/playgroundCases.ts';
+import { probePlayground } from '../../scripts/diagnosis/playgroundProbe.ts';
 import type { Probe } from '../../scripts/diagnosis/probe.ts';
 
 /** The broken laws among those with these ids. */
@@ -33,7 +33,7 @@ it.each([
 it.each([false, true].flatMap((isLong) => [0, 1, 2, 3, 4, 5].map((index) => [index, isLong] as const)))(
   'playground %i (long: %s) has an answer',
   async (index, isLong) => {
-    expect(getProblems(probeDesk(await createDeskCase(2, index, isLong)), ['i'])).toEqual([]);
+    expect(getProblems(probePlayground(await createPlaygroundCase(2, index, isLong)), ['i'])).toEqual([]);
   },
   120_000,
 );

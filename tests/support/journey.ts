@@ -234,7 +234,7 @@ export async function waitUntilPlayable(page: Page): Promise<void> {
 }
 
 /** Like `waitUntilPlayable`, but also waits for the top bar. */
-export async function waitForPlayground(page: Page): Promise<void> {
+export async function waitForPlayer(page: Page): Promise<void> {
   await waitUntilPlayable(page);
   await page.locator('header h1').waitFor({ state: 'attached' });
 }
@@ -266,11 +266,11 @@ export async function openDetails(page: Page, tab: string): Promise<void> {
   await tabs.getByRole('tab', { name: new RegExp(`^${tab}`) }).click();
 }
 
-/** Opens a drawer and returns its text once that is stable. Drawers update less often than the stage. */
-export async function readDrawer(page: Page, name: string, part = ''): Promise<string> {
-  const drawer = page.getByRole('complementary', { name, exact: true });
+/** Opens a tab of Details and returns its text once that is stable. Details updates less often than the stage. */
+export async function readDetails(page: Page, name: string, part = ''): Promise<string> {
+  const details = page.getByRole('complementary', { name, exact: true });
   await openDetails(page, name);
-  const box = part === '' ? drawer : drawer.getByRole('region', { name: part });
+  const box = part === '' ? details : details.getByRole('region', { name: part });
   await box.waitFor();
   let last = '';
   await expect

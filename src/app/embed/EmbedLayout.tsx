@@ -1,5 +1,5 @@
 import { type CSSProperties, useCallback, useState } from 'react';
-import { BreakControls } from '../../features/desk/Controls.tsx';
+import { BreakControls } from '../../features/controls/Controls.tsx';
 import { CanRevealAnswersContext } from '../../features/panels/answerReveal.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import type { SceneController } from '../../features/panels/Stage/index.ts';
@@ -7,8 +7,7 @@ import { Transport } from '../../features/panels/Transport/index.ts';
 import { useToolReset } from '../../features/panels/toolStore.ts';
 import { useSession } from '../../features/panels/useSession.ts';
 import { useWhyQuery } from '../../features/panels/whyStore.ts';
-import { Caption } from '../../features/player/overlay/Caption.tsx';
-import { Why } from '../../features/player/overlay/lazyWhy.ts';
+import { Caption } from '../../features/player/caption/Caption.tsx';
 import type { PlayerProps } from '../../features/player/Player.tsx';
 import { ACTIONS_TITLE, RecordedRule, useScenarioControls } from '../../features/player/panel/ScenarioActions.tsx';
 import { getPlayerParts } from '../../features/player/playerParts.ts';
@@ -20,6 +19,7 @@ import { useToolInstruction } from '../../features/player/tools/useToolInstructi
 import { useFontScale } from '../../features/player/useFontScale.ts';
 import { useKeyboardShortcuts } from '../../features/player/useKeyboardShortcuts.ts';
 import { usePlayback } from '../../features/player/usePlayback.ts';
+import { Why } from '../../features/player/why/lazyWhy.ts';
 import type { StageChoice } from '../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { createLink } from '../../state/links.ts';
@@ -33,7 +33,7 @@ import { OpenInPlaygroundLink } from './OpenInPlaygroundLink.tsx';
 const NO_OP_COMMANDS = {
   share: () => {},
   qr: () => {},
-  drawer: () => {},
+  details: () => {},
   fullscreen: () => {},
   nextView: () => {},
   isTimed: false,
@@ -47,7 +47,7 @@ export function EmbedLayout({ session, link }: PlayerProps) {
   const unit = useFontScale();
   const isSmall = useMediaQuery('(max-width: 46rem), (max-height: 22rem)');
   const isTiny = useMediaQuery('(max-width: 26rem), (max-height: 22rem)');
-  const mode = useSession(({ hasDesk }) => (hasDesk ? 'playground' : 'scenario'));
+  const mode = useSession(({ isPlayground }) => (isPlayground ? 'playground' : 'scenario'));
   const { tools, actions } = getPlayerParts({ mode, phase: 'run', screen: isTiny ? 'phone' : 'laptop', role: 'embed' });
   const whyQuery = useWhyQuery();
   const instruction = useToolInstruction();

@@ -3,7 +3,7 @@ import { useSolvedDares } from '../../state/solvedDares.ts';
 import { getResumeStep, useWorkshopPlaces } from '../../state/workshopProgress.ts';
 import { ChevronRightIcon, cx, LinkButton } from '../../ui/index.ts';
 import type { ByWorld } from '../../worlds/registry/ids.ts';
-import { SANDBOXES, type WorldTab } from '../../worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS, type WorldTab } from '../../worlds/registry/playgrounds.ts';
 import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import { MoreLink } from '../MoreLink.tsx';
 import page from '../pages/page.module.css';
@@ -106,15 +106,15 @@ function Playgrounds() {
       <ul className={styles.cards}>
         {workshops.map(({ world, picture }) => (
           <li key={world}>
-            <a className={styles.card} href={to.play(SANDBOXES[world].preset)}>
+            <a className={styles.card} href={to.play(PLAYGROUNDS[world].preset)}>
               <Thumbnail set="worlds" preset={picture} />
               <div className={styles.cardText}>
                 <h3>
-                  {SANDBOXES[world].name}
+                  {PLAYGROUNDS[world].name}
                   <ChevronRightIcon size={16} />
                 </h3>
                 <p className={page.muted}>{PLAYGROUND_TEXTS[world]}</p>
-                <DareCount tab={SANDBOXES[world]} />
+                <DareCount tab={PLAYGROUNDS[world]} />
               </div>
             </a>
           </li>

@@ -5,7 +5,7 @@ import { type SceneController, Stage } from '../../features/panels/Stage/index.t
 import { CanInjectFaultsContext } from '../../features/panels/toolStore.ts';
 import { SessionContext } from '../../features/panels/useSession.ts';
 import { useFontScale } from '../../features/player/useFontScale.ts';
-import { createPlayer } from '../../playback/player.ts';
+import { startFrameLoop } from '../../playback/frameLoop.ts';
 import { afterSeek } from '../../playback/session.ts';
 import { findToolTarget } from '../../scene/toolTargets.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
@@ -38,7 +38,7 @@ export function LiveCluster({ isRunning, killRequest, onKill, onStatus }: LiveCl
   const fontScale = useFontScale();
   const pointerType = useRef('mouse');
 
-  useEffect(() => createPlayer(session).destroy, [session]);
+  useEffect(() => startFrameLoop(session).destroy, [session]);
   useEffect(() => superviseCluster(session), [session]);
   useEffect(() => afterSeek(session, () => setOpen(true)), [session]);
   // Both wait for the opening seek: a pause would end it, and until then there is no leader to kill.

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { SANDBOXES } from '../../worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
 
 export const HERO_WORLD = 'replicated-queue';
 
@@ -11,5 +11,5 @@ const SPEED = 0.1;
 
 /** The run in the front page's hero: the Raft playground, at its own speed. */
 export function getHeroScenario(presets: readonly Scenario[]): Scenario {
-  return { ...presets.find(({ preset }) => preset === SANDBOXES[HERO_WORLD].preset)!, speed: SPEED };
+  return { ...presets.find(({ preset }) => preset === PLAYGROUNDS[HERO_WORLD].preset)!, speed: SPEED };
 }

@@ -2,7 +2,7 @@ import { type ReactNode, useEffect } from 'react';
 import { formatCounted } from '../../format/format.ts';
 import { to } from '../../state/route.ts';
 import { ChevronDownIcon, cx, useMediaQuery, VisuallyHidden } from '../../ui/index.ts';
-import { SANDBOXES } from '../../worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
 import { allScenarios } from '../../worlds/registry/scenarios/allScenarios.prepared.ts';
 import {
   type ScenarioBand,
@@ -53,7 +53,7 @@ function Band({ id, title, topics }: ScenarioBand) {
     <BandFrame id={toElementId(id)} title={title}>
       {workshop && (
         <div className={styles.about}>
-          <MoreLink href={to.play(SANDBOXES[workshop.world].preset)} label={`Playground: ${title}`}>
+          <MoreLink href={to.play(PLAYGROUNDS[workshop.world].preset)} label={`Playground: ${title}`}>
             Playground
           </MoreLink>
           <MoreLink href={to.lesson(workshop.lesson)}>{`Workshop ${workshop.number}`}</MoreLink>

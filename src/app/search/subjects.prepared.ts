@@ -7,7 +7,7 @@ import { getCloudHref } from '../../state/serviceLinks.ts';
 import { capitalize } from '../../utils/text.ts';
 import { inWorldOrder } from '../../worlds/registry/ids.ts';
 import { library } from '../../worlds/registry/library.ts';
-import { SANDBOXES, type WorldTab } from '../../worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS, type WorldTab } from '../../worlds/registry/playgrounds.ts';
 import { type Workshop, workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import { getWorldIdOfPreset } from '../../worlds/registry/worldIndex.ts';
 import type { DescribedLink } from '../toolLinks.ts';
@@ -101,6 +101,6 @@ function fromProvider({ column, label, brands }: (typeof PROVIDERS)[number]): re
 export const subjects: readonly Subject[] = [
   ...concepts.map(fromConcept),
   ...workshops.map(fromWorkshop),
-  ...inWorldOrder(SANDBOXES).flatMap(fromTab),
+  ...inWorldOrder(PLAYGROUNDS).flatMap(fromTab),
   ...PROVIDERS.flatMap(fromProvider),
 ];

@@ -6,8 +6,8 @@ import { describeParticipantAction } from './actionDescriptions.ts';
 import { PRESENTER_NAME } from './actors.ts';
 import { findWaitingButton } from './armedButtons.ts';
 import { CONFLICT_WINDOW_MS, findConflict, type PerformedAction } from './conflicts.ts';
-import { quoteButton } from './deskGestures.ts';
 import { canPerformNow, findOfferedGesture, performParticipantAction } from './participantActions.ts';
+import { quoteButton } from './playgroundGestures.ts';
 
 /** Either the sentence for the room, or the notice for the sender. */
 type Outcome = { readonly deed: string } | { readonly notice: string };

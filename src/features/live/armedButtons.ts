@@ -1,20 +1,23 @@
 import type { ArmedButtons, RemoteAction } from '../../live-protocol/messages.ts';
 import type { ArmedButton, SessionState } from '../../playback/types.ts';
 import { findArmed } from '../../playback/waitingButtons.ts';
-import { getDesk } from '../../state/worldModules.ts';
-import type { DeskButton } from '../../worlds/shared/picture/setup.ts';
+import { getPlayground } from '../../state/worldModules.ts';
+import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
 import { isButtonShown } from '../panels/actions.ts';
 import { PRESENTER_NAME } from './actors.ts';
 
 /* Only the presenter's session arms a waiting button. A participant asks for that, and mirrors the result. */
 
-export function findWaitingButton({ hasDesk, scenario, frame }: SessionState, id: unknown): DeskButton | undefined {
-  const buttons = hasDesk ? getDesk(scenario).buttons : [];
+export function findWaitingButton(
+  { isPlayground, scenario, frame }: SessionState,
+  id: unknown,
+): PlaygroundButton | undefined {
+  const buttons = isPlayground ? getPlayground(scenario).buttons : [];
   return buttons.find((button) => button.id === id && button.wait && isButtonShown(button, frame.view));
 }
 
 /** It says what the participant saw, so that a late request never does the opposite. */
-export function createArmRequest(state: SessionState, button: DeskButton): RemoteAction {
+export function createArmRequest(state: SessionState, button: PlaygroundButton): RemoteAction {
   const armed = findArmed(state, button);
   if (armed !== undefined && armed.actor === undefined) return { do: 'disarm', button: button.id };
   return { do: 'arm', button: button.id, verb: button.command(state.frame.view)?.do };

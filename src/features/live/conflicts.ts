@@ -4,7 +4,7 @@ import type { Command, Micros } from '../../simulation/kernel/types.ts';
 import { getRowParameters } from '../../simulation/scenarios/fixRows.ts';
 import { sortedJson } from '../../simulation/scenarios/json.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { getDesk } from '../../state/worldModules.ts';
+import { getPlayground } from '../../state/worldModules.ts';
 
 /*
  * Tools, links, fixes and some buttons are toggles. When two people go for the same one, the slower tap repeats the first or, if
@@ -61,7 +61,7 @@ const toText = (field: unknown): string => (typeof field === 'string' ? field : 
 
 /** The key of the fix row or the toggling button that sets a parameter. */
 function findToggleKey({ scenario, frame }: SessionState, parameter: string): string | undefined {
-  const { fixes, buttons } = getDesk(scenario);
+  const { fixes, buttons } = getPlayground(scenario);
   const control =
     fixes.find((row) => getRowParameters(row).includes(parameter)) ??
     buttons.find((button) => button.isOn && button.command(frame.view)?.parameter === parameter);

@@ -10,9 +10,9 @@ import type { World } from '../../simulation/scenarios/types.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
-import { getDesk } from '../../state/worldModules.ts';
+import { getPlayground } from '../../state/worldModules.ts';
 import { describeParticipantAction } from './actionDescriptions.ts';
-import { findDeskGesture, findHelpGesture, type Gesture, getProcessCommands } from './deskGestures.ts';
+import { findHelpGesture, findPlaygroundGesture, type Gesture, getProcessCommands } from './playgroundGestures.ts';
 
 /** Network commands that the stage offers through its menus and slider. */
 const NETWORK_COMMANDS: readonly string[] = ['partition', 'heal', 'cut', 'mend', 'drop', 'delay'];
@@ -94,9 +94,10 @@ function describeMessageGesture({ world, frame }: SessionState, command: Command
 
 /** What the page does for a participant who asks for these commands. Undefined if it doesn't offer them now. */
 export function findOfferedGesture(state: SessionState, commands: readonly Command[]): Gesture | undefined {
-  const desk = state.hasDesk ? getDesk(state.scenario) : undefined;
-  const onDesk = desk && (findDeskGesture(state, desk, commands) ?? findHelpGesture(state, desk, commands));
-  if (onDesk !== undefined) return onDesk;
+  const playground = state.isPlayground ? getPlayground(state.scenario) : undefined;
+  const onBoard =
+    playground && (findPlaygroundGesture(state, playground, commands) ?? findHelpGesture(state, playground, commands));
+  if (onBoard !== undefined) return onBoard;
   const description = describeStageGesture(state, commands);
   return description === undefined ? undefined : { commands, description };
 }
@@ -105,7 +106,7 @@ function describeStageGesture(state: SessionState, commands: readonly Command[])
   const [command] = commands;
   if (command === undefined) return undefined;
   if (commands.length > 1) return describeLinkGesture(state, commands);
-  const isOffered = isNetworkCommand(state, command) || (!state.hasDesk && isStageCommand(state, command));
+  const isOffered = isNetworkCommand(state, command) || (!state.isPlayground && isStageCommand(state, command));
   if (!isOffered) return undefined;
   return command.message === undefined
     ? describeParticipantAction(command, state.world)

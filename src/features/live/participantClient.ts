@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand';
 import { shallow } from 'zustand/vanilla/shallow';
-import { SANDBOX_STEP_ID } from '../../curriculum/lesson.ts';
+import { PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
 import type {
   Actors,
   ArmedButtons,
@@ -21,12 +21,12 @@ import { applyUpdate, EMPTY_SUBMISSION } from '../../live-protocol/submissions.t
 import { getComparison } from '../../playback/comparison.ts';
 import { type EditableScenario, getEntryMicros } from '../../playback/editableScenario.ts';
 import { followPresenter } from '../../playback/followPresenter.ts';
-import { toDeskState } from '../../playback/freePlay.ts';
-import { createPlayer } from '../../playback/player.ts';
+import { startFrameLoop } from '../../playback/frameLoop.ts';
+import { toPlaygroundState } from '../../playback/playground.ts';
 import type { RemoteControl } from '../../playback/remoteControl.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
-import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getLoadedPreset, getLoadedWorld } from '../../state/catalogues.ts';
@@ -40,7 +40,7 @@ import {
 } from '../../state/lessonPosition.ts';
 import { createLink, toLessonLink } from '../../state/links.ts';
 import { openLink } from '../../state/openLink.ts';
-import { DESK_PANEL_ID } from '../../state/panelIds.ts';
+import { PLAYGROUND_PANEL_ID } from '../../state/panelIds.ts';
 import { setPresentedPosition } from '../../state/positionStore.ts';
 import { getSolvedDares, subscribeToSolvedDares } from '../../state/solvedDares.ts';
 import { lazyModule } from '../../ui/index.ts';
@@ -69,7 +69,7 @@ type ParticipantState = {
   /** Whether the participant follows the presenter's run. The buttons “On my own” and “With the screen” switch it. */
   readonly isFollowing: boolean;
   /** The presenter is at a workshop's last step, where there is no run to follow. */
-  readonly isWallAtSandbox: boolean;
+  readonly isWallAtPlayground: boolean;
   /** The bets that the participant has sent in this session, by question. */
   readonly bets: Submission['bets'];
   /** The presenter's goal or choice, while it takes answers. */
@@ -118,7 +118,7 @@ const INITIAL_STATE: ParticipantState = {
   isFull: false,
   hasRun: false,
   isFollowing: true,
-  isWallAtSandbox: false,
+  isWallAtPlayground: false,
   bets: {},
   openPoll: undefined,
   sentences: {},
@@ -208,10 +208,10 @@ export function createParticipantClient(name: string, key: string): ParticipantC
 
   /** The last pair of scenarios found to be equal, to avoid a deep comparison for every message. */
   let known: readonly [inSession: Scenario, original: Scenario] | undefined;
-  function openInSession(session: Session, original: Scenario, hasDesk: boolean): void {
+  function openInSession(session: Session, original: Scenario, isPlayground: boolean): void {
     const state = session.getState();
     const isSame = (known?.[0] === state.opened && known[1] === original) || isSameScenario(state.opened, original);
-    if (!isSame || state.hasDesk !== hasDesk) state.open(original, { hasDesk, isUrlNavigation: true });
+    if (!isSame || state.isPlayground !== isPlayground) state.open(original, { isPlayground, isUrlNavigation: true });
     known = [session.getState().opened, original];
   }
 
@@ -226,9 +226,9 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     session.setState({ dareIndex: view.dareIndex });
   }
 
-  /** Everyone plays a workshop's sandbox by themselves. A run that is already open there, as after a reload, stays. */
-  function openOwnSandbox({ lesson, stage }: PresenterLocation): void {
-    const link = `#/learn/${lesson}?stage=${stage}&step=${SANDBOX_STEP_ID}`;
+  /** Everyone plays a workshop's playground by themselves. A run that is already open there, as after a reload, stays. */
+  function openOwnPlayground({ lesson, stage }: PresenterLocation): void {
+    const link = `#/learn/${lesson}?stage=${stage}&step=${PLAYGROUND_STEP_ID}`;
     stepAside();
     if (!location.hash.startsWith(link)) location.replace(link);
     store.setState({ hasRun: true });
@@ -237,21 +237,21 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   /** Brings this page to the presenter's run, view and moment. */
   function sync(): void {
     if (!isFollowing() || run === undefined) return;
-    if (presenterLocation?.step === SANDBOX_STEP_ID) return openOwnSandbox(presenterLocation);
+    if (presenterLocation?.step === PLAYGROUND_STEP_ID) return openOwnPlayground(presenterLocation);
     const original = resolveLink(run.opened);
     const current = run.now === undefined ? original : resolveLink(run.now);
     // Leave the page unchanged until the world has loaded.
     if (original === 'loading' || current === 'loading') return;
-    const hasDesk = run.hasDesk === true;
-    if (attached !== undefined && original !== undefined) openInSession(attached.session, original, hasDesk);
+    const isPlayground = run.hasDesk === true;
+    if (attached !== undefined && original !== undefined) openInSession(attached.session, original, isPlayground);
     if (attached !== undefined && appliedView !== view) applyView(attached.session);
     if (clock?.speed && original !== undefined)
       sessionLog.recordRun(original, { opened: createLink(original) ?? run.opened, now: run.now });
     const { lesson, stage, step = '', phase, own, poll, tried } = presenterLocation ?? {};
     setPresentedPosition(phase && { step, phase });
-    const needsDeskKey = hasDesk && original !== undefined && !isSandbox(original);
-    const deskLink = needsDeskKey ? createLink(original, { panel: DESK_PANEL_ID }) : undefined;
-    const nextFragment = toLessonLink(deskLink ?? run.opened, lesson || undefined, stage, step);
+    const needsPlaygroundKey = isPlayground && original !== undefined && !isPlaygroundPreset(original);
+    const playgroundLink = needsPlaygroundKey ? createLink(original, { panel: PLAYGROUND_PANEL_ID }) : undefined;
+    const nextFragment = toLessonLink(playgroundLink ?? run.opened, lesson || undefined, stage, step);
     // Read before `location.replace` clears it.
     const before = getLessonPosition();
     if (fragment !== nextFragment) {
@@ -286,8 +286,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     const lastOwnAction = current.script.findLast((entry) => !otherActors.has(getEntryMicros(entry)));
     if (lastOwnAction !== undefined) attached.session.setState({ lastOwnAction });
     attached.show(
-      hasDesk
-        ? toDeskState(current, getLoadedWorld(current.world)!, getLoadedPreset(current.preset))
+      isPlayground
+        ? toPlaygroundState(current, getLoadedWorld(current.world)!, getLoadedPreset(current.preset))
         : toOwnedScenario(current, original),
     );
     showArmed(attached.session);
@@ -373,7 +373,10 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (isRefusalOutdated(attached?.session.getState().notice, store.getState().areActionsAllowed, !!clock?.speed))
       attached?.session.setState({ notice: undefined });
     if (update.place !== undefined)
-      store.setState({ openPoll: getOpenPoll(update.place), isWallAtSandbox: update.place.step === SANDBOX_STEP_ID });
+      store.setState({
+        openPoll: getOpenPoll(update.place),
+        isWallAtPlayground: update.place.step === PLAYGROUND_STEP_ID,
+      });
     // The presenter sends a run before its lesson has loaded. The step that follows is the game's own, not the next.
     if (earlyGame !== undefined && earlyGame === run?.opened) leftStep = getPresentedStep();
     if (presenterLocation?.phase !== undefined) earlyGame = undefined;
@@ -485,15 +488,15 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     stepAside,
     attach(session) {
       const comparison = getComparison(session);
-      let player: ReturnType<typeof createPlayer> | undefined;
+      let frameLoop: ReturnType<typeof startFrameLoop> | undefined;
       let follower: ReturnType<typeof followPresenter> | undefined;
       const updatePlayer = () => {
-        player?.destroy();
+        frameLoop?.destroy();
         // The presenter's armed buttons must not fire in the participant's own run.
         session.setState({ armed: [] });
         session.setRemoteControl(isFollowing() ? createRemoteControl(session) : undefined);
         follower = isFollowing() ? followPresenter(session, comparison, Date.now) : undefined;
-        player = createPlayer(follower?.playable ?? comparison.playable);
+        frameLoop = startFrameLoop(follower?.playable ?? comparison.playable);
       };
       updatePlayer();
       const unsubscribeStore = store.subscribe((state, previous) => {
@@ -509,7 +512,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       return () => {
         if (attached === attachment) attached = undefined;
         for (const stop of cleanups) stop();
-        player?.destroy();
+        frameLoop?.destroy();
         session.setRemoteControl(undefined);
       };
     },

@@ -1,6 +1,6 @@
 import { createContext, useContext, useEffect, useReducer, useState } from 'react';
 import { useStore } from 'zustand';
-import { SANDBOX_STEP_ID } from '../../curriculum/lesson.ts';
+import { PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
 import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
 import { formatAddress } from '../../simulation/kernel/addresses.ts';
 import { invariant } from '../../simulation/kernel/invariant.ts';
@@ -88,9 +88,9 @@ function NameForm() {
 export function FollowButton() {
   const { store, startFollowing } = useClient();
   const isFollowing = useStore(store, (state) => state.isFollowing);
-  const isWallAtSandbox = useStore(store, (state) => state.isWallAtSandbox);
-  const isAtSandbox = usePositionStore(({ shown }) => shown?.step === SANDBOX_STEP_ID);
-  const isWithWall = isFollowing || (isWallAtSandbox && isAtSandbox);
+  const isWallAtPlayground = useStore(store, (state) => state.isWallAtPlayground);
+  const isAtPlayground = usePositionStore(({ shown }) => shown?.step === PLAYGROUND_STEP_ID);
+  const isWithWall = isFollowing || (isWallAtPlayground && isAtPlayground);
   return !isWithWall && <Button onClick={startFollowing}>With the screen</Button>;
 }
 

@@ -11,7 +11,7 @@ import type {
 } from '../../live-protocol/messages.ts';
 import { collectSentences, countBets, countSolvedDares } from '../../live-protocol/submissions.ts';
 import { getComparison } from '../../playback/comparison.ts';
-import { createPlayer } from '../../playback/player.ts';
+import { startFrameLoop } from '../../playback/frameLoop.ts';
 import type { Session } from '../../playback/session.ts';
 import { getSpeedFactor } from '../../playback/slowMotion.ts';
 import { isHolding } from '../../playback/stops.ts';
@@ -67,8 +67,8 @@ const STAND_IN_SINCE_MS = 1;
 
 const MAX_RECENT_ACTIONS = 2;
 
-/** The desk replaces the panel, so it belongs to no lesson and asks nothing. */
-const DESK_LOCATION: PresenterLocation = { lesson: '', stage: '', step: '', phase: 'run' };
+/** The playground replaces the panel, so it belongs to no lesson and asks nothing. */
+const PLAYGROUND_LOCATION: PresenterLocation = { lesson: '', stage: '', step: '', phase: 'run' };
 
 const HTTP_NO_CONTENT = 204;
 const TOO_LONG_NOTICE = 'The phones can’t follow this run, because it is too long for a link.';
@@ -183,7 +183,7 @@ export function createPresenterClient(
     const phase = reported.opened === state.opened ? shown?.phase : undefined;
     // The participants keep their step while the panel is loading.
     const lesson = shown === undefined ? sentPlace : { ...getLessonLocation(shown), ...usePollStore.getState() };
-    const place = state.hasDesk ? DESK_LOCATION : lesson && { ...lesson, phase };
+    const place = state.isPlayground ? PLAYGROUND_LOCATION : lesson && { ...lesson, phase };
     if (place !== undefined && JSON.stringify(sentPlace) !== JSON.stringify(place)) {
       sentPlace = place;
       pending = { ...pending, place };
@@ -410,8 +410,8 @@ export function createPresenterClient(
     attach(next) {
       session = next;
       next.setState({ otherActors: inheritedActors });
-      const player = createPlayer(getComparison(next).playable);
-      const cleanups = [next.subscribe(sync), exposeRunDigest(next), arbiter.guardPresenter(next), player.destroy];
+      const frameLoop = startFrameLoop(getComparison(next).playable);
+      const cleanups = [next.subscribe(sync), exposeRunDigest(next), arbiter.guardPresenter(next), frameLoop.destroy];
       sync();
       return () => {
         // Stop the participants' playback when the presenter leaves the run.
@@ -446,11 +446,11 @@ const omitLongFields = (notes: ToldNotes): ToldNotes =>
   notes.do === 'follow' && notes.room ? { ...notes, room: { ...notes.room, sentences: {}, board: [] } } : notes;
 
 /** Links to the run as it was opened and, if it has changed, as it is now. */
-function getRunLinks({ opened, scenario, hasDesk }: SessionState): PresenterRun | undefined {
+function getRunLinks({ opened, scenario, isPlayground }: SessionState): PresenterRun | undefined {
   const first = createLink(opened);
   const now = createLink(scenario);
   if (first === undefined || now === undefined) return undefined;
-  return { opened: first, ...(first !== now && { now }), ...(hasDesk && { hasDesk }) };
+  return { opened: first, ...(first !== now && { now }), ...(isPlayground && { hasDesk: true }) };
 }
 
 function getClock(session: Session): PresenterClock {

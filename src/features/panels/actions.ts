@@ -3,8 +3,8 @@ import type { SessionState } from '../../playback/types.ts';
 import type { Address, Command, Micros, WorldView } from '../../simulation/kernel/types.ts';
 import { getStageActions, isStep } from '../../simulation/scenarios/stageActions.ts';
 import type { StageAction } from '../../simulation/scenarios/types.ts';
-import { getDesk } from '../../state/worldModules.ts';
-import type { DeskButton } from '../../worlds/shared/picture/setup.ts';
+import { getPlayground } from '../../state/worldModules.ts';
+import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
 
 type PressAction = Extract<StageAction, { readonly kind: 'press' }>;
 
@@ -52,26 +52,28 @@ export function tapNthNode(session: Session, position: number): boolean {
   return address !== undefined && tapNode(session, address);
 }
 
-export const isButtonShown = (button: DeskButton, view: WorldView): boolean =>
+export const isButtonShown = (button: PlaygroundButton, view: WorldView): boolean =>
   button.appliesTo?.(view.parameters) !== false;
 
 /** Performs a stage action, if it has a target. A scenario plays on to show its effect, and a paused playground waits. */
-export function performStageAction(session: Session, action: DeskButton): void {
-  const { frame, hasDesk, perform, toggleArmed } = session.getState();
+export function performStageAction(session: Session, action: PlaygroundButton): void {
+  const { frame, isPlayground, perform, toggleArmed } = session.getState();
   if (action.wait) return toggleArmed(action);
   const command = action.command(frame.view);
   if (command === undefined) return;
-  if (!hasDesk) ensurePlaying(session);
+  if (!isPlayground) ensurePlaying(session);
   perform(command);
 }
 
 /** Performs the action whose button carries this key. A mode without tools allows it only if the run asks for it. */
 export function performKeyAction(session: Session, key: NonNullable<PressAction['key']>, canInjectFaults = true): void {
   const state = session.getState();
-  const { world, opened, scenario, frame, hasDesk } = state;
-  const deskButtons = hasDesk ? getDesk(scenario).buttons.filter((button) => isButtonShown(button, frame.view)) : [];
+  const { world, opened, scenario, frame, isPlayground } = state;
+  const playgroundButtons = isPlayground
+    ? getPlayground(scenario).buttons.filter((button) => isButtonShown(button, frame.view))
+    : [];
   const requested = opened.question === undefined ? getStageActions(world, opened) : [findAwaitedAction(state)];
-  const found = (canInjectFaults ? [...deskButtons, ...world.actions] : requested).find(
+  const found = (canInjectFaults ? [...playgroundButtons, ...world.actions] : requested).find(
     (action) => action?.kind === 'press' && action.key === key,
   );
   if (found?.kind === 'press') performStageAction(session, found);

@@ -2,41 +2,41 @@ import type { ComponentType } from 'react';
 import type { World } from '../../simulation/scenarios/types.ts';
 import { getPanelIds, type PanelId } from '../../state/panelIds.ts';
 import { type LazyModule, lazyExport, lazyModule } from '../../ui/index.ts';
-import type { DrawerId } from './drawerStore.ts';
+import type { DetailsTabId } from './detailsStore.ts';
 
-/** A registered panel: its label, its drawer and its component. */
+/** A registered panel: its label, its tab and its component. */
 export type PanelEntry = {
   readonly id: string;
   readonly label: string;
-  readonly drawer: DrawerId;
+  readonly tab: DetailsTabId;
   readonly Panel: ComponentType;
 };
 
 function definePanel<Exports>(
-  drawer: DrawerId,
+  tab: DetailsTabId,
   id: PanelId,
   label: string,
   module: LazyModule<Exports>,
   select: (exports: Exports) => ComponentType,
 ): PanelEntry {
-  return { id, label, drawer, Panel: lazyExport(`the panel “${label}”`, module, select) };
+  return { id, label, tab, Panel: lazyExport(`the panel “${label}”`, module, select) };
 }
 
-const drawerPanels = lazyModule(() => import('./drawerPanels.ts'));
+const detailsPanels = lazyModule(() => import('./detailsPanels.ts'));
 const raftPanels = lazyModule(() => import('./raftPanels.ts'));
 
-/** The panels load when a drawer first opens. */
+/** The panels load when Details first opens. */
 export const panels: readonly PanelEntry[] = [
-  definePanel('charts', 'leadership', 'Leaders', drawerPanels, (all) => all.Leadership),
+  definePanel('charts', 'leadership', 'Leaders', detailsPanels, (all) => all.Leadership),
   definePanel('charts', 'log-grid', 'Servers’ logs', raftPanels, (all) => all.LogGrid),
   definePanel('charts', 'operations', 'Operations', raftPanels, (all) => all.Operations),
-  definePanel('what-if', 'controls', 'Controls', drawerPanels, (all) => all.Controls),
-  definePanel('what-if', 'actions', 'Actions', drawerPanels, (all) => all.Actions),
-  definePanel('promises', 'promises', 'Guarantees', drawerPanels, (all) => all.Invariants),
-  definePanel('story', 'inspector', 'Inspector', drawerPanels, (all) => all.Inspector),
-  definePanel('story', 'log', 'Log', drawerPanels, (all) => all.Log),
-  definePanel('charts', 'charts', 'Charts', drawerPanels, (all) => all.Charts),
-  definePanel('jobs', 'jobs', 'Jobs', drawerPanels, (all) => all.Jobs),
+  definePanel('what-if', 'controls', 'Controls', detailsPanels, (all) => all.Controls),
+  definePanel('what-if', 'actions', 'Actions', detailsPanels, (all) => all.Actions),
+  definePanel('promises', 'promises', 'Guarantees', detailsPanels, (all) => all.Invariants),
+  definePanel('story', 'inspector', 'Inspector', detailsPanels, (all) => all.Inspector),
+  definePanel('story', 'log', 'Log', detailsPanels, (all) => all.Log),
+  definePanel('charts', 'charts', 'Charts', detailsPanels, (all) => all.Charts),
+  definePanel('jobs', 'jobs', 'Jobs', detailsPanels, (all) => all.Jobs),
 ];
 
 export function findPanel(id: string): PanelEntry | undefined {

@@ -19,7 +19,7 @@ export type ShortcutId =
   | 'slower'
   | 'faster'
   | 'nextView'
-  | 'drawer'
+  | 'details'
   | 'fullscreen'
   | 'qr'
   | 'share';
@@ -89,7 +89,7 @@ export const shortcuts: readonly Shortcut[] = [
     keys: ['V'],
     description: 'Next view: Picture, Messages, State machine or Result',
   },
-  { id: 'drawer', codes: ['KeyD'], keys: ['D'], description: 'Switch between Details and the run' },
+  { id: 'details', codes: ['KeyD'], keys: ['D'], description: 'Switch between Details and the run' },
   { id: 'fullscreen', codes: ['KeyF'], keys: ['F'], description: 'Full screen' },
   { id: 'qr', codes: ['KeyQ'], keys: ['Q'], description: 'QR code of this scenario' },
   { id: 'share', codes: ['KeyS'], keys: ['S'], description: 'Share' },

@@ -1,22 +1,22 @@
-import { toFreePlay } from '../../playback/freePlay.ts';
+import { toPlayground } from '../../playback/playground.ts';
 import type { Session } from '../../playback/session.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
-import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { closeRunAnalysis } from './RunAnalysis/runAnalysisQueries.ts';
 
 /** Drops everything that the user has done, and returns to the start. Undo brings it back. */
 export function startAgain(session: Session): void {
-  const { world, hasDesk, stageView: view, selectedSide, showsBoth, open, play } = session.getState();
+  const { world, isPlayground, stageView: view, selectedSide, showsBoth, open, play } = session.getState();
   // At its start, a run has no result yet.
   const stageView = view === 'result' ? 'picture' : view;
   const original = getUneditedScenario(session);
   // The list of fixes would answer a bet or a round that starts again.
   closeRunAnalysis();
-  if (!hasDesk) return open(original, { stageView, selectedSide, showsBoth });
-  const start = isSandbox(original) ? getLoadedPreset(original.preset)! : original;
-  open(toFreePlay(start, world, msToMicros(start.opensAtMs ?? 0), start.parameters), { hasDesk, stageView });
+  if (!isPlayground) return open(original, { stageView, selectedSide, showsBoth });
+  const start = isPlaygroundPreset(original) ? getLoadedPreset(original.preset)! : original;
+  open(toPlayground(start, world, msToMicros(start.opensAtMs ?? 0), start.parameters), { isPlayground, stageView });
   play();
 }
 

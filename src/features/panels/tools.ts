@@ -3,7 +3,7 @@ import { findBlockingRule } from '../../simulation/kernel/network.ts';
 import type { Address, Command, Rule } from '../../simulation/kernel/types.ts';
 import { getJobNoun } from '../../simulation/scenarios/names.ts';
 import { SLOW_FACTOR } from '../../simulation/scenarios/stageActions.ts';
-import { findDeskBase } from '../../state/worldModules.ts';
+import { findPlaygroundBase } from '../../state/worldModules.ts';
 
 /* What the tools do to the processes and links in the picture. */
 
@@ -27,7 +27,7 @@ export function getToolEffect(
   const process = frame.view.process(target);
   if (process === undefined) return undefined;
   const { status, kind, slowFactor } = process;
-  const { externalKinds, queues } = findDeskBase(world.id) ?? {};
+  const { externalKinds, queues } = findPlaygroundBase(world.id) ?? {};
   if (tool !== 'inspect' && status === 'crashed') return { verb: 'Restart', command: { do: 'restart', target } };
   if (tool !== 'inspect' && status === 'paused') return { verb: 'Resume', command: { do: 'resume', target } };
   if (queues?.kinds.includes(kind)) return { verb: 'Open' };

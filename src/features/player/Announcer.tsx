@@ -67,7 +67,7 @@ function summarize(state: SessionState): string | undefined {
   if (isMoving(state)) return undefined;
   const headline = state.world.headline(state.scenario.headline ?? '', state.frame.metrics);
   const broken = getViolatedTitles(state);
-  const ends = state.viewMicros >= state.untilMicros && !state.hasDesk ? ' The run ends here.' : '';
+  const ends = state.viewMicros >= state.untilMicros && !state.isPlayground ? ' The run ends here.' : '';
   const violationText = broken.length === 0 ? '' : ` Violated: ${broken.join(', ')}.`;
   return withSideLabel(
     state,

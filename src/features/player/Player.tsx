@@ -14,6 +14,7 @@ import { WallHost } from '../presenter/lazyWall.ts';
 import { FileDropHandler } from '../share/FileDropHandler.tsx';
 import { Announcer } from './Announcer.tsx';
 import { TopBar } from './bar/TopBar.tsx';
+import { useDetails } from './details/useDetails.ts';
 import { PlayerLayout } from './PlayerLayout.tsx';
 import { PlayerProviders } from './PlayerProviders.tsx';
 import { Details, useCover } from './panel/Cover.tsx';
@@ -29,7 +30,6 @@ import { TimeRow } from './TimeRow.tsx';
 import { ToolRow } from './tools/ToolRow.tsx';
 import { useClosePanels } from './useClosePanels.ts';
 import { useCommands } from './useCommands.ts';
-import { useDrawer } from './useDrawer.ts';
 import { useIsProjected } from './useIsProjected.ts';
 import { useNavigation } from './useNavigation.ts';
 import { usePlayback } from './usePlayback.ts';
@@ -52,20 +52,20 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
   const root = useRef<HTMLDivElement>(null);
   const shareDialog = useRef<ShareDialogHandle>(null);
   // The stage appears first. But a playground can be changed in its first frame, which needs the tools and the URL sync.
-  const hasDesk = useSession((state) => state.hasDesk);
-  const hasPainted = useAfterPaint() || hasDesk;
+  const isPlayground = useSession((state) => state.isPlayground);
+  const hasPainted = useAfterPaint() || isPlayground;
   const isProjected = useIsProjected();
   const isInLesson = usePlayedCustomLesson() !== undefined || lesson !== undefined;
-  const drawer = useDrawer(link);
-  const isSheetOpen = useIsPhone() && drawer !== undefined;
+  const details = useDetails(link);
+  const isSheetOpen = useIsPhone() && details !== undefined;
   const { kind: round, dismiss, resume, deferGame } = useRound(isSheetOpen, isInLesson);
   const isGame = round === 'game';
-  const cover = useCover(drawer, isGame);
+  const cover = useCover(details, isGame);
   const { situation, toggleTools } = useSituation({
     round,
     isInLesson,
     isCovered: cover !== undefined,
-    hasDrawer: drawer !== undefined,
+    isDetailsOpen: details !== undefined,
   });
   const parts = getPlayerParts(situation);
   const canInjectFaults = parts.tools !== 'none';
@@ -75,7 +75,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
   usePlayback(session);
   useToolReset(session, isInLesson);
   useUrlSync(session, urlContext, hasPainted);
-  useAuthoredScript(session, drawer?.drawer === 'editor');
+  useAuthoredScript(session, details?.tab === 'editor');
   const commands = useCommands({ session, round, canInjectFaults, root, shareDialog, nextView: view.selectNext });
   const navigate = useNavigation(session, link, lesson, urlContext, resume);
   const navigation = useMemo(
@@ -117,7 +117,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
           </SidePanel>
         }
       >
-        {isSheetOpen && <Details opened={drawer} />}
+        {isSheetOpen && <Details opened={details} />}
         {isProjected && <WallHost />}
         {hasPainted && <Announcer />}
         {hasPainted && <FileDropHandler />}

@@ -1,8 +1,6 @@
 import type { Session } from '../../playback/session.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
-import { askAboutStatus } from '../desk/askAboutStatus.ts';
-import { isRunUndecided, readStatus } from '../desk/status.ts';
-import { usePanelStore } from '../lessons/sidebarStore.ts';
+import { usePanelStore } from '../lessons/panelStore.ts';
 import { tapNthNode } from '../panels/actions.ts';
 import { isEditingRemark } from '../panels/remarkStore.ts';
 import { matchShortcut } from '../panels/shortcuts.ts';
@@ -10,15 +8,17 @@ import { getSelectedSession } from '../panels/sides.ts';
 import { runTransportShortcut } from '../panels/transportKeys.ts';
 import { askWhy } from '../panels/whyStore.ts';
 import { getDefaultWhySubject } from '../panels/whySubject.ts';
-import { ANSWER_BUTTONS } from './sidebar/answerButtons.ts';
+import { ANSWER_BUTTONS } from './guide/answerButtons.ts';
+import { askAboutStatus } from './readout/askAboutStatus.ts';
+import { isRunUndecided, readStatus } from './readout/status.ts';
 
 /** The playground's keyboard commands other than the transport's. */
 export type KeyboardCommands = {
   readonly share: () => void;
   /** Shows the QR code. */
   readonly qr: () => void;
-  /** Moves the focus into or out of the drawer. */
-  readonly drawer: () => void;
+  /** Moves the focus into or out of Details. */
+  readonly details: () => void;
   readonly fullscreen: () => void;
   readonly nextView: () => void;
   /** A timed round is running, so the user can't stop its clock. */
@@ -53,7 +53,7 @@ export function handleShortcut(
   if (id === 'kill' ? commands.isGame : commands.isTimed) return;
   if (id === 'why') return askWhyByKey(session);
   if (runTransportShortcut(session, id, canInjectFaults)) return;
-  if (id === 'share' || id === 'qr' || id === 'drawer' || id === 'fullscreen' || id === 'nextView') commands[id]();
+  if (id === 'share' || id === 'qr' || id === 'details' || id === 'fullscreen' || id === 'nextView') commands[id]();
 }
 
 /** Asks what the status line's *Why?* asks, or else about the selection. */
@@ -62,8 +62,8 @@ function askWhyByKey(session: Session): void {
   const phase = usePositionStore.getState().shown?.phase;
   const status = readStatus(side, isRunUndecided(session.getState(), phase, usePanelStore.getState().task));
   // A harm can last for the rest of the run, and this key is the only way to ask about a job that isn't lost.
-  const { hasDesk, selection } = side.getState();
-  const isStatusFirst = selection === undefined || (hasDesk && status.kind === 'alarm');
+  const { isPlayground, selection } = side.getState();
+  const isStatusFirst = selection === undefined || (isPlayground && status.kind === 'alarm');
   if (isStatusFirst && askAboutStatus(side, status)) return;
   const about = getDefaultWhySubject(side);
   if (about === undefined) session.setState({ notice: NOTHING_TO_EXPLAIN });

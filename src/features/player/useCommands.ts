@@ -19,7 +19,7 @@ export type Commands = ReturnType<typeof useCommands>;
 
 /** Binds the player's keyboard shortcuts, and returns the commands that also have a button. */
 export function useCommands({ session, round, canInjectFaults, root, shareDialog, nextView }: CommandOptions) {
-  const toggleDrawerFocus = useFocusManagement(root);
+  const toggleDetailsFocus = useFocusManagement(root);
   const share = useCallback(() => shareDialog.current?.open('link'), [shareDialog]);
   const showQrCode = useCallback(() => shareDialog.current?.open('qr'), [shareDialog]);
   const toggleFullscreen = useCallback(() => {
@@ -33,13 +33,13 @@ export function useCommands({ session, round, canInjectFaults, root, shareDialog
     () => ({
       share,
       qr: showQrCode,
-      drawer: toggleDrawerFocus,
+      details: toggleDetailsFocus,
       fullscreen: toggleFullscreen,
       nextView,
       isTimed,
       isGame,
     }),
-    [share, showQrCode, toggleDrawerFocus, toggleFullscreen, nextView, isTimed, isGame],
+    [share, showQrCode, toggleDetailsFocus, toggleFullscreen, nextView, isTimed, isGame],
   );
   useKeyboardShortcuts(session, keys, canInjectFaults);
 

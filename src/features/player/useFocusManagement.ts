@@ -1,9 +1,9 @@
 import { type RefObject, useCallback, useEffect, useRef } from 'react';
-import { ANSWER_BUTTONS } from './sidebar/answerButtons.ts';
+import { ANSWER_BUTTONS } from './guide/answerButtons.ts';
 
 /** Recovers the keyboard focus when the element that had it is removed. Returns the command that toggles it to the panel. */
 export function useFocusManagement(root: RefObject<HTMLElement | null>) {
-  const lastFocusedInDrawer = useRef<HTMLElement>(undefined);
+  const lastFocusedInDetails = useRef<HTMLElement>(undefined);
 
   /** Focuses the question while it waits for an answer, and otherwise the primary button, or else Play. */
   const focusNext = useCallback(() => {
@@ -25,26 +25,27 @@ export function useFocusManagement(root: RefObject<HTMLElement | null>) {
     };
     // Tab may leave the page on purpose.
     const recoverFocusAfterKey = ({ key }: KeyboardEvent) => key !== 'Tab' && focusIfLost();
-    const rememberDrawerFocus = ({ target }: FocusEvent) => {
-      if (target instanceof HTMLElement && target.closest('[data-panel-content]')) lastFocusedInDrawer.current = target;
+    const rememberDetailsFocus = ({ target }: FocusEvent) => {
+      if (target instanceof HTMLElement && target.closest('[data-panel-content]'))
+        lastFocusedInDetails.current = target;
     };
     element?.addEventListener('click', recoverFocus);
     element?.addEventListener('keydown', recoverFocusAfterKey);
-    element?.addEventListener('focusin', rememberDrawerFocus);
+    element?.addEventListener('focusin', rememberDetailsFocus);
     return () => {
       element?.removeEventListener('click', recoverFocus);
       element?.removeEventListener('keydown', recoverFocusAfterKey);
-      element?.removeEventListener('focusin', rememberDrawerFocus);
+      element?.removeEventListener('focusin', rememberDetailsFocus);
     };
   }, [root, focusNext]);
 
   /** Moves the focus to where it last was in the panel, or from the panel back to the run. */
-  const toggleDrawerFocus = useCallback(() => {
-    const drawer = root.current?.querySelector<HTMLElement>('[data-panel-content]:not([hidden])');
-    if (!drawer || drawer.contains(document.activeElement)) return focusNext();
-    const last = lastFocusedInDrawer.current;
-    (last && drawer.contains(last) ? last : drawer).focus();
+  const toggleDetailsFocus = useCallback(() => {
+    const details = root.current?.querySelector<HTMLElement>('[data-panel-content]:not([hidden])');
+    if (!details || details.contains(document.activeElement)) return focusNext();
+    const last = lastFocusedInDetails.current;
+    (last && details.contains(last) ? last : details).focus();
   }, [root, focusNext]);
 
-  return toggleDrawerFocus;
+  return toggleDetailsFocus;
 }

@@ -1,11 +1,11 @@
 import { type RefObject, useMemo, useRef } from 'react';
-import { SANDBOX_STEP_ID, type StageId } from '../../curriculum/lesson.ts';
-import { toFreePlay } from '../../playback/freePlay.ts';
+import { PLAYGROUND_STEP_ID, type StageId } from '../../curriculum/lesson.ts';
+import { toPlayground } from '../../playback/playground.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import { getSideScenario } from '../../simulation/scenarios/compare.ts';
 import type { OpenedLink, StageChoice } from '../../simulation/scenarios/linkFormat.ts';
-import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
 import type { StageView } from '../../simulation/scenarios/stageView.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { isUnanswered } from '../../state/bets.ts';
@@ -21,13 +21,13 @@ import {
   setLessonState,
 } from '../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../state/lessonQuery.ts';
-import { createLink, createVerifiedLink, toLessonLink, toSandboxLink } from '../../state/links.ts';
+import { createLink, createVerifiedLink, toLessonLink, toPlaygroundLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { longRuns } from '../../state/longRuns.ts';
-import { DESK_PANEL_ID } from '../../state/panelIds.ts';
+import { PLAYGROUND_PANEL_ID } from '../../state/panelIds.ts';
 import { openPlaygroundTab, type TabRun } from '../../state/playgroundTabs.ts';
 import type { UrlContext } from '../../state/urlSync.ts';
-import { getDesk } from '../../state/worldModules.ts';
+import { getPlayground } from '../../state/worldModules.ts';
 import { useIsProjected } from './useIsProjected.ts';
 
 export type RunToOpen = {
@@ -64,7 +64,8 @@ export function useNavigation(
     }
 
     const isInLesson = () => lesson !== undefined || getLessonState().step !== undefined;
-    const isDeskStep = (id: string | undefined) => lesson !== undefined && id === SANDBOX_STEP_ID && !isProjected;
+    const isPlaygroundStep = (id: string | undefined) =>
+      lesson !== undefined && id === PLAYGROUND_STEP_ID && !isProjected;
 
     /** Opens a scenario and plays it, unless it starts with a question that the user has yet to answer. The step stays. */
     function openScenario(scenario: Scenario, viewMicros?: Micros, choice?: StageChoice): void {
@@ -72,8 +73,8 @@ export function useNavigation(
       if (fragment === undefined) return;
       const { lesson: custom, step } = getLessonState();
       const stepId = step?.id ?? lesson?.step;
-      const hasDesk = isSandbox(scenario) && (!isInLesson() || isDeskStep(stepId));
-      session.getState().open(scenario, { viewMicros, ...choice, hasDesk });
+      const isPlayground = isPlaygroundPreset(scenario) && (!isInLesson() || isPlaygroundStep(stepId));
+      session.getState().open(scenario, { viewMicros, ...choice, isPlayground });
       if (isRound(scenario)) showGame();
       if (viewMicros !== undefined || !isUnanswered(scenario, live)) session.getState().play();
       pushEntry(toLessonLink(fragment, lesson?.id, lesson?.stage, stepId), {
@@ -92,11 +93,11 @@ export function useNavigation(
       const { scenario, viewMicros, stageView, selectedSide, edits } = run;
       const toLink = (linked: Scenario) => createVerifiedLink(linked, { theme, stageView, selectedSide });
       const fragment = (edits && toLink(edits.state.scenario)) ?? toLink(scenario);
-      const hasDesk = isDeskStep(step.id);
+      const isPlayground = isPlaygroundStep(step.id);
       // A copy, so that opening the same run again starts its phases again.
       session
         .getState()
-        .open({ ...scenario }, { viewMicros, stageView, selectedSide, hasDesk, edits, isUrlNavigation: true });
+        .open({ ...scenario }, { viewMicros, stageView, selectedSide, isPlayground, edits, isUrlNavigation: true });
       if ('key' in owner && fragment === undefined) {
         longRuns.open(scenario);
         setLessonState({ lesson: owner, step });
@@ -104,12 +105,12 @@ export function useNavigation(
       else pushEntry(toLessonLink(fragment!, owner.id, owner.stage, step.id), { step });
     }
 
-    /** Opens the desk on the run at the moment in view. It leaves a lesson, and Back returns to the verdict. */
+    /** Opens the playground on the run at the moment in view. It leaves a lesson, and Back returns to the verdict. */
     function keepPlaying(): void {
       const { scenario, world, viewMicros, frame, open, play } = session.getState();
-      const free = toFreePlay(scenario, world, viewMicros, frame.view.parameters);
-      const fragment = createVerifiedLink(free, { theme, panel: DESK_PANEL_ID });
-      open(free, { viewMicros, hasDesk: true, isUrlNavigation: true });
+      const free = toPlayground(scenario, world, viewMicros, frame.view.parameters);
+      const fragment = createVerifiedLink(free, { theme, panel: PLAYGROUND_PANEL_ID });
+      open(free, { viewMicros, isPlayground: true, isUrlNavigation: true });
       play();
       if (fragment === undefined) return;
       const isDetour = isInLesson();
@@ -118,22 +119,22 @@ export function useNavigation(
     }
 
     /** Opens the set-up that is nearest to the open run. A comparison's second side has its fix. */
-    function openSandbox(): void {
+    function openPlayground(): void {
       const isDetour = isInLesson();
       const { opened } = session.getState();
-      const { preset } = getDesk(getSideScenario(opened, 'second'));
-      location.hash = toSandboxLink(preset, theme);
+      const { preset } = getPlayground(getSideScenario(opened, 'second'));
+      location.hash = toPlaygroundLink(preset, theme);
       if (isDetour) markLessonDetour();
     }
 
     /** Opens another of the world's set-ups. A workshop stays at its last step. */
     function openSetup(preset: string): void {
       if (lesson === undefined) return openPlaygroundTab(preset, theme);
-      const { opened, viewMicros, hasDesk, playing } = session.getState();
+      const { opened, viewMicros, isPlayground, playing } = session.getState();
       const edits = { state: session.getEditableScenario(), steps: session.steps() };
-      if (hasDesk) leftSetups.current.set(opened.preset, { scenario: opened, viewMicros, edits });
-      const left = hasDesk ? leftSetups.current.get(preset) : undefined;
-      openStep(lesson, { id: SANDBOX_STEP_ID }, left ?? { scenario: getLoadedPreset(preset)! });
+      if (isPlayground) leftSetups.current.set(opened.preset, { scenario: opened, viewMicros, edits });
+      const left = isPlayground ? leftSetups.current.get(preset) : undefined;
+      openStep(lesson, { id: PLAYGROUND_STEP_ID }, left ?? { scenario: getLoadedPreset(preset)! });
       if (left !== undefined && playing) session.getState().play();
     }
 
@@ -141,6 +142,6 @@ export function useNavigation(
       location.hash = `#/learn/${id}${theme ? `?theme=${theme}` : ''}`;
     }
 
-    return { openScenario, openStep, keepPlaying, openSandbox, openSetup, openLesson };
+    return { openScenario, openStep, keepPlaying, openPlayground, openSetup, openLesson };
   }, [session, lesson, theme, live, isProjected, urlContext, showGame]);
 }

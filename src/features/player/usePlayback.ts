@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { getComparison } from '../../playback/comparison.ts';
-import { createPlayer } from '../../playback/player.ts';
+import { startFrameLoop } from '../../playback/frameLoop.ts';
 import type { Session } from '../../playback/session.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { useResumeAfterAnswer } from './useResumeAfterAnswer.ts';
@@ -10,8 +10,8 @@ export function usePlayback(session: Session): void {
   const live = useLiveSession();
   useEffect(() => {
     if (live) return live.attach(session);
-    const player = createPlayer(getComparison(session).playable);
-    return () => player.destroy();
+    const frameLoop = startFrameLoop(getComparison(session).playable);
+    return () => frameLoop.destroy();
   }, [session, live]);
   useResumeAfterAnswer(session);
 }

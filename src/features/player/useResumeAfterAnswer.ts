@@ -4,7 +4,7 @@ import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { useRunAnalysisQuery } from '../panels/RunAnalysis/runAnalysisStore.ts';
 import { useWhyQuery } from '../panels/whyStore.ts';
 
-/** Under the desk, a run that *Why?* has paused goes on when the answer closes, and any list of fixes that it led to. */
+/** In a playground, a run that *Why?* has paused goes on when the answer closes, and any list of fixes that it led to. */
 export function useResumeAfterAnswer(session: Session): void {
   const why = useWhyQuery();
   const analysis = useRunAnalysisQuery();
@@ -12,10 +12,10 @@ export function useResumeAfterAnswer(session: Session): void {
   const wasPlaying = why?.wasPlaying === true;
   const interrupted = useRef<Scenario>(undefined);
   useEffect(() => {
-    const { opened, hasDesk, playing, play } = session.getState();
+    const { opened, isPlayground, playing, play } = session.getState();
     if (wasPlaying) interrupted.current = opened;
     if (isOpen) return;
-    if (hasDesk && !playing && interrupted.current === opened) play();
+    if (isPlayground && !playing && interrupted.current === opened) play();
     interrupted.current = undefined;
   }, [session, isOpen, wasPlaying]);
 }

@@ -7,8 +7,8 @@ import { useFollowing } from '../../state/liveSession.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { hasBegun } from '../../state/runProgress.ts';
 import { useIsPhone } from '../../ui/index.ts';
-import { usePanelStore } from '../lessons/sidebarStore.ts';
-import { setOpenDrawer } from '../panels/drawerStore.ts';
+import { usePanelStore } from '../lessons/panelStore.ts';
+import { setOpenDetails } from '../panels/detailsStore.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import type { PlayerMode, PlayerSituation } from './playerParts.ts';
 import { useIsNarrowerThan } from './useFontScale.ts';
@@ -22,30 +22,30 @@ type PageState = {
   readonly round: Round['kind'];
   readonly isInLesson: boolean;
   readonly isCovered: boolean;
-  readonly hasDrawer: boolean;
+  readonly isDetailsOpen: boolean;
 };
 
 /** Gathers the input of `getPlayerParts`. On a wall, it also returns what *Tools* does. */
-export function useSituation({ round, isInLesson, isCovered, hasDrawer }: PageState) {
+export function useSituation({ round, isInLesson, isCovered, isDetailsOpen }: PageState) {
   const isPhone = useIsPhone();
   const isNarrow = useIsNarrowerThan(MIN_LAPTOP_WIDTH_REM);
   const isProjected = useIsProjected();
   const { isFollowing, canAct } = useFollowing();
-  const hasDesk = useSession((state) => state.hasDesk);
+  const isPlayground = useSession((state) => state.isPlayground);
   const isComparison = useSession(({ scenario }) => scenario.compare !== undefined);
   const hasRule = useSession(({ opened }) => opened.rule !== undefined);
   const isPaused = useSession(({ playing }) => !playing);
   const { layout, task } = usePanelStore(useShallow(({ layout, task }) => ({ layout, task })));
   const phase = usePhase();
   const step = useStepDecision(task !== undefined);
-  const isWall = isProjected && isInLesson && !isPhone && !hasDesk;
-  const wallTools = useWallTools(hasDrawer);
+  const isWall = isProjected && isInLesson && !isPhone && !isPlayground;
+  const wallTools = useWallTools(isDetailsOpen);
 
   function getMode(): PlayerMode {
-    if (hasDesk) return 'playground';
+    if (isPlayground) return 'playground';
     if (round !== undefined) return round;
     const fillsPage = layout === 'page' || (isPhone && layout === 'full');
-    if (fillsPage && !isCovered && !hasDrawer) return 'text';
+    if (fillsPage && !isCovered && !isDetailsOpen) return 'text';
     if (task === 'goal') return 'goal';
     return isComparison ? 'comparison' : 'scenario';
   }
@@ -64,7 +64,7 @@ export function useSituation({ round, isInLesson, isCovered, hasDrawer }: PageSt
     screen: getScreen(),
     role: getRole(),
     step: isInLesson ? step : undefined,
-    hasText: isCovered || (!hasDesk && layout !== 'run'),
+    hasText: isCovered || (!isPlayground && layout !== 'run'),
     phase,
     hasRule,
     isChoice: task === 'choice',
@@ -97,14 +97,14 @@ function useStepDecision(hasTask: boolean): 'undecided' | 'decided' {
 }
 
 /** *Tools* shows everything on a wall until the next step, and so does *Details*. */
-function useWallTools(hasDrawer: boolean) {
+function useWallTools(isDetailsOpen: boolean) {
   const step = usePositionStore(({ shown }) => `${shown?.lesson} ${shown?.step}`);
   const [tools, setTools] = useState({ step, areShown: false });
   if (tools.areShown && tools.step !== step) setTools({ step, areShown: false });
-  const areShown = tools.areShown || hasDrawer;
+  const areShown = tools.areShown || isDetailsOpen;
   function toggle(): void {
     setTools({ step, areShown: !areShown });
-    setOpenDrawer(undefined);
+    setOpenDetails(undefined);
   }
   return { areShown, toggle };
 }

@@ -1,5 +1,5 @@
 import { usePositionStore } from '../../state/positionStore.ts';
-import { getPanelButton, pressPanelButton } from '../lessons/sidebarStore.ts';
+import { getPanelButton, pressPanelButton } from '../lessons/panelStore.ts';
 
 /** A press this soon after a verdict has appeared was meant for the run before it. */
 const VERDICT_GUARD_MS = 1_000;

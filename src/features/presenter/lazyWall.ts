@@ -4,4 +4,6 @@ const components = lazyModule(() => import('./wallComponents.ts'));
 
 export const WallHost = lazyExport('the remote', components, (all) => all.WallHost, { silent: true });
 export const WallMenu = lazyExport('the facilitator’s menu', components, (all) => all.WallMenu, { silent: true });
-export const DeskWall = lazyExport('the facilitator’s menu', components, (all) => all.DeskWall, { silent: true });
+export const PlaygroundWall = lazyExport('the facilitator’s menu', components, (all) => all.PlaygroundWall, {
+  silent: true,
+});

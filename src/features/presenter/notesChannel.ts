@@ -1,7 +1,7 @@
 import type { Session } from '../../playback/session.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
-import { getPanelButton, pressPanelButton, usePanelStore } from '../lessons/sidebarStore.ts';
+import { getPanelButton, pressPanelButton, usePanelStore } from '../lessons/panelStore.ts';
 import { togglePlayback } from '../panels/togglePlayback.ts';
 import { describeBet } from './describeBet.ts';
 import type { LiveNotes } from './notesContext.ts';
@@ -122,8 +122,8 @@ export function getNotesUpdate(session: Session | undefined, live: LiveNotes | u
 }
 
 function summarizeRun(session: Session): NotesRun {
-  const { opened, playing, hasDesk } = session.getState();
-  if (hasDesk) return { title: opened.title, isPlaying: playing, answers: [] };
+  const { opened, playing, isPlayground } = session.getState();
+  if (isPlayground) return { title: opened.title, isPlaying: playing, answers: [] };
   const { poll } = usePollStore.getState();
   const asked = poll
     ? { poll: poll.kind, question: poll.question, answers: poll.options.map(({ text }) => text) }

@@ -1,5 +1,5 @@
 // What the playground shows only on a wall.
 
-export { DeskWall } from './DeskWall.tsx';
+export { PlaygroundWall } from './PlaygroundWall.tsx';
 export { WallHost } from './WallHost.tsx';
 export { WallMenu } from './WallMenu.tsx';

@@ -53,7 +53,7 @@ export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
         scenario,
         getPreset: getLoadedPreset,
         viewMicros: getClipStartMicros(snapshot),
-        hasDesk: snapshot.hasDesk,
+        isPlayground: snapshot.isPlayground,
         showsResult: getShownView(snapshot) === 'result',
         soleSide: getSoleSide(snapshot),
       };

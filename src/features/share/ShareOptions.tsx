@@ -49,10 +49,18 @@ const PICTURE_SIZE = { width: 1200, height: 630 };
 
 /** Renders the current moment and its caption as a PNG. */
 async function renderPicture(snapshot: SessionState): Promise<Blob> {
-  const { world, scenario, viewMicros, hasDesk, stoppedBecause: why, highlightedAddresses: at } = snapshot;
+  const { world, scenario, viewMicros, isPlayground, stoppedBecause: why, highlightedAddresses: at } = snapshot;
   const showsResult = getShownView(snapshot) === 'result';
   const renderer = await createClipRenderer(
-    { world, scenario, getPreset: getLoadedPreset, viewMicros, hasDesk, showsResult, soleSide: getSoleSide(snapshot) },
+    {
+      world,
+      scenario,
+      getPreset: getLoadedPreset,
+      viewMicros,
+      isPlayground,
+      showsResult,
+      soleSide: getSoleSide(snapshot),
+    },
     PICTURE_SIZE,
   );
   try {

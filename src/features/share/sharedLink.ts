@@ -1,6 +1,6 @@
 import type { SessionState } from '../../playback/types.ts';
 import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
-import { isSandbox } from '../../simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
 import { getOtherSiteUrl, isServedLive } from '../../state/absoluteUrl.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';
@@ -8,12 +8,12 @@ import { isCustomLessonId } from '../../state/lessonPosition.ts';
 import { createLink, toLessonLink } from '../../state/links.ts';
 import type { LessonPlace } from '../../state/positionStore.ts';
 import { listStoredKeys, readStored } from '../../state/storage.ts';
-import { getDesk } from '../../state/worldModules.ts';
+import { getPlayground } from '../../state/worldModules.ts';
 import { isListed } from '../../worlds/registry/worldIndex.ts';
 import { toWorkshopPageId, toWorldPageId } from './previewPages.ts';
 import { getScenarioAuthor } from './scenarioAuthor.ts';
 
-type SharedRun = Pick<SessionState, 'scenario' | 'opened' | 'hasDesk' | 'edited'>;
+type SharedRun = Pick<SessionState, 'scenario' | 'opened' | 'isPlayground' | 'edited'>;
 
 type SharedLink = {
   /** The fragment that opens the run alone. */
@@ -58,11 +58,11 @@ function isLearnersCode(code: string): boolean {
   return listStoredKeys('lockstep.rule.').some((key) => readStored(key, hasCode)?.code === code);
 }
 
-function getRunPreviewPath({ scenario, hasDesk }: SharedRun, view: LinkView, link: string): string {
+function getRunPreviewPath({ scenario, isPlayground }: SharedRun, view: LinkView, link: string): string {
   const { preset, world } = scenario;
   const builtIn = getLoadedPreset(preset);
-  if (builtIn !== undefined && isSandbox(scenario)) return `${preset}/${link}`;
-  if (hasDesk) return `${getDesk(scenario).preset}/${link}`;
+  if (builtIn !== undefined && isPlaygroundPreset(scenario)) return `${preset}/${link}`;
+  if (isPlayground) return `${getPlayground(scenario).preset}/${link}`;
   // A scenario's page has its question, its outcome and maybe a vendor, and any change may make those untrue.
   const hasOwnPage = builtIn !== undefined && isListed(preset) && createLink(builtIn, view) === link;
   if (!hasOwnPage) return `${toWorldPageId(world)}/${link}`;

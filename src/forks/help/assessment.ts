@@ -33,7 +33,7 @@ export function assess({ run, tallies }: Trials, target: Target, trial: Trial, u
   const harm = measure(target.tally, samples, untouched.samples);
   const work = differences.find(({ tally }) => tally.isWork)!;
   const isRepair = hasRepair(moves);
-  const { loadMetricId } = run.desk.harmRules;
+  const { loadMetricId } = run.playground.harmRules;
   const usualLoad = readRise(untouched.samples, loadMetricId);
   const loadShare = isRepair && usualLoad > 0 ? readRise(samples, loadMetricId) / usualLoad : 1;
   const halvesWork = prices.includes(work) && work.amount < (loadShare * work.other) / 2;

@@ -1,5 +1,5 @@
 import { getEntryMicros } from '../../playback/editableScenario.ts';
-import { viewingToMicros } from '../../playback/freePlay.ts';
+import { viewingToMicros } from '../../playback/playground.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import { setsRow } from '../../simulation/scenarios/fixRows.ts';
 import { SEVERITY } from '../../simulation/scenarios/harm.ts';
@@ -61,7 +61,7 @@ function listForkTimes(trials: Trials): readonly Micros[] {
   const { run, nowMicros, lengthMicros } = trials;
   const leadInMicros = viewingToMicros(run.scenario, LEAD_IN_MS);
   const times = listEntriesSince(trials, nowMicros - MAX_ACTION_AGE * lengthMicros)
-    .filter((entry) => !run.desk.fixes.some((row) => setsRow(entry, row)))
+    .filter((entry) => !run.playground.fixes.some((row) => setsRow(entry, row)))
     .map((entry) => Math.max(0, getEntryMicros(entry) - leadInMicros));
   return times
     .filter((time, index) => index === 0 || time - times[index - 1]! > leadInMicros)

@@ -6,8 +6,8 @@ import {
   isSwitch,
   listOtherSettings,
 } from '../../simulation/scenarios/fixRows.ts';
-import { type DeskSlider, readSlider } from '../../simulation/scenarios/sliders.ts';
-import type { DeskRun } from '../deskRun.ts';
+import { type PlaygroundSlider, readSlider } from '../../simulation/scenarios/sliders.ts';
+import type { PlaygroundRun } from '../playgroundRun.ts';
 
 export const MAX_COMBINED_MOVES = 3;
 
@@ -20,16 +20,16 @@ export type Move = {
   readonly object: string;
   readonly commands: readonly Command[];
   readonly setting?: FixSetting;
-  readonly slider?: DeskSlider;
+  readonly slider?: PlaygroundSlider;
 };
 
-type Panel = Pick<DeskRun, 'desk' | 'world'>;
+type Panel = Pick<PlaygroundRun, 'playground' | 'world'>;
 
 /** `usual` are the settings with which the playground opens. */
-export function listMoves({ desk, world }: Panel, view: WorldView, usual: Parameters): readonly Move[] {
-  const repairs = listRepairs(view, world, desk.harmRules);
+export function listMoves({ playground, world }: Panel, view: WorldView, usual: Parameters): readonly Move[] {
+  const repairs = listRepairs(view, world, playground.harmRules);
   // A fault that is a setting has no repair but its button.
-  const presses = desk.buttons
+  const presses = playground.buttons
     .filter((button) => button.isOn?.(view) && button.command(view)?.do === 'set')
     .map((button) => ({
       verb: 'Press',
@@ -37,9 +37,9 @@ export function listMoves({ desk, world }: Panel, view: WorldView, usual: Parame
       commands: [button.command(view)!],
     }));
   return [
-    ...listOtherSettings(desk.fixes, world, view.parameters).map((setting) => toFixMove(setting, view)),
+    ...listOtherSettings(playground.fixes, world, view.parameters).map((setting) => toFixMove(setting, view)),
     ...[...repairs, ...presses].map((repair): Move => ({ kind: 'repair', ...repair })),
-    ...desk.sliders.flatMap((slider) => toSliderMove(slider, world, view, usual) ?? []),
+    ...playground.sliders.flatMap((slider) => toSliderMove(slider, world, view, usual) ?? []),
   ];
 }
 
@@ -59,7 +59,12 @@ function toFixMove(setting: FixSetting, view: WorldView): Move {
   };
 }
 
-function toSliderMove(slider: DeskSlider, world: Panel['world'], view: WorldView, usual: Parameters): Move | undefined {
+function toSliderMove(
+  slider: PlaygroundSlider,
+  world: Panel['world'],
+  view: WorldView,
+  usual: Parameters,
+): Move | undefined {
   const state = readSlider(slider, world, view);
   if (slider.readSetting === undefined || state === undefined) return undefined;
   // A chance of failure is a fault even in a scenario that opens with it.

@@ -1,7 +1,7 @@
 import { getHarmFloor } from '../../failures/harmFloor.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
-import type { DeskAlarm } from '../../worlds/shared/picture/desk.ts';
-import type { DeskRun } from '../deskRun.ts';
+import type { PlaygroundAlarm } from '../../worlds/shared/picture/playground.ts';
+import type { PlaygroundRun } from '../playgroundRun.ts';
 import { readLevel, type Samples } from '../samples.ts';
 import { getTallyId, type Tally, toBacklogTally } from '../tallies.ts';
 import type { Trial, Trials } from './trials.ts';
@@ -17,7 +17,7 @@ export type Target = {
 /** Events leave gaps, so they must stop earlier than a level must fall. */
 const LATE_SHARES = { total: 2 / 3, time: 2 / 3, level: 0.9 };
 
-export function toTarget({ run, tallies, lengthMicros }: Trials, alarm: DeskAlarm): Target {
+export function toTarget({ run, tallies, lengthMicros }: Trials, alarm: PlaygroundAlarm): Target {
   const id = getTallyId(alarm);
   const tally = tallies.find((candidate) => candidate.id === id) ?? toBacklogTally(id);
   return {
@@ -34,14 +34,15 @@ export function toTarget({ run, tallies, lengthMicros }: Trials, alarm: DeskAlar
   };
 }
 
-/** The last sample at which a level is too high: by the desk's alarm, or else by the floor of the world's harm. */
-function findLastHighIndex({ desk, scenario }: DeskRun, alarm: DeskAlarm, samples: Samples): number {
+/** The last sample at which a level is too high: by the playground's alarm, or else by the floor of the world's harm. */
+function findLastHighIndex({ playground, scenario }: PlaygroundRun, alarm: PlaygroundAlarm, samples: Samples): number {
   const id = getTallyId(alarm);
-  if (desk.alarms.includes(alarm)) {
-    const levelAlarm = desk.alarms.find(({ metricId, when }) => metricId === id && when?.kind === 'atLeast') ?? alarm;
+  if (playground.alarms.includes(alarm)) {
+    const levelAlarm =
+      playground.alarms.find(({ metricId, when }) => metricId === id && when?.kind === 'atLeast') ?? alarm;
     return samples.findLastIndex(({ raised }) => raised.includes(levelAlarm));
   }
-  const { harms, loadMetricId } = desk.harmRules;
+  const { harms, loadMetricId } = playground.harmRules;
   // The floor grows with the arrivals, and would overtake a backlog that stays. So it is fixed at the start.
   const arrivals = readLevel(samples.slice(0, 1), loadMetricId);
   const floor = getHarmFloor(harms.find((harm) => harm.id === id)!, { scenario, arrivals, violatedIds: [] });

@@ -1,12 +1,12 @@
 import { getSampleMicros } from '../../playback/alarms.ts';
 import { withActions } from '../../playback/editableScenario.ts';
-import { viewingToMicros } from '../../playback/freePlay.ts';
 import { withLogReplayEnded } from '../../playback/logReplay.ts';
+import { viewingToMicros } from '../../playback/playground.ts';
 import type { Simulation } from '../../simulation/kernel/simulation.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import { MAX_TRIAL_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
 import { toKernelScript } from '../../simulation/scenarios/scenario.ts';
-import type { DeskRun } from '../deskRun.ts';
+import type { PlaygroundRun } from '../playgroundRun.ts';
 import { readRise, type Sample, type Samples, takeSample } from '../samples.ts';
 import { getTallies, type Tally } from '../tallies.ts';
 import { runUntil, type Task } from '../task.ts';
@@ -34,10 +34,10 @@ export class Trials {
   private readonly forks = new Map<string, Fork>();
 
   constructor(
-    readonly run: DeskRun,
+    readonly run: PlaygroundRun,
     readonly nowMicros: Micros,
   ) {
-    this.lengthMicros = viewingToMicros(run.scenario, run.desk.trialMs ?? DEFAULT_TRIAL_MS);
+    this.lengthMicros = viewingToMicros(run.scenario, run.playground.trialMs ?? DEFAULT_TRIAL_MS);
     this.tallies = getTallies(run);
   }
 

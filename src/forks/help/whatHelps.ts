@@ -1,8 +1,8 @@
 import type { Micros, Parameters } from '../../simulation/kernel/types.ts';
 import { SEVERITY } from '../../simulation/scenarios/harm.ts';
-import { type DeskSlider, readSlider } from '../../simulation/scenarios/sliders.ts';
-import type { DeskAlarm } from '../../worlds/shared/picture/desk.ts';
-import type { DeskRun } from '../deskRun.ts';
+import { type PlaygroundSlider, readSlider } from '../../simulation/scenarios/sliders.ts';
+import type { PlaygroundAlarm } from '../../worlds/shared/picture/playground.ts';
+import type { PlaygroundRun } from '../playgroundRun.ts';
 import { getTallyId, type Tally } from '../tallies.ts';
 import type { Task } from '../task.ts';
 import type { Assessment } from './assessment.ts';
@@ -13,14 +13,14 @@ import { type Target, toTarget } from './target.ts';
 import { type Trial, Trials } from './trials.ts';
 
 export type HelpQuestion = {
-  readonly alarm: DeskAlarm;
+  readonly alarm: PlaygroundAlarm;
   readonly nowMicros: Micros;
   /** The settings with which the playground opens. */
   readonly usual: Parameters;
 };
 
 /** A fault that strikes by chance, with its slider's value as shown. */
-type Chance = { readonly slider: DeskSlider; readonly value: string };
+type Chance = { readonly slider: PlaygroundSlider; readonly value: string };
 
 /** What becomes of a harm if nobody acts. */
 export type Outlook = { readonly tally: Tally; readonly untouched: Trial } & (
@@ -61,14 +61,17 @@ type Context = {
  * Tries the panel's moves against an alarm's harm. A second section is about another harm that would stay. There is none
  * at all if the run can't be played ahead.
  */
-export function* findWhatHelps(run: DeskRun, { alarm, nowMicros, usual }: HelpQuestion): Task<readonly HelpSection[]> {
+export function* findWhatHelps(
+  run: PlaygroundRun,
+  { alarm, nowMicros, usual }: HelpQuestion,
+): Task<readonly HelpSection[]> {
   const trials = new Trials(run, nowMicros);
   const untouched = yield* trials.play([]);
   if (untouched === undefined) return [];
   const moves = listMoves(run, run.history.peek(nowMicros).view, usual);
   const context = { trials, moves, untouched, chances: listChances(trials) };
   const target = toTarget(trials, alarm);
-  const others = run.desk.alarms
+  const others = run.playground.alarms
     .filter(({ isIntended }) => !isIntended)
     .map((other) => toTarget(trials, other))
     .filter(({ tally }) => tally.id !== target.tally.id);
@@ -93,9 +96,9 @@ export function* findWhatHelps(run: DeskRun, { alarm, nowMicros, usual }: HelpQu
   ];
 }
 
-function listChances({ run: { desk, world, history }, nowMicros }: Trials): readonly Chance[] {
+function listChances({ run: { playground, world, history }, nowMicros }: Trials): readonly Chance[] {
   const { view } = history.peek(nowMicros);
-  return desk.sliders.flatMap((slider) => {
+  return playground.sliders.flatMap((slider) => {
     const value = readSlider(slider, world, view)?.value ?? 0;
     return slider.isChance && value > 0 ? { slider, value: slider.format(value, view) } : [];
   });
@@ -134,7 +137,7 @@ function* findOffers(context: Context, target: Target, untouched: Trial, lengths
 
 function toOffer(trials: Trials, trial: Assessment): Offer {
   const { work, samples } = trial;
-  const hasWork = trials.hasSeenRise(work.tally.id) || trials.hasSeenRise(trials.run.desk.harmRules.loadMetricId);
+  const hasWork = trials.hasSeenRise(work.tally.id) || trials.hasSeenRise(trials.run.playground.harmRules.loadMetricId);
   return { ...trial, isInPast: samples[0]!.atMicros < trials.nowMicros, isStalled: hasWork && work.amount === 0 };
 }
 

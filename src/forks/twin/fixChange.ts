@@ -1,5 +1,5 @@
 import { getEntryMicros } from '../../playback/editableScenario.ts';
-import { viewingToMicros } from '../../playback/freePlay.ts';
+import { viewingToMicros } from '../../playback/playground.ts';
 import type { Micros, Parameters } from '../../simulation/kernel/types.ts';
 import {
   type FixOption,
@@ -9,7 +9,7 @@ import {
   setsRow,
 } from '../../simulation/scenarios/fixRows.ts';
 import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
-import type { DeskRun } from '../deskRun.ts';
+import type { PlaygroundRun } from '../playgroundRun.ts';
 
 /** In viewing time. Changes this close together are one, such as stepping through a choice. */
 const SAME_CHANGE_MS = 2_000;
@@ -18,13 +18,13 @@ type ChangedRow = FixSetting & { readonly previous: FixOption | undefined };
 
 export type FixChange = { readonly atMicros: Micros; readonly rows: readonly ChangedRow[] };
 
-/** The latest change under *Fix it* up to a moment. Undefined without one, or if the desk can't name its value. */
+/** The latest change under *Fix it* up to a moment. Undefined without one, or if the playground can't name its value. */
 export function findFixChange(
-  { scenario, desk }: Pick<DeskRun, 'scenario' | 'desk'>,
+  { scenario, playground }: Pick<PlaygroundRun, 'scenario' | 'playground'>,
   viewMicros: Micros,
 ): FixChange | undefined {
   const entries = scenario.script.filter(
-    (entry) => getEntryMicros(entry) <= viewMicros && desk.fixes.some((row) => setsRow(entry, row)),
+    (entry) => getEntryMicros(entry) <= viewMicros && playground.fixes.some((row) => setsRow(entry, row)),
   );
   const after = applyEntries(scenario.parameters, entries);
   const gapMicros = viewingToMicros(scenario, SAME_CHANGE_MS);
@@ -34,7 +34,7 @@ export function findFixChange(
     if (atMicros === 0) return undefined;
     if (first > 0 && atMicros - getEntryMicros(entries[first - 1]!) <= gapMicros) continue;
     const before = applyEntries(scenario.parameters, entries.slice(0, first));
-    const rows = desk.fixes
+    const rows = playground.fixes
       .filter((row) => getRowParameters(row).some((name) => before[name] !== after[name]))
       .map((row) => ({ row, option: readOption(row, after), previous: readOption(row, before) }))
       .filter(({ option, previous }) => option === undefined || option !== previous);

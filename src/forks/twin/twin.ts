@@ -1,12 +1,12 @@
 import { getSampleMicros } from '../../playback/alarms.ts';
-import { viewingToMicros } from '../../playback/freePlay.ts';
+import { viewingToMicros } from '../../playback/playground.ts';
 import { EventLimitError, type Simulation } from '../../simulation/kernel/simulation.ts';
 import type { Micros, ScriptEntry } from '../../simulation/kernel/types.ts';
 import { MAX_TWIN_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
 import { setsRow } from '../../simulation/scenarios/fixRows.ts';
 import { toKernelScript } from '../../simulation/scenarios/scenario.ts';
-import type { DeskRun } from '../deskRun.ts';
 import { type Difference, measure, selectClear } from '../differences.ts';
+import type { PlaygroundRun } from '../playgroundRun.ts';
 import { type Sample, type Samples, takeSample } from '../samples.ts';
 import { getTallies, type Tally } from '../tallies.ts';
 import { runUntil, type Task } from '../task.ts';
@@ -46,7 +46,7 @@ export class Twin {
   private end: TwinEnd | 'error' | undefined;
 
   private constructor(
-    private run: DeskRun,
+    private run: PlaygroundRun,
     readonly change: FixChange,
   ) {
     this.tallies = getTallies(run);
@@ -55,7 +55,7 @@ export class Twin {
   }
 
   /** The run's twin at a moment. That is `previous`, unless the change is another, or an edit has altered what it played. */
-  static of(run: DeskRun, viewMicros: Micros, previous?: Twin): Twin | undefined {
+  static of(run: PlaygroundRun, viewMicros: Micros, previous?: Twin): Twin | undefined {
     const change = findFixChange(run, viewMicros);
     if (change === undefined) return undefined;
     if (!previous?.isValidFor(run, change)) return new Twin(run, change);
@@ -90,9 +90,9 @@ export class Twin {
     return { change, samples, twinSamples, gain: gains[0], price: prices[0], isSame, end };
   }
 
-  private isValidFor(run: DeskRun, change: FixChange): boolean {
+  private isValidFor(run: PlaygroundRun, change: FixChange): boolean {
     if (run.history !== this.run.history || !isSameChange(change, this.change)) return false;
-    const toPast = ({ scenario, world }: DeskRun) =>
+    const toPast = ({ scenario, world }: PlaygroundRun) =>
       JSON.stringify(toKernelScript(scenario, world).filter(({ atMicros }) => atMicros <= this.playedMicros));
     return run.scenario.script === this.run.scenario.script || toPast(run) === toPast(this.run);
   }

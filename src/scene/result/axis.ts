@@ -33,8 +33,8 @@ export function getPlayingPeriod([from, to]: AxisRange, typicalSpan: Micros): Ax
   return [start, start + span];
 }
 
-/** The axis of free play ends a little after the playhead, so that it moves in steps. */
-export function getFreePlayAxis([from, to]: AxisRange, { spanMs }: WorldFacts): AxisRange {
+/** The axis of an action summary ends a little after the playhead, so that it moves in steps. */
+export function getSummaryAxis([from, to]: AxisRange, { spanMs }: WorldFacts): AxisRange {
   const [, end] = getRoundedPeriod([from, Math.max(to, from + msToMicros(spanMs) / 4)]);
   return [from, end];
 }

@@ -2,12 +2,12 @@ import { capitalize } from '../../utils/text.ts';
 import { getCentre, type Size } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
 import type { Mark } from '../scene.ts';
+import { type ActionSummary, getSummaryHeadline } from './actionSummary/actionSummary.ts';
+import { drawCountChart } from './actionSummary/countChart.ts';
 import { drawChart } from './chart.ts';
 import type { Evidence } from './evidence.ts';
 import type { ResultFact, WorldFacts } from './fact.ts';
 import type { FormInput } from './form.ts';
-import { drawCountChart } from './freePlay/countChart.ts';
-import { type FreePlay, getFreePlayHeadline } from './freePlay/freePlay.ts';
 import { drawLanes } from './lanes.ts';
 import { drawLedger } from './ledger.ts';
 import {
@@ -26,7 +26,7 @@ export type ResultInput = {
   readonly world: WorldFacts;
   readonly evidence: Evidence | undefined;
   /** Replaces the default lanes and headline of a run without evidence, as far as it has actions or harm. */
-  readonly freePlay?: FreePlay | undefined;
+  readonly summary?: ActionSummary | undefined;
   /** One run, or two from top to bottom. The headline is about the last. */
   readonly runs: readonly ResultRun[];
   readonly size: Size;
@@ -53,7 +53,7 @@ const HEADLINE_HEIGHT = 24;
 export function drawResult({
   world,
   evidence: authored,
-  freePlay,
+  summary,
   runs,
   size,
   minFontPx,
@@ -66,22 +66,21 @@ export function drawResult({
   const title = isDecided ? evidence.title : getNeutralTitle(evidence);
   const stated = authored
     ? getAuthoredHeadline(selections, authored)
-    : ((freePlay && getFreePlayHeadline(freePlay, runs)) ?? getDefaultHeadline(selections, world));
+    : ((summary && getSummaryHeadline(summary, runs)) ?? getDefaultHeadline(selections, world));
   const headline = stated ?? title;
   const top = writeHeadline(sheet, headline);
   const box = { x: MARGIN, y: top, width: sheet.size.width - 2 * MARGIN, height: sheet.size.height - top - MARGIN / 2 };
   const input = { sheet, box, runs: selections, world, isDecided };
-  const lines = drawForm(input, evidence, freePlay);
+  const lines = drawForm(input, evidence, summary);
   if (lines.length === 0)
     sheet.write('Nothing has happened yet.', getCentre(box), { size: 14, tone: 'soft', anchor: 'middle' });
   return { headline, marks: sheet.marks, lines };
 }
 
-function drawForm(input: FormInput, evidence: Evidence, freePlay: FreePlay | undefined): string[] {
-  if (freePlay?.count?.chart)
-    return drawCountChart(input, freePlay, { ...freePlay.count, chart: freePlay.count.chart });
+function drawForm(input: FormInput, evidence: Evidence, summary: ActionSummary | undefined): string[] {
+  if (summary?.count?.chart) return drawCountChart(input, summary, { ...summary.count, chart: summary.count.chart });
   // Without an action to keep in view, lanes follow the playhead.
-  if (evidence.form === 'lanes') return drawLanes(input, evidence, freePlay?.latestAction && freePlay);
+  if (evidence.form === 'lanes') return drawLanes(input, evidence, summary?.latestAction && summary);
   return evidence.form === 'chart' ? drawChart(input, evidence) : drawLedger(input);
 }
 

@@ -56,7 +56,7 @@ export type WorldFacts = {
   readonly jobNoun?: string;
   /** How long a typical story takes in this world. A time axis starts at this length, and doubles as the run plays. */
   readonly spanMs: number;
-  /** In free play, its lanes say more than a chart of its harm, because they show who leads. */
+  /** In an action summary, its lanes say more than a chart of its harm, because they show who leads. */
   readonly keepsLanes?: true;
   /** The kinds to draw for a run without evidence, in lanes by process and by job. */
   readonly defaultKinds: { readonly process: readonly string[]; readonly job: readonly string[] };

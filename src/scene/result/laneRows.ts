@@ -3,11 +3,11 @@ import { compareAddresses, parseAddress } from '../../simulation/kernel/addresse
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../simulation/kernel/types.ts';
 import { uncapitalize } from '../../utils/text.ts';
+import { ACTION_KIND, type ActionLane } from './actionSummary/actionLanes.ts';
 import { type AxisRange, getPlayingPeriod, getRoundedPeriod } from './axis.ts';
 import type { Evidence } from './evidence.ts';
 import type { ResultFact, WorldFacts } from './fact.ts';
 import { FAULT_KINDS, isFaultOf } from './faultFacts.ts';
-import { ACTION_KIND, type ActionLane } from './freePlay/actionLanes.ts';
 import { type FactSelection, getEnd, isBackground, isTotal, keepCheapest } from './selection.ts';
 
 export type LanesEvidence = Extract<Evidence, { form: 'lanes' }>;

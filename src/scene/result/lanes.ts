@@ -4,7 +4,8 @@ import { formatCounted } from '../../format/format.ts';
 import { clamp } from '../../utils/math.ts';
 import type { Box } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
-import { AXIS_HEIGHT, type AxisRange, describeTime, drawAxis, drawBands, getFreePlayAxis, type Scale } from './axis.ts';
+import type { ActionSummary } from './actionSummary/actionSummary.ts';
+import { AXIS_HEIGHT, type AxisRange, describeTime, drawAxis, drawBands, getSummaryAxis, type Scale } from './axis.ts';
 import type { ResultFact } from './fact.ts';
 import {
   describeFact,
@@ -16,7 +17,6 @@ import {
   writeRowName,
   writeRunTotal,
 } from './form.ts';
-import type { FreePlay } from './freePlay/freePlay.ts';
 import { drawShapes, highlightFacts, type Lane, spreadCards, writeLabels } from './lane.ts';
 import {
   getAxisPeriod,
@@ -58,14 +58,14 @@ type Layout = { readonly x: Scale; readonly period: AxisRange; readonly rowHeigh
 const getTotal = ({ facts }: Row) => facts.findLast(isTotal);
 
 /** Time runs to the right, and each process, job or episode has a row. What the user acted on comes first. Returns the text form. */
-export function drawLanes(input: FormInput, evidence: LanesEvidence, freePlay?: FreePlay): string[] {
+export function drawLanes(input: FormInput, evidence: LanesEvidence, summary?: ActionSummary): string[] {
   const { sheet, box, runs, world, isDecided } = input;
   const boxes = getPanelBoxes(sheet, { ...box, height: box.height - AXIS_HEIGHT }, runs);
   const getRowsHeight = (panelBox: Box, hidden: number) =>
     panelBox.height - STRIP_HEIGHT - getFooterHeight(runs, hidden);
   const limit = runs.length > 1 ? MAX_ROWS.twoRuns : MAX_ROWS.oneRun;
   const panels = runs.map((run, index): Panel => {
-    const { pinned, others } = pinRows(getRows(run, evidence, world), freePlay?.lanes[index] ?? [], run);
+    const { pinned, others } = pinRows(getRows(run, evidence, world), summary?.lanes[index] ?? [], run);
     const count = pinned.length + others.length;
     // A single run would rather show fewer rows than lose their labels.
     const minHeight = runs.length > 1 ? MIN_ROW_HEIGHT : LABELLED_ROW_HEIGHT;
@@ -97,7 +97,7 @@ export function drawLanes(input: FormInput, evidence: LanesEvidence, freePlay?: 
       : Math.min(box.width * MAX_COLUMN_SHARE, max(allRows, (row) => measure(getText(row) ?? '', NAME_STYLE)) ?? 0);
   const widestTotal = getColumnWidth((row) => getTotal(row)?.result);
   const totalsWidth = widestTotal === 0 ? 0 : Math.max(MIN_TOTALS_WIDTH, widestTotal);
-  const period = freePlay ? getFreePlayAxis(freePlay.period, world) : getAxisPeriod(panels, evidence, world, isDecided);
+  const period = summary ? getSummaryAxis(summary.period, world) : getAxisPeriod(panels, evidence, world, isDecided);
   const range = [box.x + getColumnWidth(({ name }) => name) + GAP, box.x + box.width - totalsWidth - GAP];
   const layout = { x: scaleLinear(period, range).clamp(true), period, rowHeight, isTall };
   drawAxis(sheet, layout.x, period, box.y + box.height - AXIS_HEIGHT + 2);

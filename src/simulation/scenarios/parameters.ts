@@ -128,5 +128,5 @@ function requiresInteger(description: ParameterDescription): boolean {
 }
 
 /** Whether a change in the settings starts the run again. */
-export const restartsRun = ({ changes, restartsScenario }: ParameterDescription, hasDesk = false): boolean =>
-  changes === 'restart' || (restartsScenario === true && !hasDesk);
+export const restartsRun = ({ changes, restartsScenario }: ParameterDescription, isPlayground = false): boolean =>
+  changes === 'restart' || (restartsScenario === true && !isPlayground);

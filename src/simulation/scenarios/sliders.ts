@@ -10,7 +10,7 @@ export type SliderState = {
   readonly scale?: 'linear' | 'log' | undefined;
 };
 
-export type DeskSlider<W extends WorldTypes = WorldTypes, Name extends string = ParamName<W>> = {
+export type PlaygroundSlider<W extends WorldTypes = WorldTypes, Name extends string = ParamName<W>> = {
   readonly id: string;
   readonly label: string;
   /** The parameter that it sets, if any. The slider is hidden in a run that doesn't use it. */
@@ -38,18 +38,18 @@ const isUsed = (world: World, view: WorldView, parameter: string): boolean =>
   world.isParameterUsed?.(parameter, view.parameters) ?? true;
 
 /** The range grows to include the value. Undefined if the slider is hidden. */
-export function readSlider(slider: DeskSlider, world: World, view: WorldView): SliderState | undefined {
+export function readSlider(slider: PlaygroundSlider, world: World, view: WorldView): SliderState | undefined {
   const isShown = slider.isShownIfUnused || slider.parameter === undefined || isUsed(world, view, slider.parameter);
   const state = isShown ? slider.read(view) : undefined;
   return state && { ...state, min: Math.min(state.min, state.value), max: Math.max(state.max, state.value) };
 }
 
 export function parameterSlider<W extends WorldTypes>(
-  slider: Pick<DeskSlider<W>, 'id' | 'label' | 'format' | 'isCapacity' | 'isChance' | 'isWorseIfLower'> & {
+  slider: Pick<PlaygroundSlider<W>, 'id' | 'label' | 'format' | 'isCapacity' | 'isChance' | 'isWorseIfLower'> & {
     readonly parameter: ParamName<W>;
   },
   range: Omit<SliderState, 'value'>,
-): DeskSlider<W> {
+): PlaygroundSlider<W> {
   const { parameter } = slider;
   return {
     ...slider,
@@ -60,7 +60,7 @@ export function parameterSlider<W extends WorldTypes>(
 }
 
 /** The slider for the world's `cutOff` action. */
-export function partitionSlider<W extends WorldTypes>(actions: readonly StageAction<W>[]): DeskSlider<W> {
+export function partitionSlider<W extends WorldTypes>(actions: readonly StageAction<W>[]): PlaygroundSlider<W> {
   const action = actions.find((candidate) => candidate.kind === 'cutOff')!;
   return {
     id: action.id,

@@ -5,17 +5,17 @@ import type { WorldFacts } from '../../scene/result/fact.ts';
 import type { SceneDescription } from '../../scene/sceneDescription.ts';
 import type { LaneDescription } from '../../scene/spaceTime/laneWorld.ts';
 import type { Catalogue } from '../../simulation/scenarios/catalogue.ts';
-import type { Desk } from '../shared/picture/desk.ts';
+import type { Playground } from '../shared/picture/playground.ts';
 import { type ByWorld, getForWorld } from './ids.ts';
 
 /** A world's entry points for the page. Each is one chunk. */
 type WorldLoaders = {
-  /** Loaded before a run starts: the world with its library, its picture, the lanes of the Messages view, and its desks. */
+  /** Loaded before a run starts: the world with its library, its picture, the lanes of the Messages view, and its playgrounds. */
   play(): Promise<{
     readonly catalogue: Catalogue;
     readonly stage: SceneDescription;
     readonly lanes: LaneDescription;
-    readonly desks: readonly Desk[];
+    readonly playgrounds: readonly Playground[];
   }>;
   /** Loaded during the first run: what can go wrong, what the Result view draws, and the scenarios' verdicts. */
   outcome(): Promise<{ readonly harmRules: HarmRules; readonly facts: WorldFacts; readonly verdicts: Verdicts }>;

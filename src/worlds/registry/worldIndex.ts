@@ -1,4 +1,4 @@
-import { isSandboxPreset } from '../../simulation/scenarios/sandbox.ts';
+import { isPlaygroundId } from '../../simulation/scenarios/playgroundPreset.ts';
 import { outagePresets, worldIndex } from './worldIndex.prepared.ts';
 
 export { worldIndex };
@@ -18,14 +18,14 @@ const WORKSHOP_PRESETS = [
 ];
 
 /**
- * Whether the page lists a preset. It hides the sandboxes, the log import preset, the workshops' own and the `-scripted`
+ * Whether the page lists a preset. It hides the playgrounds, the log import preset, the workshops' own and the `-scripted`
  * ones, in which a script performs the user's actions for lessons, the CLI and tests.
  */
 export const isListed = (preset = ''): boolean =>
   !preset.endsWith('-scripted') &&
   preset !== IMPORTED_LOG_PRESET &&
   !WORKSHOP_PRESETS.includes(preset) &&
-  !isSandboxPreset(preset);
+  !isPlaygroundId(preset);
 
 /** Whether a preset models a real outage. */
 export const isOutage = (preset: string | undefined): boolean => outagePresets.some((id) => id === preset);

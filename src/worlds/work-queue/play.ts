@@ -2,8 +2,8 @@ import { makeCatalogue } from '../../simulation/scenarios/catalogue.ts';
 import { library } from './library/index.ts';
 import { world } from './world.ts';
 
-export { desks } from './picture/desk.ts';
 export { lanes } from './picture/messageLanes.ts';
+export { playgrounds } from './picture/playground.ts';
 export { stage } from './picture/stage.ts';
 
 /** The work-queue world and its presets. */

@@ -15,7 +15,7 @@ import {
   primaryButton,
   scrubTo,
   test,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 const getFixes = (page: Page) => panel(page).getByRole('region', { name: 'What would have saved it?' });
@@ -29,7 +29,7 @@ test.for([
   ['the wall', PROJECTOR, '&theme=projector'],
 ] as const)('on %s, the stage keeps its size when an answer opens', async ([, device, theme], { open }) => {
   const { page } = await open(`#/play?s=rebalance-loop&t=40000${theme}`, device);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   const box = await getStageBox(page);
   await panel(page).getByRole('button', { name: 'Why?' }).click();
   await getTryButton(page).waitFor();
@@ -54,7 +54,7 @@ test.for([
 
 test('a failure’s name opens its page, and Back returns to the user’s run', async ({ open }) => {
   const { page } = await open('#/play?s=rebalance-loop&t=12000', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await action(page, '\\+.Consumer').click();
   await pause(page);
   await scrubTo(page, 40_000);
@@ -69,7 +69,7 @@ test('a failure’s name opens its page, and Back returns to the user’s run', 
 
 test('on a phone, the fixes scroll below the picture, and give the controls back', async ({ open }) => {
   const { page } = await open('#/play?s=rebalance-loop&t=12000', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await action(page, '\\+.Consumer').tap();
   await pause(page);
   await scrubTo(page, 40_000);

@@ -8,7 +8,7 @@ import {
   PHONE,
   play,
   test,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 /** Aborts requests for these chunks. Returns a function that waits until each has failed once, then unblocks them. */
@@ -55,7 +55,7 @@ test('a chunk that failed to load arrives on retry', async ({ open }) => {
   const visit = await open();
   const { page } = visit;
   const retryLabel = (await retriesFailedImports(page)) ? 'Retry' : 'Reload the page';
-  for (const missing of ['playground', 'distribution']) {
+  for (const missing of ['player', 'distribution']) {
     await page.goto('about:blank');
     const unblock = await blockChunks(page, missing);
     await page.goto(`${inject('pageUrl')}#/play?s=one-slow-worker`);
@@ -75,7 +75,7 @@ test('drawing and captions recover as soon as the network is back', async ({ ope
   await blockChunks(page, 'drawing');
   const unblock = await blockChunks(page, 'drawingWorker', 'browserWorker');
   await goTo(page, '#/play?s=naive');
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await unblock();
   // Wait for both workers, so that the run doesn't end before they start.
   await expect.poll(() => page.workers().length).toBe(2);
@@ -108,7 +108,7 @@ test('a rule that could not be run shows an error, and runs on the next click', 
 test('a scenario file whose world could not be loaded shows an error', async ({ open }) => {
   const visit = await open('#/play?s=naive');
   const { page } = visit;
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await blockChunks(page, 'distribution');
   await dropFileOnPage(page, 'mine.json', Buffer.from('{ "format": 1, "preset": "dead-worker" }'));
   await page.getByText('The file mine.json needs a part of this page that could not be loaded').waitFor();

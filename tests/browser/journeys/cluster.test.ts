@@ -13,10 +13,10 @@ import {
   menuItem,
   node,
   PHONE,
-  readDrawer,
+  readDetails,
   scrubTo,
   test,
-  waitForPlayground,
+  waitForPlayer,
   waitForSeek,
 } from '../../support/journey.ts';
 
@@ -56,23 +56,23 @@ test('a leader killed with K crashes at the same microsecond on another device, 
   open,
 }) => {
   const { page } = await open('#/play?s=kill-the-leader-scripted&t=431', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await page.keyboard.press('KeyK');
   await node(page, 'server-1', CRASHED_LABEL).waitFor();
   await page.keyboard.press('Space');
   await scrubTo(page, 690);
   const leader = (one: Page) => one.locator('[data-address]:has(text:text(", leads"))').getAttribute('data-address');
   const successor = await leader(page);
-  const eventLog = await readDrawer(page, 'Events', 'What happened?');
+  const eventLog = await readDetails(page, 'Events', 'What happened?');
   const link = await getShareLink(page);
   const moments = await getNotableTimes(page, 690);
   expect(moments.filter((micros) => micros >= 431_000 && micros <= 431_100)).not.toEqual([]);
 
   const { page: other } = await open(link, PHONE);
-  await waitForPlayground(other);
+  await waitForPlayer(other);
   expect(await getPositionMicros(other)).toBe(690_000);
   expect(await leader(other)).toBe(successor);
-  expect(await readDrawer(other, 'Events', 'What happened?')).toEqual(eventLog);
+  expect(await readDetails(other, 'Events', 'What happened?')).toEqual(eventLog);
 
   // The CLI agrees.
   const elected = traceWithCli(link).filter(({ kind, atMicros }) => kind === 'leaderElected' && atMicros < 690_000);
@@ -82,7 +82,7 @@ test('a leader killed with K crashes at the same microsecond on another device, 
 
 test('a server’s menu cuts a link in one direction', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=300', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await node(page, 'server-1').tap();
   await button(page, 'More faults').tap();
   await menuItem(page, /^Cut the link to/).tap();
@@ -93,7 +93,7 @@ test('a server’s menu cuts a link in one direction', async ({ open }) => {
 
 test('N steps forward through the notable events, and Shift+N back through the same ones', async ({ open }) => {
   const { page } = await open('#/play?s=partition-3-2', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   const there = await getNotableTimes(page, 200);
   expect(there.length).toBeGreaterThan(5);
   expect([...there].sort((a, b) => a - b)).toEqual(there);

@@ -16,12 +16,12 @@ import {
   play,
   speedUpPlayback,
   test,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 test('on a phone a user bets, and compares two policies on the same jobs', async ({ open }) => {
   const { page } = await open('#/play?s=one-slow-worker', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   const [first, second] = ['Round robin', 'Least outstanding requests'].map((name) =>
     page.getByRole('region', { name, exact: true }),
   );
@@ -53,28 +53,28 @@ async function areDisjoint(a: Locator, b: Locator): Promise<boolean> {
 
 test('an action and its undo apply to both sides, and the link restores both', async ({ open }) => {
   const { page } = await open('#/play?s=herd&vs=herd-with-jitter&both=on', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await action(page, '. Worker').click();
   await expect.poll(() => node(page, 'worker-13').count()).toBe(2);
   await expect.poll(() => page.url()).toMatch(/vs=herd-with-jitter.*do=set:workers/);
   const { page: other } = await open(page.url().slice(page.url().indexOf('#')), LAPTOP);
-  await waitForPlayground(other);
+  await waitForPlayer(other);
   await play(other);
   await expect.poll(() => node(other, 'worker-13').count()).toBe(2);
   await button(page, 'Undo').click();
   await expect.poll(() => node(page, 'worker-13').count()).toBe(0);
 });
 
-test('the drawers say which side they show, and switch to the other', async ({ open }) => {
+test('Details says which side it shows, and switches to the other', async ({ open }) => {
   const { page } = await open('#/play?s=one-slow-worker&t=20000', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await page.locator('figure').getByText('10 s', { exact: true }).first().waitFor();
   await openDetails(page, 'Guarantees');
-  const drawer = page.getByRole('complementary', { name: 'Guarantees' });
-  expect(await drawer.getByRole('radio', { name: 'Round robin' }).isChecked()).toBe(true);
-  await drawer.getByText('Violated', { exact: true }).waitFor();
-  await drawer.getByText('Least outstanding requests', { exact: true }).click();
-  await drawer.getByText('Violated', { exact: true }).waitFor({ state: 'detached' });
+  const details = page.getByRole('complementary', { name: 'Guarantees' });
+  expect(await details.getByRole('radio', { name: 'Round robin' }).isChecked()).toBe(true);
+  await details.getByText('Violated', { exact: true }).waitFor();
+  await details.getByText('Least outstanding requests', { exact: true }).click();
+  await details.getByText('Violated', { exact: true }).waitFor({ state: 'detached' });
   await page.getByRole('tab', { name: 'Least outstanding requests', selected: true }).waitFor();
   // The tab still reports the other side's violation.
   await page.getByRole('tab', { name: /^Guarantees ?: one is violated/ }).waitFor();
@@ -82,7 +82,7 @@ test('the drawers say which side they show, and switch to the other', async ({ o
 
 test('a link and an embed keep the side that is shown, and the choice of both', async ({ open }) => {
   const { page } = await open('#/play?s=claim-too-short&t=17000', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   expect((await getStageRegion(page).boundingBox())!.width).toBeGreaterThan(900);
   await page.getByRole('button', { name: /^Violated: / }).waitFor();
   await page.getByRole('tab', { name: 'Timeout 10 s' }).click();

@@ -9,7 +9,7 @@ import {
   getPositionMicros,
   test as journey,
   newDevice,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 /** Request limit for a reader who only scrolls past the embed. */
@@ -57,7 +57,7 @@ test('an embed plays in another page without capturing its keyboard, focus or wh
   context,
 }) => {
   const { page: author } = await open('#/play?s=kill-the-leader-scripted');
-  await waitForPlayground(author);
+  await waitForPlayer(author);
   const html = await copyHtml(author);
   blog.html = `<!doctype html><body style="margin:0"><input id="own" autofocus><div style="height:6000px"></div>${html}<div style="height:3000px"></div>`;
 
@@ -133,7 +133,7 @@ test('“Open” opens the full page at the same time, with all user actions', a
   await frame.getByRole('button', { name: /^Server \d, crashed/ }).waitFor();
   await frame.getByRole('button', { name: 'Pause' }).click();
   const [whole] = await Promise.all([context.waitForEvent('page'), frame.getByRole('link', { name: 'Open' }).click()]);
-  await waitForPlayground(whole);
+  await waitForPlayer(whole);
   expect(whole.url()).not.toContain('ui=stage');
   const shown = async () => Number(await frame.getByRole('slider', { name: 'Moment of the run' }).inputValue());
   await expect.poll(async () => Math.abs((await getPositionMicros(whole)) - (await shown()))).toBeLessThan(1_000);
@@ -144,7 +144,7 @@ test('“Open” opens the full page at the same time, with all user actions', a
 
 test('if the host forbids framing, the dialog names the header and offers no HTML', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await page.route(inject('pageUrl'), (route) => route.fulfill({ headers: { 'X-Frame-Options': 'DENY' } }));
   await button(page, 'Share').click();
   await page.getByText('X-Frame-Options: DENY').waitFor();
@@ -153,6 +153,6 @@ test('if the host forbids framing, the dialog names the header and offers no HTM
 
 test('any other value of `ui` opens the full page', async ({ open }) => {
   const { page } = await open('#/play?s=naive&ui=stages');
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await button(page, 'Share').waitFor();
 });

@@ -10,30 +10,30 @@ import {
   play,
   speedUpPlayback,
   test,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 const getTitle = (page: Page, name: string) => page.getByRole('heading', { level: 1, name });
 
 test('an answer leads to the failure’s page, and Back returns to the same moment of the run', async ({ open }) => {
   const { page } = await open('#/play?s=rebalance-loop&t=40000', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await page.getByRole('region', { name: 'How it is doing' }).getByRole('button', { name: 'Why?' }).click();
   await panel(page).getByRole('link', { name: 'Max poll interval exceeded' }).click();
   await getTitle(page, 'Max poll interval exceeded').waitFor();
   expect(await page.title()).toBe('Max poll interval exceeded · Lockstep');
   await page.goBack();
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   expect(await getPositionMicros(page)).toBe(40_000_000);
 });
 
 test.for([
   ['a library scenario', 'work-queue/visibility-too-short'],
   ['a case of its own', 'leader-election/renewal-too-slow'],
-] as const)('a page opens %s, which leads on to free play', async ([, id], { open }) => {
+] as const)('a page opens %s, which leads on to a playground', async ([, id], { open }) => {
   const { page } = await open(`#/failures/${id}`, LAPTOP);
   await page.getByRole('link', { name: 'See it happen' }).click();
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await play(page);
   await speedUpPlayback(page);
   await panel(page).getByRole('button', { name: 'Keep playing' }).click();

@@ -89,7 +89,7 @@ const links = WORLD_IDS.flatMap((world) =>
 test.for(links)(
   'the link to $preset in the world $world stays within the size and request budgets',
   async ({ world, preset, isComparison }, { browser }) => {
-    const files = getChunkFiles(['page', 'playground', world, ...(isComparison ? ['comparison'] : [])]);
+    const files = getChunkFiles(['page', 'player', world, ...(isComparison ? ['comparison'] : [])]);
     expectScriptsWithin(files, isComparison ? MAX_COMPARISON_BYTES : MAX_SINGLE_RUN_BYTES);
     expect(WORLD_IDS.filter((id) => files.some((path) => path.startsWith(`assets/${id}-`)))).toEqual([world]);
 

@@ -17,12 +17,12 @@ import {
   speedUpPlayback,
   test,
   unfoldActions,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 test('on a phone a user bets, kills the leader, rewinds, and shares the moment', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await betAndRun(page, 1);
   await primaryButton(page).getByText('Kill the leader').click();
   await node(page, 'server-1', CRASHED_LABEL).waitFor();
@@ -35,7 +35,7 @@ test('on a phone a user bets, kills the leader, rewinds, and shares the moment',
   await scrubTo(page, 500);
   await node(page, 'server-1', 'leads').waitFor();
   const { page: other } = await open(await getShareLink(page), LAPTOP);
-  await waitForPlayground(other);
+  await waitForPlayer(other);
   expect(await getPositionMicros(other)).toBe(500_000);
   await scrubTo(other, 2_000);
   await node(other, 'server-1', CRASHED_LABEL).waitFor();
@@ -43,7 +43,7 @@ test('on a phone a user bets, kills the leader, rewinds, and shares the moment',
 
 test('the slider partitions two of five servers, and heals the partition', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await unfoldActions(page);
   const slider = page.getByRole('slider', { name: /^(Network partition|Partition)/ });
   await slider.fill('2');
@@ -57,7 +57,7 @@ test('the slider partitions two of five servers, and heals the partition', async
 
 test('a user sees a lost job, asks why, and seeks to the time in the answer', async ({ open }) => {
   const { page } = await open('#/play?s=naive', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await scrubTo(page, 9_000);
   await openDetails(page, 'Guarantees ?: one is violated');
   await page
@@ -75,7 +75,7 @@ test('a user sees a lost job, asks why, and seeks to the time in the answer', as
 
 test('in a lesson, each step opens its own run, without the changes made to the one before', async ({ open }) => {
   const { page } = await open('#/learn/04-consensus?stage=context', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   const title = () => page.getByRole('heading', { level: 1 }).innerText();
   const first = await title();
   // A step without a verdict offers faults once its run has begun.

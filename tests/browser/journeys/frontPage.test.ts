@@ -7,7 +7,7 @@ import {
   LAPTOP,
   PHONE,
   test,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 test('a learner leaves a workshop, and continues it from the front page', async ({ open }) => {
@@ -95,7 +95,7 @@ test('on a phone, a topic unfolds its band, and Back from a scenario returns to 
   await page.getByRole('heading', { name: 'Shared state' }).click();
   const link = page.getByRole('link', { name: 'An inbox table' });
   await link.click();
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await page.goBack();
   await expect.poll(() => link.evaluate((element) => element === document.activeElement)).toBe(true);
   const { y } = (await link.boundingBox())!;
@@ -113,7 +113,7 @@ test('Back from a result restores the search, and skips a redirect', async ({ op
   await result.waitFor();
   expect(await findAccessibilityViolations(page)).toEqual([]);
   await result.click();
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await page.goBack();
   await expect.poll(() => result.evaluate((link) => link === document.activeElement)).toBe(true);
   expect(await page.getByRole('searchbox').inputValue()).toBe('leader');

@@ -12,7 +12,7 @@ import {
   pause,
   scrubTo,
   test,
-  waitForPlayground,
+  waitForPlayer,
   waitUntilPlayable,
 } from '../../support/journey.ts';
 
@@ -27,7 +27,7 @@ async function download(page: Page, region: string, name: string): Promise<Buffe
 
 test('dropping an exported image opens its run at the saved time', async ({ open }) => {
   const { page } = await open('#/play?s=naive&t=2500');
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await action(page, 'Kill a worker').click();
   await pause(page);
   await scrubTo(page, 3_000);
@@ -43,7 +43,7 @@ test('dropping an exported image opens its run at the saved time', async ({ open
   expect(await getShareLink(start)).toBe(link);
 
   // Dropping it again seeks back, although the URL is unchanged.
-  await waitForPlayground(start);
+  await waitForPlayer(start);
   await scrubTo(start, 1_000);
   await dropFileOnPage(start, 'a.png', picture);
   await expect.poll(() => getPositionMicros(start)).toBe(3_000_000);
@@ -62,7 +62,7 @@ test('an image of the Result view shows that view, and opens it', async ({ open 
   };
   // The link comes before the pixels.
   const getPixels = (png: Buffer) => png.subarray(png.indexOf('IDAT'));
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   const picture = await savePicture();
   await page.getByRole('radiogroup').getByText('Result').click();
   const result = await savePicture();
@@ -76,7 +76,7 @@ test('an image of the Result view shows that view, and opens it', async ({ open 
 
 test('an exported clip is animated', async ({ open }) => {
   const { page } = await open('#/play?s=naive&t=2500');
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await button(page, 'Share').click();
   const gif = await download(page, 'Clip', 'GIF');
   const { frames, isMoving } = await page.evaluate(async (text) => {

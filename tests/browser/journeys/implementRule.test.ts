@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { button, expect, getShareLink, LAPTOP, PHONE, test, waitForPlayground } from '../../support/journey.ts';
+import { button, expect, getShareLink, LAPTOP, PHONE, test, waitForPlayer } from '../../support/journey.ts';
 
 const IMPLEMENT = '#/learn/01-work-queues?step=rule';
 
@@ -32,7 +32,7 @@ test('editing a rule passes the first check, shows the thundering herd, then pas
 
   const link = await getShareLink(page);
   const { page: other } = await open(link, LAPTOP);
-  await waitForPlayground(other);
+  await waitForPlayer(other);
   await button(other, 'Play').click();
   await button(other, 'Pause').waitFor();
   const fetched = await other.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));

@@ -12,7 +12,7 @@ import {
   panel,
   primaryButton,
   test,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 /** Presses Tab until `target` has the focus, at most 60 times. */
@@ -27,7 +27,7 @@ const hasFocus = (page: Page, name: string) =>
 
 test('on a laptop a user bets, kills the leader, rewinds and shares by keyboard', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await tabTo(page, button(page, 'Between 150'));
   await page.keyboard.press('Enter');
   await tabTo(page, primaryButton(page));
@@ -51,7 +51,7 @@ test('on a laptop a user bets, kills the leader, rewinds and shares by keyboard'
 
 test('on a phone, Details takes the focus, and Esc returns it', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await button(page, 'Menu$').press('Enter');
   await menuItem(page, /^Details/).press('Enter');
   await page.locator('aside:focus-within').waitFor();
@@ -62,7 +62,7 @@ test('on a phone, Details takes the focus, and Esc returns it', async ({ open })
 
 test('Details opened by keyboard gets the focus, and Esc returns it to its button', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await tabTo(page, button(page, 'Details'));
   await page.keyboard.press('Enter');
   await hasFocus(page, 'What if');
@@ -75,7 +75,7 @@ test('on a projector, D moves the focus into the panel and back, and Enter leads
   open,
 }) => {
   const { page } = await open('#/learn/01-work-queues?step=where-is-the-job&theme=projector', PROJECTOR);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await primaryButton(page).getByText('Show an answer').waitFor();
   await primaryButton(page).focus();
   await page.keyboard.press('KeyD');

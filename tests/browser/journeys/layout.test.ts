@@ -19,12 +19,12 @@ import {
   pause,
   play,
   primaryButton,
-  readDrawer,
+  readDetails,
   scrubTo,
   speedUpPlayback,
   test,
   unfoldActions,
-  waitForPlayground,
+  waitForPlayer,
   waitUntilPlayable,
 } from '../../support/journey.ts';
 
@@ -61,7 +61,7 @@ for (const [device, theme, options, minCoverage, discPx] of [
   test(`on ${device} the stage covers most of the page, and the scene fills it, in every world`, async ({ open }) => {
     for (const scenario of SCENARIOS) {
       const { page } = await open(`#/play?s=${scenario}&theme=${theme}`, options);
-      await waitForPlayground(page);
+      await waitForPlayer(page);
       expect(await findAccessibilityViolations(page), `the bet of ${scenario}`).toEqual([]);
       await page.keyboard.press('ArrowRight');
       await page.locator('[data-answers]').waitFor({ state: 'detached' });
@@ -111,7 +111,7 @@ for (const [device, viewport] of [
   test(`on ${device} the headline and the actions are not clipped, and nothing covers the nodes`, async ({ open }) => {
     for (const scenario of SCENARIOS) {
       const { page } = await open(`#/play?s=${scenario}`, { ...PHONE, viewport });
-      await waitForPlayground(page);
+      await waitForPlayer(page);
       for (const answer of await page.locator('[data-answers] button').all()) {
         await answer.click();
         expect((await answer.boundingBox())!.height, scenario).toBeGreaterThanOrEqual(44);
@@ -145,7 +145,7 @@ for (const [device, viewport] of [
 
 test('on a phone, the action row still fits after a label changes', async ({ open }) => {
   const { page } = await open('#/play?s=retry-at-once&t=6000', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await action(page, 'Photo store back').waitFor();
   await page.evaluate(() => document.fonts.ready.then(() => {}));
   await scrubTo(page, 1_000);
@@ -157,7 +157,7 @@ test('on a phone, the action row still fits after a label changes', async ({ ope
 test('notices, bets, actions and Details cause no layout shift, nor does the verdict', async ({ open }) => {
   for (const options of [LAPTOP, PHONE]) {
     const { page } = await open('#/play?s=kill-the-leader&e=999', { ...options, serviceWorkers: 'allow' });
-    await waitForPlayground(page);
+    await waitForPlayer(page);
     const expected = await getStageRegion(page).boundingBox();
     const expectNoLayoutShift = async () => expect(await getStageRegion(page).boundingBox()).toEqual(expected);
     // Wait until all lazy chunks have been prefetched.
@@ -193,7 +193,7 @@ test('a whole-run analysis leaves over half of the stage visible, and focus scro
 }) => {
   for (const options of [LAPTOP, PROJECTOR]) {
     const { page } = await open('#/play?s=exponential&set=workers:12', options);
-    await waitForPlayground(page);
+    await waitForPlayer(page);
     const { height } = (await getStageRegion(page).boundingBox())!;
     await openDetails(page, 'Guarantees');
     await button(page, 'Fault sweep').click();
@@ -212,7 +212,7 @@ test('a whole-run analysis leaves over half of the stage visible, and focus scro
 
 test('the bottom sheet opens halfway; dragging it opens it fully, then closes it', async ({ open }) => {
   const { page } = await open('#/play?s=naive', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   const tabs = page.getByRole('tablist', { name: 'Details' });
   const dragTo = async (toY: number) => {
     const { x, y } = (await tabs.boundingBox())!;
@@ -235,7 +235,7 @@ test('the bottom sheet opens halfway; dragging it opens it fully, then closes it
 
 test('full screen shows only the stage, the panel, the actions and the timeline', async ({ open }) => {
   const { page } = await open('#/play?s=naive', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await unfoldActions(page);
   await chooseFromMenu(page, /^Full screen/);
   await page.getByRole('heading', { level: 1 }).waitFor({ state: 'hidden' });
@@ -251,7 +251,7 @@ test('at 1366 px, each of the four views takes one click, and a scenario’s sli
   open,
 }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=700', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   expect((await panel(page).getByRole('slider').first().boundingBox())!.width).toBeGreaterThanOrEqual(140);
   for (const [view, region] of [
     ['Messages', 'Who said what to whom, and when?'],
@@ -284,7 +284,7 @@ test.for([
   expect.soft(await findAccessibilityViolations(page), 'the menu').toEqual([]);
   await page.keyboard.press('Escape');
   for (const tab of ['What if', 'Guarantees']) {
-    await readDrawer(page, tab);
+    await readDetails(page, tab);
     expect.soft(await findAccessibilityViolations(page), tab).toEqual([]);
   }
 });

@@ -13,7 +13,7 @@ import {
   primaryButton,
   scrubTo,
   test as visit,
-  waitForPlayground,
+  waitForPlayer,
   waitForSeek,
   waitUntilPlayable,
 } from '../../support/journey.ts';
@@ -203,7 +203,7 @@ test('participants may inject faults, and the presenter shows who did', async ({
 
 visit('a static site neither requests nor caches the live chunk', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   const requested = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
   expect(requested.length).toBeGreaterThan(5);
   expect(requested.filter((name) => /\/live/.test(name))).toEqual([]);

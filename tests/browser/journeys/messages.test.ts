@@ -1,10 +1,10 @@
-import { expect, getPositionMicros, LAPTOP, PHONE, tapView, test, waitForPlayground } from '../../support/journey.ts';
+import { expect, getPositionMicros, LAPTOP, PHONE, tapView, test, waitForPlayer } from '../../support/journey.ts';
 
 const QUESTION = 'Who said what to whom, and when?';
 
 test('the Messages view can be navigated by keyboard, and a click opens an explanation', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader-scripted&t=950', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await page.getByText('Messages', { exact: true }).click();
   const messages = page.getByRole('region', { name: QUESTION });
   await messages.waitFor();
@@ -30,7 +30,7 @@ test('the Messages view can be navigated by keyboard, and a click opens an expla
 
 test('the Messages view opens on a phone', async ({ open }) => {
   const { page } = await open('#/play?s=worker-dies&t=9000', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await tapView(page, 'Messages');
   await page.getByRole('region', { name: QUESTION }).waitFor();
   await tapView(page, 'Picture');

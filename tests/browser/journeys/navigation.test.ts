@@ -1,5 +1,5 @@
 import type { Page } from 'playwright';
-import { button, expect, freezeClock, menuItem, readDrawer, test, waitForSeek } from '../../support/journey.ts';
+import { button, expect, freezeClock, menuItem, readDetails, test, waitForSeek } from '../../support/journey.ts';
 
 const scrubBar = (page: Page) => page.getByRole('slider', { name: 'Moment of the run' });
 const isPlaying = (page: Page) => button(page, 'Pause$').isVisible();
@@ -13,7 +13,7 @@ const seekTo = (page: Page, ms: number) => scrubBar(page).fill(String(ms * 1_000
 
 /** The time at which worker 2 crashed, found by clicking its row in the log. */
 async function getCrashMicros(page: Page): Promise<string> {
-  await readDrawer(page, 'Events');
+  await readDetails(page, 'Events');
   await page
     .getByRole('complementary', { name: 'Events' })
     .getByRole('button', { name: /Worker 2 crashes/i })

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { inject } from 'vitest';
-import { button, expect, waitForPlayground } from '../../support/journey.ts';
+import { button, expect, waitForPlayer } from '../../support/journey.ts';
 import { OFFLINE_NOTICE, test } from '../../support/staticHost.ts';
 
 /** Writes a rule that passes all checks. */
@@ -25,7 +25,7 @@ test('once the offline notice shows, a rule can be written and run offline', asy
   await page.reload();
   await page.getByText('All 3 pass.').waitFor();
   await page.goto(`${host.url}#/play?s=kill-the-leader`);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
 });
 
 test('after a hard reload, the offline notice waits until the service worker controls the page', async ({

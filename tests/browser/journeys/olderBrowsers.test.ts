@@ -1,6 +1,6 @@
 import { inject } from 'vitest';
 import { oneFile } from '../../../scripts/oneFile.ts';
-import { button, expect, LAPTOP, newDevice, PHONE, waitForPlayground } from '../../support/journey.ts';
+import { button, expect, LAPTOP, newDevice, PHONE, waitForPlayer } from '../../support/journey.ts';
 import { liveTest as test } from '../../support/liveSession.ts';
 
 /* Chromium, without the features that older browsers and pages on plain HTTP lack. */
@@ -30,7 +30,7 @@ test('a browser that is too old is told which versions work, on every kind of pa
 
 test('without the Clipboard API, a link is copied from inside a modal dialog', async ({ open }) => {
   const { page } = await open('#/play?s=naive', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await page.evaluate(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));
   await button(page, 'Share').tap();
   const link = await page.getByRole('dialog').getByRole('textbox').first().inputValue();
@@ -51,7 +51,7 @@ test('without the Clipboard API, a link is copied from inside a modal dialog', a
 
 test('a job’s paper follows the theme without light-dark()', async ({ open }) => {
   const { page } = await open('#/play?s=naive&t=3000');
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   const paper = page.locator('svg [fill*="#1d232d"]').first();
   const getLightness = () => paper.evaluate((mark) => Number(/[\d.]+/.exec(getComputedStyle(mark).fill)));
   expect(await getLightness()).toBeCloseTo(1);
@@ -65,7 +65,7 @@ test('without the Popover API, every menu opens in view and on top', async ({ op
     const { page } = await open('#/play?s=kill-the-leader', device);
     await page.addInitScript(() => Reflect.deleteProperty(HTMLElement.prototype, 'showPopover'));
     await page.reload();
-    await waitForPlayground(page);
+    await waitForPlayer(page);
     // In those browsers, a query container also contains the layout.
     await page.evaluate(() => {
       for (const element of document.querySelectorAll<HTMLElement>('div, section, main'))

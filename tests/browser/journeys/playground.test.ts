@@ -354,7 +354,7 @@ test('after a resize, no frame shows the canvas stretched', async ({ open }) => 
   expect(await stretched.jsonValue()).toEqual([]);
 });
 
-test('Share opens the same moment with the same desk, paused, and rewinding moves the controls back', async ({
+test('Share opens the same moment with the same playground, paused, and rewinding moves the controls back', async ({
   open,
 }) => {
   const page = await openPlaying(open, 'sandbox-raft', LAPTOP);
@@ -398,7 +398,9 @@ test('reduced motion opens it paused, and a phone then shows the timeline above 
   await page.getByText('Kill as many servers as you can').waitFor();
 });
 
-test('Keep playing opens the desk on a verdict’s run, also after a reload, and Back returns', async ({ open }) => {
+test('Keep playing opens the playground on a verdict’s run, also after a reload, and Back returns', async ({
+  open,
+}) => {
   const { page } = await open('#/play?s=naive', LAPTOP);
   await button(page, 'Run it without a bet').click();
   await button(page, 'Skip to the result').click();

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, inject } from 'vitest';
 import { createPreview, renderPreviewPage, shared } from '../../../scripts/previews.ts';
-import { expect, getPositionMicros, type OpenedPage, test, waitForPlayground } from '../../support/journey.ts';
+import { expect, getPositionMicros, type OpenedPage, test, waitForPlayer } from '../../support/journey.ts';
 
 /** The URL of a scenario's preview page, with a time. */
 const PREVIEW_PATH = 's/naive/#t=2500';
@@ -15,7 +15,7 @@ beforeAll(() => {
 });
 
 async function expectSharedRun({ page }: OpenedPage): Promise<void> {
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   expect(page.url()).toBe(`${inject('pageUrl')}#/play?s=naive&t=2500`);
   expect(await getPositionMicros(page)).toBe(2_500_000);
 }

@@ -9,7 +9,7 @@ import {
   primaryButton,
   showTools,
   test,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 const next = (page: Page) => page.getByRole('button', { name: 'Next', exact: true });
@@ -31,7 +31,7 @@ async function openNotes(page: Page): Promise<Page> {
 
 test('the notes follow and control the projected page, across reloads of either', async ({ open }) => {
   const { page } = await open('#/learn/03-leader-election?theme=projector', PROJECTOR);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await next(page).click();
   const notes = await openNotes(page);
   await waitForNotesStep(notes, 'Context · 2');
@@ -57,7 +57,7 @@ test('the notes follow and control the projected page, across reloads of either'
   await waitForWallStep(page, 'Observe · 4');
   await waitForWallStep(other, 'Context · 1');
 
-  // While a drawer covers the guide, the remote first uncovers it.
+  // While Details covers the guide, the remote first uncovers it.
   await showTools(page);
   await openDetails(page, 'Events');
   await button(notes, 'Back to the guide').click();

@@ -10,14 +10,14 @@ import {
   play,
   speedUpPlayback,
   test,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 test('a remark pauses a shared run and highlights its targets; an earlier action marks it as stale', async ({
   open,
 }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=900', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await chooseFromMenu(page, /^Add a remark/);
   await page.getByRole('textbox', { name: 'Your remark' }).waitFor();
   await page.keyboard.type('Server 4 waits ');

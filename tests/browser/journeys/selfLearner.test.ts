@@ -14,7 +14,7 @@ import {
   speedUpPlayback,
   stepToVerdict,
   test,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 /** What is wrong with the panel as it stands: text that can't be reached, an answer out of view, or a primary button that isn't alone and in view. */
@@ -219,7 +219,7 @@ test.for([
   'on %s, a library run has a bet and a verdict beside its picture, and leads to its fix',
   async ([, device], { open }) => {
     const { page } = await open('#/play?s=poison', device);
-    await waitForPlayground(page);
+    await waitForPlayer(page);
     const findCovered = () =>
       panel(page).evaluate((section) => {
         const a = section.getBoundingClientRect();

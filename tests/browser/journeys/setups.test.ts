@@ -6,7 +6,6 @@ import { createLink } from '../../../src/state/links.ts';
 import type { Theme } from '../../../src/ui/theme.ts';
 import { readCases } from '../../dares/cases.ts';
 import { playSetup } from '../../dares/playSetup.ts';
-import { getDesk, getSandbox, SETUP_IDS } from '../../features/desk/support/deskPlayer.ts';
 import {
   button,
   expect,
@@ -18,6 +17,7 @@ import {
   test,
 } from '../../support/journey.ts';
 import { liveTest } from '../../support/liveSession.ts';
+import { getPlayground, getPlaygroundPreset, SETUP_IDS } from '../../support/playground/driver.ts';
 
 const card = (page: Page) => page.locator('[data-dare]');
 
@@ -54,7 +54,7 @@ async function toLink(scenario: Scenario, viewMs: number, theme: Theme): Promise
 
 /** The solution of a dare that ends with a fix, so that its run has a twin. */
 function playSolutionWithFix(preset: string) {
-  const rowIds = getDesk(preset).fixes.map(({ id }) => id);
+  const rowIds = getPlayground(preset).fixes.map(({ id }) => id);
   const cases = Object.values(readCases(preset).dares);
   const { solution, seconds } =
     cases.find(({ solution }) => rowIds.includes(solution.at(-1)![1])) ??
@@ -79,8 +79,8 @@ describe.each([
   const tabs = 'hasTouch' in device ? ['Break it', 'Fix it', 'Dares'] : [];
 
   test.for(presets)('%s fits: paused, with each hint, and playing with a twin', async (preset, { open }) => {
-    const sandbox = getSandbox(preset);
-    const { page } = await open(await toLink(sandbox, sandbox.opensAtMs!, theme), device);
+    const base = getPlaygroundPreset(preset);
+    const { page } = await open(await toLink(base, base.opensAtMs!, theme), device);
     const overflows: string[] = [];
     const measure = async (state: string) =>
       overflows.push(...(await findOverflows(page)).map((overflow) => `${state}: ${overflow}`));
@@ -122,7 +122,7 @@ describe.each([
 test('a dare solved by keyboard stays solved after a reload, and the front page counts it', async ({ open }) => {
   const { page } = await open('#/play?s=sandbox-counter', LAPTOP);
   const apps = page.getByRole('slider', { name: 'App instances' });
-  const { lesson } = getDesk('sandbox-counter').dares[0];
+  const { lesson } = getPlayground('sandbox-counter').dares[0];
   const box = await apps.boundingBox();
   await apps.press('End');
   await card(page).getByText('Done:').waitFor();

@@ -18,7 +18,7 @@ import {
   scrubTo,
   test,
   unfoldActions,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 const ROUND_TRIP_MICROS = 200_000;
@@ -41,7 +41,7 @@ async function expectInDatabase(page: Page, text: string): Promise<void> {
 
 test('on a phone a user loses a like by hand, asks why and steps the fix to its end', async ({ open }) => {
   const { page } = await open('#/play?s=lose-a-like', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await betAndRun(page, 1);
   for (const app of [2, 1]) {
     await step(page, app);
@@ -78,7 +78,7 @@ test('on a phone a user loses a like by hand, asks why and steps the fix to its 
 
 test('on a laptop a user breaks the dual write, then the outbox, and switches the inbox on', async ({ open }) => {
   const { page } = await open('#/play?s=dual-write&t=6700', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   async function expectVerdict(violated: string[]): Promise<void> {
     await scrubTo(page, 40_000);
     await panel(page).getByRole('heading', { name: 'Your changed run' }).waitFor();

@@ -15,7 +15,7 @@ import {
   newDevice,
   openDetails,
   primaryButton,
-  waitForPlayground,
+  waitForPlayer,
   waitUntilPlayable,
 } from '../../support/journey.ts';
 
@@ -45,7 +45,7 @@ const test = journey.extend('disk', { scope: 'file' }, async ({ browser }, { onC
   );
   await page.route(`**/${ONE_FILE}`, (route) => route.fulfill({ contentType: 'text/html', body: html }));
   await page.goto(`${inject('pageUrl')}#/play?s=naive`);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await button(page, 'Share').click();
   const download = page.waitForEvent('download');
   await button(page, 'Save for offline · [34]\\.\\d MB').click();
@@ -80,7 +80,7 @@ const test = journey.extend('disk', { scope: 'file' }, async ({ browser }, { onC
 
 test('the file opens the run from which it was saved, and can navigate to others', async ({ disk }) => {
   const page = await disk.open();
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   expect(page.url()).toContain('#/play?s=naive');
   await button(page, 'Share').click();
   // Shared links point to the site, for people without the file. The file doesn't offer itself for download.
@@ -92,7 +92,7 @@ test('the file opens the run from which it was saved, and can navigate to others
   });
   await page.locator('svg[data-preset]').first().waitFor();
   await page.getByRole('link', { name: 'A worker crashes', exact: true }).click();
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await page.close();
 });
 

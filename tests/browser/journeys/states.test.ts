@@ -18,7 +18,7 @@ import {
   showTools,
   tapView,
   test,
-  waitForPlayground,
+  waitForPlayer,
   waitUntilPlayable,
 } from '../../support/journey.ts';
 import { expectSameRun, liveTest } from '../../support/liveSession.ts';
@@ -59,21 +59,21 @@ async function expectElection(page: Page, kill: () => Promise<void>): Promise<vo
 
 test('on a laptop, K in the States view turns a follower into a candidate and a leader', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await clickView(page, 'State machine');
   await expectElection(page, () => page.keyboard.press('k'));
 });
 
 test('on a phone, a tap on Kill does the same', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=700', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await tapView(page, 'State machine');
   await expectElection(page, () => action(page, 'Kill').tap());
 });
 
 test('the arrows and Space drive the run after a click on the switch, and the switch after Tab', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=600', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await clickView(page, 'State machine');
   await chart(page).waitFor();
   await page.keyboard.press('ArrowRight');
@@ -93,7 +93,7 @@ test('“Show its state machine” opens the chart of that process, and so do it
   open,
 }) => {
   const { page } = await open('#/play?s=naive&t=600', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await node(page, 'producer-1').click({ button: 'right' });
   await menuItem(page, /^Show its state machine/).click();
   await token(page, /^Producer 1:/).waitFor();
@@ -113,7 +113,7 @@ test('“Show its state machine” opens the chart of that process, and so do it
 
 test('a process with a single state offers no chart', async ({ open }) => {
   const { page } = await open('#/play?s=poison&t=15000', LAPTOP);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await node(page, 'dead-letter-queue').press('Shift+F10');
   await menuItem(page, /^Inspect/).waitFor();
   expect(await menuItem(page, /^Show its state machine/).count()).toBe(0);

@@ -5,7 +5,7 @@ import {
   findAccessibilityViolations,
   getHorizontalOverflow,
   PHONE,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 import { OFFLINE_NOTICE, test } from '../../support/staticHost.ts';
 
@@ -33,7 +33,7 @@ test('the service worker leaves a static page to the host, and opens it in the a
   expect(await findAccessibilityViolations(page)).toEqual([]);
   expect(await page.evaluate(() => caches.match('index.html').then(Boolean))).toBe(false);
   await page.getByRole('link', { name: 'See it happen' }).click();
-  await waitForPlayground(page);
+  await waitForPlayer(page);
 
   host.isDown = true;
   await page.goto(`${host.url}${PATH}/`);

@@ -6,15 +6,15 @@ import {
   LAPTOP,
   node,
   PHONE,
-  readDrawer,
+  readDetails,
   scrubTo,
   test,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 test('on a phone a user kills a consumer, sees the repeats coming, asks why and tries the fix', async ({ open }) => {
   const { page } = await open('#/play?s=crash-before-commit&t=4000', PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await action(page, 'Kill a consumer').click();
   await node(page, 'consumer-1', 'crashed').waitFor({ state: 'attached' });
   await scrubTo(page, 4_500);
@@ -44,8 +44,8 @@ test('on a phone a user kills a consumer, sees the repeats coming, asks why and 
 
 test('on a laptop the rebalance loop is explained by a sum, and has two fixes', async ({ open }) => {
   const { page } = await open('#/play?s=rebalance-loop&t=40000', LAPTOP);
-  await waitForPlayground(page);
-  expect(await readDrawer(page, 'Guarantees')).toContain('Record 7 was done twice');
+  await waitForPlayer(page);
+  expect(await readDetails(page, 'Guarantees')).toContain('Record 7 was done twice');
   await button(page, 'Why is it violated\\? No duplicate effects').click();
   const why = page.locator('[data-why]');
   await why.getByText('4 × 1.4 s is over 5 s').waitFor();

@@ -3,7 +3,7 @@ import { narrate } from '../../../src/analysis/narrate.ts';
 import { getMetricValues, startRun } from '../../../src/analysis/run.ts';
 import { msToMicros } from '../../../src/simulation/kernel/time.ts';
 import { isOnCall } from '../../../src/simulation/scenarios/onCall.ts';
-import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../../../src/simulation/scenarios/playgroundPreset.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { isRound } from '../../../src/state/gameRound.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
@@ -20,7 +20,7 @@ import {
   primaryButton,
   test,
   unfoldActions,
-  waitForPlayground,
+  waitForPlayer,
 } from '../../support/journey.ts';
 
 const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 640 } };
@@ -34,9 +34,9 @@ const getEndMs = ({ untilMs, opensAtMs = 0 }: Scenario) => Math.min(untilMs, ope
 type Shown = { readonly text: string; readonly scenario: Scenario; readonly atMs?: number };
 
 function findLongest(getTexts: (scenario: Scenario) => readonly Omit<Shown, 'scenario'>[]): Shown {
-  // Games and on-call rounds have no timeline to seek with, and the desk replaces a sandbox's headline.
+  // Games and on-call rounds have no timeline to seek with, and meters replace a playground's headline.
   return catalogue.presets
-    .filter((scenario) => !isRound(scenario) && !isOnCall(scenario) && !isSandbox(scenario))
+    .filter((scenario) => !isRound(scenario) && !isOnCall(scenario) && !isPlaygroundPreset(scenario))
     .flatMap((scenario) => getTexts(scenario).map((shown) => ({ ...shown, scenario })))
     .reduce((longest, shown) => (shown.text.length > longest.text.length ? shown : longest));
 }
@@ -58,7 +58,7 @@ function getActionLabels(scenario: Scenario): string {
 async function show(page: Page, { scenario, atMs }: Omit<Shown, 'text'>): Promise<void> {
   await page.goto(new URL(`#/play?s=${scenario.preset}${atMs === undefined ? '' : `&t=${atMs}`}`, page.url()).href);
   await page.getByRole('heading', { level: 1, name: scenario.title }).waitFor();
-  await waitForPlayground(page);
+  await waitForPlayer(page);
 }
 
 /** Text that its box or the window cuts off, and buttons that something covers. Scrolling out of view is neither. */
@@ -113,7 +113,7 @@ test('a small phone shows the library’s longest texts in full, and covers no b
   );
 
   const { page } = await open('#/play?s=errors-at-deploy&t=7400', SMALL_PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await page.getByRole('status').locator('p').waitFor();
   expect.soft(await findFaults(page)).toEqual([]);
   for (const shown of [title, headline, sideLabel, actions]) {
@@ -139,7 +139,7 @@ test('a small phone shows the library’s longest texts in full, and covers no b
 
 test('on a small phone, a long verdict and “Why?” leave the picture upright and legible', async ({ open }) => {
   const { page } = await open('#/play?s=figure-8&t=650', SMALL_PHONE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   const expectLegibleStage = async () => {
     expect.soft((await getStageRegion(page).boundingBox())!.height).toBeGreaterThanOrEqual(244);
     await expect.poll(() => findOverlappingLabels(page)).toEqual([]);
@@ -155,13 +155,13 @@ test('on a small phone, a long verdict and “Why?” leave the picture upright 
 
 test('on a phone on its side, nothing covers the actions', async ({ open }) => {
   const { page } = await open('#/play?s=figure-8&t=650', PHONE_LANDSCAPE);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   expect(await findFaults(page)).toEqual([]);
 });
 
 test('on the wall, the first fix is in view beside a legible comparison', async ({ open }) => {
   const { page } = await open('#/play?s=busy-or-dead&t=30000&theme=projector', PROJECTOR);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await openDetails(page, 'Guarantees');
   await button(page, 'What would have saved it').click();
   const fixes = page.getByRole('region', { name: 'What would have saved it?' });
@@ -174,7 +174,7 @@ test('on the wall, the first fix is in view beside a legible comparison', async 
 
 test('on the wall, three sliders fit below a verdict', async ({ open }) => {
   const { page } = await open('#/play?s=slow-spell&t=18000&theme=projector', PROJECTOR);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   await panel(page).getByText('The price').waitFor();
   await unfoldActions(page);
   await expect.poll(() => findFaults(page)).toEqual([]);

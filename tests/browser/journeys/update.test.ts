@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { afterAll, beforeAll, inject } from 'vitest';
 import { build } from '../../support/builtPage.ts';
-import { button, expect, waitForPlayground } from '../../support/journey.ts';
+import { button, expect, waitForPlayer } from '../../support/journey.ts';
 import { type Host, OFFLINE_NOTICE, test } from '../../support/staticHost.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -67,7 +67,7 @@ test('the cached version survives a deployment, and its footer offers the new on
   await visitOlderBuild(page, host);
   deploy(host);
   await page.goto(`${host.url}#/play?s=kill-the-leader`);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   const getLoads = countLoads(page);
   await page.goto(`${host.url}#/limits`);
   await page.getByText('There is a new version of this page.').waitFor();
@@ -111,7 +111,7 @@ test('a new route loads the new version, although another tab keeps the old work
   await page.reload();
   await expect.poll(() => page.title()).toContain('Further reading');
   await other.goto(`${host.url}#/play?s=naive`);
-  await waitForPlayground(other);
+  await waitForPlayer(other);
   expect(getOtherLoads()).toBe(0);
 });
 

@@ -10,7 +10,7 @@ import {
   LAPTOP,
   newDevice,
   test as visit,
-  waitForPlayground,
+  waitForPlayer,
   waitUntilPlayable,
 } from '../../support/journey.ts';
 
@@ -84,7 +84,7 @@ test('the page plays the latest log in a folder, then each new one, and asks abo
 visit('a static site does not request logs', async ({ open }) => {
   const { page } = await open('#/play?s=naive');
   await waitUntilPlayable(page);
-  await waitForPlayground(page);
+  await waitForPlayer(page);
   const requested = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
   expect(requested.length).toBeGreaterThan(5);
   expect(requested.filter((name) => /watch/i.test(name))).toEqual([]);

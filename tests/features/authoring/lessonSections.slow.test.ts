@@ -47,7 +47,7 @@ describe.each(lessons)('the sections of $title', (lesson) => {
     const mainPath = offered.filter(({ isOptional }) => !isOptional).map(toReference);
     expect(checkLesson(toLesson(mainPath))).toMatchObject({ ok: true });
     const withoutCard = (ids: readonly string[]) => ids.map((id) => id.replace(/^\d+-/, ''));
-    // A custom lesson has no desk.
+    // A custom lesson has no playground.
     const isImportable = (id: string) => id !== 'sandbox';
     const mainIds = getLessonPath(workshop).main.map(({ step }) => step.id);
     expect(withoutCard(await loadIds(...mainPath))).toEqual(expect.arrayContaining(mainIds.filter(isImportable)));

@@ -60,7 +60,7 @@ it('scores the same in a replay, which ignores taps, and in a headless run', () 
 
 it('ignores the K shortcut', () => {
   const session = createGameSession(round());
-  const room = { share() {}, qr() {}, drawer() {}, fullscreen() {}, nextView() {}, isTimed: false };
+  const room = { share() {}, qr() {}, details() {}, fullscreen() {}, nextView() {}, isTimed: false };
   const press = (isGame: boolean) =>
     handleShortcut(new KeyboardEvent('keydown', { code: 'KeyK', key: 'k' }), session, { ...room, isGame }, true);
   press(true);

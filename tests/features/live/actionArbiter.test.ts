@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { createActionArbiter } from '../../../src/features/live/actionArbiter.ts';
 import { getOtherActors, packActors } from '../../../src/features/live/actors.ts';
 import { createArmRequest, packArmed, unpackArmed } from '../../../src/features/live/armedButtons.ts';
-import { createCaptionSelector } from '../../../src/features/player/overlay/captionSelector.ts';
+import { createCaptionSelector } from '../../../src/features/player/caption/captionSelector.ts';
 import { LiveSession } from '../../../src/live-protocol/liveSession.ts';
 import { packGesture, parsePresenterUpdate } from '../../../src/live-protocol/messages.ts';
 import { createSession } from '../../../src/playback/session.ts';
 import type { Command } from '../../../src/simulation/kernel/types.ts';
 import { getSettingCommands } from '../../../src/simulation/scenarios/fixRows.ts';
 import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../../src/state/catalogues.ts';
-import { getDesk } from '../../../src/state/worldModules.ts';
+import { getPlayground } from '../../../src/state/worldModules.ts';
 
 await Promise.all(['replicated-queue', 'shared-state', 'distribution'].map((id) => loadCatalogue(id)));
 
@@ -30,7 +30,7 @@ const target = 'server-2';
 const crash = { do: 'crash', target };
 const restart = { do: 'restart', target };
 const link = (verb: string, from: number, to: number) => ({ do: verb, from: `server-${from}`, to: `server-${to}` });
-const fix = getDesk(getLoadedPreset('sandbox-raft')!).fixes[0]!;
+const fix = getPlayground(getLoadedPreset('sandbox-raft')!).fixes[0]!;
 
 describe.each<[string, readonly Command[], readonly Command[]]>([
   ['Kill', [crash], [restart]],
@@ -140,7 +140,7 @@ test('a phone attributes all actions but its own to others', () => {
 
 test('a toggling button that two people press stays on', () => {
   const { state, clock, send } = openRoom('sandbox-uneven');
-  const button = getDesk(state().scenario).buttons.find(({ id }) => id === 'break-worker-2')!;
+  const button = getPlayground(state().scenario).buttons.find(({ id }) => id === 'break-worker-2')!;
   const breakWorker = button.command(state().frame.view)!;
   expect(send('Otter', breakWorker)).toEqual({ deed: 'Otter pressed “Break worker 2”.' });
   const repair = button.command(state().frame.view)!;

@@ -9,8 +9,8 @@ import RunAnalysis from '../../../src/features/panels/RunAnalysis/RunAnalysis.ts
 import { closeRunAnalysis, queryFixes } from '../../../src/features/panels/RunAnalysis/runAnalysisQueries.ts';
 import { useRunAnalysisQuery } from '../../../src/features/panels/RunAnalysis/runAnalysisStore.ts';
 import { askWhy, closeWhy, useWhyQuery, type WhyQuery } from '../../../src/features/panels/whyStore.ts';
-import { TroubleshootLink } from '../../../src/features/player/overlay/TroubleshootLink.tsx';
-import { Why, type WhyProps } from '../../../src/features/player/overlay/Why.tsx';
+import { TroubleshootLink } from '../../../src/features/player/why/TroubleshootLink.tsx';
+import { Why, type WhyProps } from '../../../src/features/player/why/Why.tsx';
 import type { Diagnosis, Fix, FixReport } from '../../../src/narration/fix.ts';
 import type { Answer } from '../../../src/narration/why.ts';
 import { getSideScenario } from '../../../src/simulation/scenarios/compare.ts';
@@ -347,7 +347,7 @@ describe('Why?', () => {
 
   it('in a playground, asks only for the steps, and keeps the minimal repro', () => {
     const session = renderAnswers();
-    act(() => session.getState().open(naive, { hasDesk: true, viewMicros: session.getState().viewMicros }));
+    act(() => session.getState().open(naive, { isPlayground: true, viewMicros: session.getState().viewMicros }));
     act(() => askWhy(session, { kind: 'run' }));
     sendAnswer({ ...STEPS, invariantId: 'noJobLost' });
     expect(workers).toMatchObject([{ request: { stepsOnly: true, question: { prefersLatest: true } } }]);
@@ -407,7 +407,7 @@ it.each([0, 30_000_000])('the guarantees offer “What would have saved it?” o
   session.getState().seek(atMicros);
   renderWithSession(session, <Invariants />);
   screen.getByText('What would have saved it?');
-  act(() => session.getState().open(naive, { hasDesk: true, viewMicros: session.getState().viewMicros }));
+  act(() => session.getState().open(naive, { isPlayground: true, viewMicros: session.getState().viewMicros }));
   return waitFor(() => expect(screen.queryByText('What would have saved it?')).toBeNull());
 });
 

@@ -12,7 +12,7 @@ import { Log } from '../../../src/features/panels/Log/Log.tsx';
 import { PanelBoundary } from '../../../src/features/panels/PanelBoundary.tsx';
 import { Transport } from '../../../src/features/panels/Transport/index.ts';
 import { useWhyQuery } from '../../../src/features/panels/whyStore.ts';
-import { Why } from '../../../src/features/player/overlay/Why.tsx';
+import { Why } from '../../../src/features/player/why/Why.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getWorld } from '../../../src/worlds/registry/worlds.ts';
 import { createTestSession, renderWithSession } from './testSession.tsx';

@@ -8,7 +8,7 @@ import { runTransportShortcut } from '../../../src/features/panels/transportKeys
 import { closeWhy, useWhyQuery } from '../../../src/features/panels/whyStore.ts';
 import { getSettingCommands } from '../../../src/simulation/scenarios/fixRows.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { openSandbox } from '../desk/support/deskPlayer.ts';
+import { openPlayground } from '../../support/playground/driver.ts';
 import { createTestSession, renderWithSession } from './testSession.tsx';
 
 const SECOND = 1_000_000;
@@ -138,7 +138,7 @@ describe('Transport', () => {
 
   it.each([
     ['a scenario, paused', () => createTestSession('naive'), false],
-    ['a playground, playing', () => openSandbox('sandbox-queue', 0).session, true],
+    ['a playground, playing', () => openPlayground('sandbox-queue', 0).session, true],
   ])('Start again reopens %s, and Undo brings the changes back', async (_, create, playing) => {
     const session = create();
     const { scenario, viewMicros, seek, perform } = session.getState();
@@ -153,11 +153,11 @@ describe('Transport', () => {
   });
 
   it('names the user’s actions where they fit, and a fix by its label', () => {
-    const player = openSandbox('sandbox-queue');
-    const [slider] = player.desk.sliders;
+    const player = openPlayground('sandbox-queue');
+    const [slider] = player.playground.sliders;
     player.slide(slider!.id, 0.2).wait(1).slide(slider!.id, 0.5).wait(20);
     player.perform(
-      ...getSettingCommands({ row: player.desk.fixes[0]!, option: player.desk.fixes[0]!.options[1]! }, {}),
+      ...getSettingCommands({ row: player.playground.fixes[0]!, option: player.playground.fixes[0]!.options[1]! }, {}),
     );
     renderWithSession(player.session, <Transport />);
     expect(screen.getAllByText(/^(Failure rate|Retries).*: /).map((label) => label.textContent)).toEqual([

@@ -1,7 +1,7 @@
 import { act, cleanup, fireEvent, render } from '@testing-library/react';
 import { afterEach, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { useRoute } from '../../../src/app/useRoute.ts';
-import Playground from '../../../src/features/player/Playground.tsx';
+import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { openLink } from '../../../src/state/openLink.ts';
 import { preset } from '../panels/testSession.tsx';
@@ -40,7 +40,7 @@ afterEach(() => {
 });
 
 function Page() {
-  return <Playground query={useRoute().query} />;
+  return <PlayerPage query={useRoute().query} />;
 }
 
 const advanceTime = (ms: number) => act(() => vi.advanceTimersByTimeAsync(ms));

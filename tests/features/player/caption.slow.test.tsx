@@ -4,8 +4,8 @@ import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { narrate } from '../../../src/analysis/narrate.ts';
 import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
 import { useWhyQuery } from '../../../src/features/panels/whyStore.ts';
-import { Caption } from '../../../src/features/player/overlay/Caption.tsx';
-import { loadNarration } from '../../../src/features/player/overlay/captionTrack.ts';
+import { Caption } from '../../../src/features/player/caption/Caption.tsx';
+import { loadNarration } from '../../../src/features/player/caption/captionTrack.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
 

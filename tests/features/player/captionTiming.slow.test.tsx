@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { AnalysisRequest, AnalysisResponse } from '../../../src/analysis/worker.ts';
 import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
-import { Caption } from '../../../src/features/player/overlay/Caption.tsx';
+import { Caption } from '../../../src/features/player/caption/Caption.tsx';
 import type { Narration } from '../../../src/narration/types.ts';
 import { getSpeedFactor } from '../../../src/playback/slowMotion.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';

@@ -2,7 +2,7 @@ import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { getPanelButton } from '../../../src/features/lessons/sidebarStore.ts';
+import { getPanelButton } from '../../../src/features/lessons/panelStore.ts';
 import { NO_CLOCK } from '../../../src/features/presenter/lessonClock.ts';
 import { getLessonClock, setLessonClock } from '../../../src/features/presenter/projectorStore.ts';
 import { workshop } from '../../../src/worlds/replicated-queue/teaching/workshop.ts';

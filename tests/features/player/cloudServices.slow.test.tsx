@@ -71,5 +71,5 @@ it('a side of DynamoDB can’t get a session token', async () => {
 it('a playground’s controls don’t open over a service', async () => {
   open('s=outbox&set=service:dynamodb&p=desk&e=6');
   await getTitle();
-  expect(getRun().hasDesk).toBe(false);
+  expect(getRun().isPlayground).toBe(false);
 });

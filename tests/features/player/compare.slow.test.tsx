@@ -6,12 +6,12 @@ import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisC
 import { highlightStore } from '../../../src/features/panels/highlightStore.ts';
 import { askWhy, useWhyQuery } from '../../../src/features/panels/whyStore.ts';
 import { Announcer } from '../../../src/features/player/Announcer.tsx';
+import { Caption } from '../../../src/features/player/caption/Caption.tsx';
+import { loadNarration } from '../../../src/features/player/caption/captionTrack.ts';
 import ComparisonView from '../../../src/features/player/compare/ComparisonView.tsx';
 import { SideMenu } from '../../../src/features/player/compare/SideMenu.tsx';
 import { OtherRun } from '../../../src/features/player/lesson/OtherRun.tsx';
 import { NavigationContext } from '../../../src/features/player/navigationContext.ts';
-import { Caption } from '../../../src/features/player/overlay/Caption.tsx';
-import { loadNarration } from '../../../src/features/player/overlay/captionTrack.ts';
 import { getComparison } from '../../../src/playback/comparison.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import { withResolvedTargets } from '../../../src/playback/targets.ts';

@@ -1,7 +1,7 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import Playground from '../../../src/features/player/Playground.tsx';
+import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
 import type { CustomLesson } from '../../../src/simulation/scenarios/customLesson.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getLessonPosition } from '../../../src/state/lessonPosition.ts';
@@ -22,7 +22,7 @@ const CARDS: CustomLesson['cards'] = [
 function open(position: object, query = 's=naive', key = 'link-1'): void {
   saveLesson({ key, lesson: { format: 1, title: 'Invoice 17', by: 'Platform team', cards: CARDS } });
   history.replaceState({ lesson: { key, ...position } }, '', `#/play?${query}`);
-  render(<Playground query={new URLSearchParams(query)} />);
+  render(<PlayerPage query={new URLSearchParams(query)} />);
 }
 
 const panel = () => within(screen.getByRole('region', { name: 'Guide' }));
@@ -93,6 +93,6 @@ test('the author opens the editor from the lesson, and the player shows each edi
 });
 
 test('a link opens the editor', async () => {
-  await act(async () => render(<Playground query={new URLSearchParams('s=naive&p=editor')} />));
+  await act(async () => render(<PlayerPage query={new URLSearchParams('s=naive&p=editor')} />));
   await screen.findByRole('heading', { name: 'Lesson editor' });
 });

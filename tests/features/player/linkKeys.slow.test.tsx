@@ -42,7 +42,7 @@ describe('the run', () => {
   ])('%s opens beside the %s', async (query, name, state) => {
     await visit(query);
     await screen.findByRole('region', { name });
-    expect(getRun()).toMatchObject({ ...state, hasDesk: name === 'Controls' });
+    expect(getRun()).toMatchObject({ ...state, isPlayground: name === 'Controls' });
   });
 
   it('has the link’s seed, end, settings, actions and moment', async () => {
@@ -54,7 +54,7 @@ describe('the run', () => {
 
   it.each(['be-the-dispatcher', 'on-call-square-2017'])('%s stays a round despite p=desk', async (preset) => {
     await visit(`s=${preset}&p=desk`);
-    expect(getRun()).toMatchObject({ hasDesk: false, scenario: { preset } });
+    expect(getRun()).toMatchObject({ isPlayground: false, scenario: { preset } });
   });
 });
 
@@ -124,7 +124,7 @@ it.each([
 it('opens the step that a link names', async () => {
   await visit(STEP);
   await waitFor(() => expect(usePositionStore.getState().shown?.step).toBe('kill-the-leader'));
-  expect(getRun()).toMatchObject({ hasDesk: false, scenario: { preset: 'kill-the-leader-no-pre-vote' } });
+  expect(getRun()).toMatchObject({ isPlayground: false, scenario: { preset: 'kill-the-leader-no-pre-vote' } });
 });
 
 describe('hasDesk, as 1.5.0 wrote it', () => {
@@ -135,7 +135,7 @@ describe('hasDesk, as 1.5.0 wrote it', () => {
     await visit(createLink(JSON.parse(stored).scenario)!.split('?')[1]!);
     while (getRun().canUndo) {
       act(getRun().undo);
-      expect(getRun().hasDesk).toBe(true);
+      expect(getRun().isPlayground).toBe(true);
     }
     expect(getRun()).toMatchObject({ canRedo: true, scenario: { script: [] } });
     await screen.findByRole('region', { name: 'Controls' });
@@ -163,6 +163,6 @@ describe('hasDesk, as 1.5.0 wrote it', () => {
     });
     onTestFinished(createParticipantClient('workshop', 'key').attach(session));
     await expect.poll(() => location.hash).toMatch(/s=naive&.*p=desk/);
-    expect(session.getState()).toMatchObject({ hasDesk: true, scenario: { preset: 'naive' } });
+    expect(session.getState()).toMatchObject({ isPlayground: true, scenario: { preset: 'naive' } });
   });
 });

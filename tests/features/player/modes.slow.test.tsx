@@ -49,7 +49,7 @@ describe('changing the mode', () => {
     expect(await stage()).toBe(before);
   });
 
-  it('keeps the stage, its actions and the open drawer mounted when the user leaves an on-call round', async () => {
+  it('keeps the stage, its actions and Details mounted when the user leaves an on-call round', async () => {
     open('s=on-call-square-2017');
     const notNow = await button('Not now');
     const actions = screen.getByRole('group', { name: 'What you can do' });

@@ -1,12 +1,12 @@
 import { act, cleanup, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { getPanelButton } from '../../../src/features/lessons/sidebarStore.ts';
+import { getPanelButton } from '../../../src/features/lessons/panelStore.ts';
 import { tapNthNode } from '../../../src/features/panels/actions.ts';
+import { ScenarioPanel } from '../../../src/features/player/guide/ScenarioPanel.tsx';
 import { type Navigation, NavigationContext } from '../../../src/features/player/navigationContext.ts';
 import { findNextScenario } from '../../../src/features/player/nextScenario.ts';
-import { ScenarioPanel } from '../../../src/features/player/sidebar/ScenarioPanel.tsx';
-import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../../../src/simulation/scenarios/playgroundPreset.ts';
 import { getCatalogue, loadCatalogue } from '../../../src/state/catalogues.ts';
 import { isRound } from '../../../src/state/gameRound.ts';
 import { createLink } from '../../../src/state/links.ts';
@@ -80,7 +80,7 @@ describe('the bet', () => {
     expect(panel().getByRole('button', { pressed: true })).toHaveTextContent('2It is processed twice.');
   });
 
-  it('ignores the digit keys while a drawer hides the answers', async () => {
+  it('ignores the digit keys while Details hides the answers', async () => {
     open('s=commit-first');
     await openDetails('Events');
     await userEvent.keyboard('2');
@@ -357,7 +357,7 @@ describe('the way on', () => {
     openScenario: ignore,
     openStep: ignore,
     keepPlaying: ignore,
-    openSandbox: ignore,
+    openPlayground: ignore,
     openSetup: ignore,
     openLesson: ignore,
     deferGame: ignore,
@@ -369,7 +369,7 @@ describe('the way on', () => {
     // Each of the others waits for an action or for the game to be played, or has no end.
     const playing = presets
       .map(preset)
-      .filter((scenario) => !isRound(scenario) && !isSandbox(scenario) && scenario.offers === undefined);
+      .filter((scenario) => !isRound(scenario) && !isPlaygroundPreset(scenario) && scenario.offers === undefined);
     expect(playing).not.toEqual([]);
     for (const scenario of playing) {
       const session = createTestSession(scenario.preset!);
@@ -419,7 +419,7 @@ describe('the way on', () => {
 describe('what covers the panel', () => {
   const findWhy = () => panel().findByRole('region', { name: /^Why/ });
 
-  it('a drawer opens in it, and gives way to the bet as it was left', async () => {
+  it('Details opens in it, and gives way to the bet as it was left', async () => {
     open('s=commit-first');
     await press(getAnswer(false));
     await openDetails('Events');
@@ -431,7 +431,7 @@ describe('what covers the panel', () => {
     panel().getByRole('button', { name: getAnswer(false), pressed: true });
   });
 
-  it('a drawer leaves Pause as the primary button', async () => {
+  it('Details leaves Pause as the primary button', async () => {
     open('s=commit-first');
     await betAndRun();
     await openDetails('Events');

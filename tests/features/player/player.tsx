@@ -6,7 +6,7 @@ import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import { useRoute } from '../../../src/app/useRoute.ts';
 import { createAnalysisWebWorker, setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
 import { Player, type PlayerProps } from '../../../src/features/player/Player.tsx';
-import Playground from '../../../src/features/player/Playground.tsx';
+import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
 import type { Session } from '../../../src/playback/session.ts';
 import { tabRuns } from '../../../src/state/playgroundTabs.ts';
 import buttonStyles from '../../../src/ui/Button.module.css';
@@ -25,7 +25,7 @@ function Page() {
     () => new URLSearchParams([...route.query, ...(route.page === 'lesson' ? [['lesson', route.lesson]] : [])]),
     [route],
   );
-  return <Playground query={query} Layout={Layout} />;
+  return <PlayerPage query={query} Layout={Layout} />;
 }
 
 /** Gives each test of a file a fresh tab whose clocks stand still, so that a run only advances in `playOn`. */

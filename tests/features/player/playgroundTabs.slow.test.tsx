@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { isTooLongForLink } from '../../../src/state/links.ts';
 import { openPlaygroundTab } from '../../../src/state/playgroundTabs.ts';
-import { SANDBOXES } from '../../../src/worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../../../src/worlds/registry/playgrounds.ts';
 import { preset } from '../panels/testSession.tsx';
 import { emulatePhone, finishSeek, follow, getRun, getSession, go, open, reload, setUpPlayer } from './player.tsx';
 
@@ -56,10 +56,10 @@ describe('returning to a playground by its tab', () => {
     const getUndo = () => screen.getByRole('button', { name: 'Undo' });
     await openEditedRaft();
     const { viewMicros } = getRun();
-    await choose(SANDBOXES['work-queue'].name);
+    await choose(PLAYGROUNDS['work-queue'].name);
     expect(getRun().scenario.preset).toBe(QUEUE);
     expect(getUndo()).toHaveAttribute('aria-disabled', 'true');
-    await choose(SANDBOXES['replicated-queue'].name);
+    await choose(PLAYGROUNDS['replicated-queue'].name);
     await finishSeek();
     expect(getRun()).toMatchObject({ viewMicros, playing: true });
     expect(getTargets()).toEqual(['server-1']);
@@ -72,9 +72,9 @@ describe('returning to a playground by its tab', () => {
     ['a scenario', () => follow('s=naive')],
     ['another page', () => open('s=naive')],
     ['a reload of another tab', () => switchTo(QUEUE).then(reload)],
-    ['a workshop’s sandbox', () => follow('lesson=04-consensus&step=sandbox').then(() => kill('server-4'))],
+    ['a workshop’s playground', () => follow('lesson=04-consensus&step=sandbox').then(() => kill('server-4'))],
     ['Keep playing', () => follow('s=kill-the-leader&p=desk').then(() => kill('server-4'))],
-    ['Keep playing in a sandbox', () => follow(`s=${RAFT}&p=desk`).then(() => kill('server-4').then(reload))],
+    ['Keep playing in a set-up', () => follow(`s=${RAFT}&p=desk`).then(() => kill('server-4').then(reload))],
   ])('restores the run, playing, with its own Undo and Redo, after %s', async (_, leave) => {
     await openEditedRaft();
     await kill('server-2');
@@ -87,7 +87,7 @@ describe('returning to a playground by its tab', () => {
     const { viewMicros } = getRun();
     await leave();
     await switchTo(RAFT);
-    expect(getRun()).toMatchObject({ viewMicros, playing: true, hasDesk: true, speed: 2, stageView: 'messages' });
+    expect(getRun()).toMatchObject({ viewMicros, playing: true, isPlayground: true, speed: 2, stageView: 'messages' });
     expect(getTargets()).toEqual(['server-1']);
     await expect.poll(() => location.hash).toContain('do=crash:server-1');
     await change(getRun().redo);

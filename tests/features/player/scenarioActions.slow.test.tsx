@@ -1,14 +1,14 @@
 import { act, fireEvent, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it } from 'vitest';
-import { moveSlider, toControls } from '../../../src/features/desk/controls.ts';
+import { moveSlider, toControls } from '../../../src/features/controls/controls.ts';
 import { ensurePlaying, performStageAction } from '../../../src/features/panels/actions.ts';
 import { useCutPreviewStore } from '../../../src/features/panels/cutPreviewStore.ts';
 import { runTransportShortcut } from '../../../src/features/panels/transportKeys.ts';
 import { ScenarioActions } from '../../../src/features/player/panel/ScenarioActions.tsx';
 import type { Session } from '../../../src/playback/session.ts';
 import { cutOffCommand } from '../../../src/simulation/scenarios/cutOff.ts';
-import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../../../src/simulation/scenarios/playgroundPreset.ts';
 import { readSlider } from '../../../src/simulation/scenarios/sliders.ts';
 import { getStageActions } from '../../../src/simulation/scenarios/stageActions.ts';
 import type { StageAction } from '../../../src/simulation/scenarios/types.ts';
@@ -212,7 +212,9 @@ describe('toControls', () => {
   }
 
   it.each(catalogue.worlds)('keeps the command, the start and the bet of every action in $id', (world) => {
-    const scenarios = catalogue.presets.filter((scenario) => scenario.world === world.id && !isSandbox(scenario));
+    const scenarios = catalogue.presets.filter(
+      (scenario) => scenario.world === world.id && !isPlaygroundPreset(scenario),
+    );
     expect(scenarios).not.toEqual([]);
     for (const scenario of scenarios)
       for (const action of getStageActions(world, scenario))

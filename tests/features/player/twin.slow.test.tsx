@@ -1,8 +1,8 @@
 import { act, cleanup, render, waitFor } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { harmFinders } from '../../../src/features/desk/status.ts';
 import { SessionContext } from '../../../src/features/panels/useSession.ts';
 import { Readout } from '../../../src/features/player/readout/Readout.tsx';
+import { harmFinders } from '../../../src/features/player/readout/status.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { openLink } from '../../forks/support.ts';
 import { emulatePhone } from './player.tsx';

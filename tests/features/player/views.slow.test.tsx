@@ -1,12 +1,12 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import Playground from '../../../src/features/player/Playground.tsx';
+import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { createTestSession, preset } from '../panels/testSession.tsx';
 import { chooseFromMenu } from './controls.ts';
 
-const page = (query: string) => <Playground query={new URLSearchParams(query)} />;
+const page = (query: string) => <PlayerPage query={new URLSearchParams(query)} />;
 function open(query: string) {
   history.replaceState(null, '', `#/play?${query}`);
   const { rerender } = render(page(query));

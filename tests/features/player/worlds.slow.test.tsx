@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import Playground from '../../../src/features/player/Playground.tsx';
+import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
 import type { Catalogue } from '../../../src/simulation/scenarios/catalogue.ts';
 import { writeLink } from '../../../src/simulation/scenarios/link.ts';
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
@@ -33,7 +33,7 @@ vi.mock('../../../src/worlds/registry/loaders.ts', async (original) => {
   return actual;
 });
 
-const playground = (query: string) => <Playground query={new URLSearchParams(query)} />;
+const playground = (query: string) => <PlayerPage query={new URLSearchParams(query)} />;
 /** Follows a link, which adds a history entry. */
 function follow(rerender: ReturnType<typeof render>['rerender'], query: string): void {
   history.pushState(null, '', `#/play?${query}`);

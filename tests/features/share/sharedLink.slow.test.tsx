@@ -1,7 +1,7 @@
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { saveRuleCode } from '../../../src/features/exercises/savedRule.ts';
 import { createSharedLink, getPreviewPageUrl } from '../../../src/features/share/sharedLink.ts';
-import { isSandbox } from '../../../src/simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../../../src/simulation/scenarios/playgroundPreset.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { getLoadedPreset, loadCatalogue } from '../../../src/state/catalogues.ts';
 import { openLink } from '../../../src/state/openLink.ts';
@@ -22,27 +22,30 @@ beforeAll(() => Promise.all(WORLD_IDS.flatMap((id) => [loadCatalogue(id), getWor
 const change = (preset: string, changes: Partial<Scenario>): Scenario => ({ ...getLoadedPreset(preset)!, ...changes });
 
 /** Shares a run, and checks that its preview page forwards to its direct link. */
-function share(scenario: Scenario, { hasDesk = false, place }: { hasDesk?: boolean; place?: LessonPlace } = {}) {
-  const run = { scenario, opened: getLoadedPreset(scenario.preset)!, hasDesk, edited: true };
+function share(
+  scenario: Scenario,
+  { isPlayground = false, place }: { isPlayground?: boolean; place?: LessonPlace } = {},
+) {
+  const run = { scenario, opened: getLoadedPreset(scenario.preset)!, isPlayground, edited: true };
   const { link, previewPath } = createSharedLink(run, { viewMs: 500 }, place)!;
   expect(followPreviewUrl(`${SITE}s/${previewPath}`)).toBe(SITE + link);
   return { page: previewPath.split('/')[0], link };
 }
 
-test.each(catalogue.presets.filter(isSandbox))('$preset keeps its page after a change', (sandbox) => {
-  expect(share({ ...sandbox, seed: 99 }, { hasDesk: true }).page).toBe(sandbox.preset);
+test.each(catalogue.presets.filter(isPlaygroundPreset))('$preset keeps its page after a change', (base) => {
+  expect(share({ ...base, seed: 99 }, { isPlayground: true }).page).toBe(base.preset);
 });
 
 test('a packed link keeps its playground’s page and its actions', () => {
   const script = [...CRASHES, { atMs: 450, do: 'set', parameter: 'linkMs', value: 11 }];
-  const { page, link } = share(change('sandbox-raft', { script }), { hasDesk: true });
+  const { page, link } = share(change('sandbox-raft', { script }), { isPlayground: true });
   expect(page).toBe('sandbox-raft');
   expect(link).toContain('&d=');
   expect(openLink(link)).toMatchObject({ value: { scenario: { script }, view: { viewMs: 500 } } });
 });
 
 test('after Keep playing, a scenario has the page of the playground whose controls it shows', () => {
-  expect(share(getLoadedPreset('elect')!, { hasDesk: true }).page).toBe('sandbox-raft');
+  expect(share(getLoadedPreset('elect')!, { isPlayground: true }).page).toBe('sandbox-raft');
 });
 
 test('a changed or unlisted scenario has its world’s page', () => {

@@ -112,7 +112,7 @@ const PLAYGROUND_ACTIONS = {
 } as const;
 
 /** Each playground after two actions, which fit a readable link, and after so many that the link is packed. */
-function createPlayedSandboxes(): readonly Scenario[] {
+function createPlayedPlaygrounds(): readonly Scenario[] {
   return Object.entries(PLAYGROUND_ACTIONS).flatMap(([preset, [target, control]]) => {
     const commands = [
       { do: 'crash', target },
@@ -165,7 +165,7 @@ function createCurrentLinks(): readonly string[] {
       }),
       { stageView: 'messages' },
     ],
-    ...createPlayedSandboxes().map((scenario) => [scenario, { viewMs: 2_500 }] as const),
+    ...createPlayedPlaygrounds().map((scenario) => [scenario, { viewMs: 2_500 }] as const),
     [withActions('naive', 2), { panel: 'desk' }],
     [createScenario({ preset: 'claim-too-short' }), { selectedSide: 'second', showsBoth: true }],
     [createScenario({ preset: 'one-queue-or-four' }), { showsBoth: false }],

@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { listOptions } from '../../../src/simulation/scenarios/fixRows.ts';
-import { DeskPlayer, getSandbox, openSandbox } from '../../features/desk/support/deskPlayer.ts';
 import { readTwin } from '../../forks/support.ts';
+import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../../support/playground/driver.ts';
 
-const openCalm = (preset: string) => new DeskPlayer({ ...getSandbox(preset), script: [], speed: 1 }).wait(10);
+const openCalm = (preset: string) =>
+  new PlaygroundDriver({ ...getPlaygroundPreset(preset), script: [], speed: 1 }).wait(10);
 
 it.each(['naive-heartbeat', 'bully', 'herd-cured', 'defaults-kubernetes', 'defaults-consul'])(
   'in %s, the freeze outlasts the successor’s first write',
@@ -19,8 +20,8 @@ it.each([
   ['bully', []],
   ['defaults-etcd', []],
 ])('%s offers the leases %j', (preset, ids) => {
-  const { desk, state, view } = openCalm(preset);
-  const row = desk.fixes.find(({ id }) => id === 'lease')!;
+  const { playground, state, view } = openCalm(preset);
+  const row = playground.fixes.find(({ id }) => id === 'lease')!;
   expect(listOptions(row, state.world, view.parameters).map(({ id }) => id)).toEqual(ids);
 });
 
@@ -28,6 +29,6 @@ it.each([
   ['short', true],
   ['long', false],
 ])('after one crash, the twin credits the %s lease: %s', (id, hasGain) => {
-  const player = openSandbox('sandbox-leader').choose('lease', id).wait(3).press('kill-leader').wait(15);
+  const player = openPlayground('sandbox-leader').choose('lease', id).wait(3).press('kill-leader').wait(15);
   expect(readTwin(player)!.gain !== undefined).toBe(hasGain);
 });

@@ -5,7 +5,7 @@ import type { RaftView } from '../../../src/worlds/replicated-queue/model/types.
 import { getLogsProps } from '../../../src/worlds/replicated-queue/picture/logProps.ts';
 import { getPreset, runTo } from '../../scene/support.ts';
 
-const sandbox = getPreset('sandbox-raft');
+const base = getPreset('sandbox-raft');
 const ELECT = { atMs: 20, do: 'elect', target: 'server-1' };
 
 /** Returns a function that advances the run, and reads a server's row. */
@@ -22,7 +22,7 @@ describe('a crashed server', () => {
   const crash = { atMs: 600, do: 'crash', target: 'server-1' };
 
   it('keeps the commit index that it had, whatever the others commit later', () => {
-    const getRow = start({ ...sandbox, script: [ELECT, crash] });
+    const getRow = start({ ...base, script: [ELECT, crash] });
     const { commitIndex } = getRow(599.999);
     expect(commitIndex).toBeGreaterThan(0);
     expect(getRow(1_500)).toMatchObject({ isDead: true, commitIndex });
@@ -30,7 +30,7 @@ describe('a crashed server', () => {
 
   it('knows of no commit if it crashes again right after a restart', () => {
     const script = [ELECT, crash, { ...crash, atMs: 650, do: 'restart' }, { ...crash, atMs: 651 }];
-    expect(start({ ...sandbox, script })(700)).toMatchObject({ isDead: true, commitIndex: 0 });
+    expect(start({ ...base, script })(700)).toMatchObject({ isDead: true, commitIndex: 0 });
   });
 });
 
@@ -50,9 +50,9 @@ describe('a repeated request', () => {
       { atMs: 4_001, do: 'resume', target: 'client-1' },
     ];
     const scenario = {
-      ...sandbox,
+      ...base,
       script,
-      parameters: { ...sandbox.parameters, workload: 'nothing', clients: 2, ...parameters },
+      parameters: { ...base.parameters, workload: 'nothing', clients: 2, ...parameters },
     };
     const { entries, lastIndex } = start(scenario, isBetOpen)(4_500);
     expect(lastIndex).toBeGreaterThan(otherJobs);
@@ -72,7 +72,7 @@ describe('a repeated request', () => {
 
   it('reads “retry” while its first entry is uncommitted', () => {
     const crashes = [3, 4, 5].map((number) => ({ atMs: 600, do: 'crash', target: `server-${number}` }));
-    const labels = start({ ...sandbox, script: [ELECT, ...crashes] })(2_000).entries.map(({ label }) => label);
+    const labels = start({ ...base, script: [ELECT, ...crashes] })(2_000).entries.map(({ label }) => label);
     const jobs = labels.filter((label) => label.startsWith('job'));
     expect(labels).toContain('retry');
     expect(jobs).toEqual([...new Set(jobs)]);

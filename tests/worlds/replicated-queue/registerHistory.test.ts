@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { getHistoryVerdict } from '../../../src/simulation/invariants/linearizability/index.ts';
 import { linearizable } from '../../../src/worlds/replicated-queue/model/invariants/linearizable.ts';
-import { createRandom } from '../../features/desk/support/randomAction.ts';
+import { createRandom } from '../../support/playground/randomAction.ts';
 
 /** `a:w1` and `a:r` begin request a. `a:1` answers it with a value, `a:ok` without one, and `a:?` gives it up. */
 function toEntry(event: string, index: number) {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { openSandbox } from '../../features/desk/support/deskPlayer.ts';
 import { openLink } from '../../forks/support.ts';
+import { openPlayground } from '../../support/playground/driver.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -11,30 +11,30 @@ it('names and explains stale reads in a set-up that is not about reads', () => {
 });
 
 it('names refused requests, and traces them to the partition', () => {
-  const player = openSandbox('sandbox-reads').slide('cut-client-1', 2).wait(20);
+  const player = openPlayground('sandbox-reads').slide('cut-client-1', 2).wait(20);
   expect(player.status).toMatch(/refused/);
   expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/too few servers.*network split/);
 });
 
 it('raises no alarm on a slow, healthy network', () => {
-  const player = openSandbox('sandbox-raft').slide('delay', 60);
+  const player = openPlayground('sandbox-raft').slide('delay', 60);
   expect(player.waitFor(() => player.status !== '')).toBe(NEVER);
 });
 
 it.each(['sandbox-raft', 'sandbox-exactly-once'])('%s takes single jobs without load, and resumes calmly', (preset) => {
-  const player = openSandbox(preset).slide('raft-load', 0).wait(5);
+  const player = openPlayground(preset).slide('raft-load', 0).wait(5);
   expect(player.perform({ do: 'submit' }).measureRise('operationsOk', 20)).toBe(1);
   expect(player.slide('raft-load', 6).waitFor(() => player.status !== '', 10)).toBe(NEVER);
   expect(player.measureRise('operationsOk', 10)).toBeGreaterThan(1);
 });
 
 it.each([1, 2, 3, 4])('keeps answering the client with %i of 5 servers cut off', (count) => {
-  const player = openSandbox('sandbox-raft').slide('cut-leader', count);
+  const player = openPlayground('sandbox-raft').slide('cut-leader', count);
   expect(player.measureRise('operationsOk', 30)).toBeGreaterThanOrEqual(10);
 });
 
 it('changes the election timeout in every direction', () => {
-  const player = openSandbox('sandbox-raft');
+  const player = openPlayground('sandbox-raft');
   const ids = ['short', 'normal', 'long', 'longest'];
   for (const id of ids.flatMap((from) => ids.flatMap((to) => (from === to ? [] : [from, to]))))
     expect(player.choose('timeouts', id).wait(1).readOption('timeouts')).toBe(id);

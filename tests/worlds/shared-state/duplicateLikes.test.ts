@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ScenarioEntry } from '../../../src/simulation/scenarios/types.ts';
-import { desks } from '../../../src/worlds/shared-state/picture/desk.ts';
+import { playgrounds } from '../../../src/worlds/shared-state/picture/playground.ts';
 import { world } from '../../../src/worlds/shared-state/world.ts';
 import { diagnose, loadCase } from '../../support/fixes.ts';
 import { WorldRun } from '../../support/worldRun.ts';
@@ -59,8 +59,8 @@ it('an app with a wiped disk gives its next like a new key', () => {
 
 it('the counter’s playground has an alarm that points to the second commit', () => {
   const { simulation, entries } = runWith({});
-  const desk = desks.find(({ preset }) => preset === 'sandbox-counter')!;
-  const alarm = desk.alarms.find(({ metricId }) => metricId === 'duplicateLikes')!;
+  const playground = playgrounds.find(({ preset }) => preset === 'sandbox-counter')!;
+  const alarm = playground.alarms.find(({ metricId }) => metricId === 'duplicateLikes')!;
   const moment = { view: simulation.view, fold: (id: string) => simulation.foldState(id) };
   const commit = entries.findLast(({ kind }) => kind === 'rowCommitted')!;
   expect(alarm.findSubject([], moment as never)).toEqual({ kind: 'entry', id: commit.id });

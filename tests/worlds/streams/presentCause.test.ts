@@ -11,7 +11,7 @@ import { findFalseClaims } from '../../support/whyVerifiers.ts';
 
 type Script = Scenario['script'];
 
-const sandbox = catalogue.presets.find(({ preset }) => preset === 'sandbox-stream')!;
+const base = catalogue.presets.find(({ preset }) => preset === 'sandbox-stream')!;
 const LOAD = 'arrivalRatePerSecond';
 
 const set = (seconds: number, parameter: string, value: number | string | number[]) => ({
@@ -36,7 +36,7 @@ const latest =
   (run: RunHistory): WhySubject => ({ kind: 'entry', id: run.last(kind, ({ data }) => data.times !== 1)!.id });
 
 function ask(seconds: number, script: Script, getSubject = oldestWaiting): string {
-  const scenario = { ...sandbox, script, untilMs: seconds * 1_000 };
+  const scenario = { ...base, script, untilMs: seconds * 1_000 };
   const run = recordHistory(scenario);
   const answer = askAtEnd(getSubject(run), run)!;
   expect(findFalseClaims(answer, runUpTo(scenario, run.recorded.world, seconds * 1_000_000))).toEqual([]);

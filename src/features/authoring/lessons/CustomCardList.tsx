@@ -20,10 +20,10 @@ type CustomCardListProps = {
 export function CustomCardList({ content, count, current, onOpen, children }: CustomCardListProps) {
   const currentItem = useRef<HTMLLIElement>(null);
   useEffect(() => {
-    // Scroll only the drawer, not the page.
-    const drawer = current === undefined ? undefined : currentItem.current?.closest('aside');
-    if (drawer)
-      drawer.scrollTop += currentItem.current!.getBoundingClientRect().top - drawer.getBoundingClientRect().top;
+    // Scroll only Details, not the page.
+    const details = current === undefined ? undefined : currentItem.current?.closest('aside');
+    if (details)
+      details.scrollTop += currentItem.current!.getBoundingClientRect().top - details.getBoundingClientRect().top;
   }, [current]);
   return (
     <ol className={styles.cards}>

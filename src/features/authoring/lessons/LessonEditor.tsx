@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { createLessonKey, isFromLink, type SavedLesson } from '../../../state/savedLessons.ts';
 import { Button, PlayIcon, PlusIcon, Select, StatusLine } from '../../../ui/index.ts';
 import { UndoIcon } from '../../panels/actionIcons.tsx';
-import { setOpenDrawer } from '../../panels/drawerStore.ts';
+import { setOpenDetails } from '../../panels/detailsStore.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
 import { AuthorTools } from './AuthorTools.tsx';
 import { getCustomContent } from './adaptCustomLesson.ts';
@@ -34,7 +34,7 @@ export function LessonEditor() {
   }, [undoSnapshot, deleted]);
   const play = async () => {
     await editor.open(0);
-    setOpenDrawer(undefined);
+    setOpenDetails(undefined);
   };
   return (
     <div ref={root} className={styles.customLesson}>

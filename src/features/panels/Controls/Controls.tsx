@@ -17,7 +17,7 @@ export function Controls() {
   const opened = useSession((state) => state.opened);
   const values = useSession((state) => state.frame.view.parameters, isShallowEqual);
   const initialValues = useSession(({ scenario, side }) => getSideScenario(scenario, side).parameters, isShallowEqual);
-  const hasDesk = useSession((state) => state.hasDesk);
+  const isPlayground = useSession((state) => state.isPlayground);
   const seed = useSession((state) => state.scenario.seed);
   const [query, setQuery] = useState('');
   const parameters = getApplicableParameters(world, opened);
@@ -33,7 +33,7 @@ export function Controls() {
       value={values[parameter.name] ?? parameter.default}
       changed={differs(values[parameter.name], opened.parameters[parameter.name])}
       isChangedMidRun={differs(values[parameter.name], initialValues[parameter.name])}
-      hasDesk={hasDesk}
+      isPlayground={isPlayground}
       onCommit={(value) => session.getState().setParameter(parameter.name, value)}
     />
   );

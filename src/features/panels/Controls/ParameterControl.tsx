@@ -13,7 +13,7 @@ export function ParameterControl({
   value,
   changed,
   isChangedMidRun = false,
-  hasDesk = false,
+  isPlayground = false,
   onCommit,
 }: {
   readonly parameter: ParameterDescription;
@@ -22,10 +22,10 @@ export function ParameterControl({
   readonly changed: boolean;
   /** The value differs from the one that the run started with. */
   readonly isChangedMidRun?: boolean;
-  readonly hasDesk?: boolean;
+  readonly isPlayground?: boolean;
   readonly onCommit: (value: Json) => void;
 }) {
-  const sentence = describeParameter(parameter, isChangedMidRun, restartsRun(parameter, hasDesk));
+  const sentence = describeParameter(parameter, isChangedMidRun, restartsRun(parameter, isPlayground));
   switch (parameter.kind) {
     case 'number':
       return (
@@ -35,7 +35,7 @@ export function ParameterControl({
           subtitle={subtitle}
           value={Number(value)}
           // A link or the run itself may have set a value below the playground's minimum.
-          min={hasDesk ? Math.min(Number(value), parameter.playgroundMin ?? parameter.min) : parameter.min}
+          min={isPlayground ? Math.min(Number(value), parameter.playgroundMin ?? parameter.min) : parameter.min}
           max={getSliderMax(parameter)}
           fieldMax={parameter.max}
           step={parameter.step}

@@ -17,7 +17,7 @@ export function searchSettings(
     worldModules
       .get(world)
       ?.get()
-      ?.desks.flatMap(({ fixes }) => fixes) ?? [];
+      ?.playgrounds.flatMap(({ fixes }) => fixes) ?? [];
   const settings = rows.flatMap((row) => row.options.map((option) => ({ row, option })));
   return parameters.filter((parameter) => {
     const { name, label } = parameter;

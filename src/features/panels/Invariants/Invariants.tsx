@@ -12,7 +12,7 @@ import { askWhy } from '../whyStore.ts';
 import styles from './Invariants.module.css';
 
 /** Fixes are replayed to the run's end, and a playground has none. There, *Why?* says what helps. */
-const useOffersFixes = (): boolean => useSession(({ hasDesk }) => !hasDesk);
+const useOffersFixes = (): boolean => useSession(({ isPlayground }) => !isPlayground);
 
 /**
  * The "Guarantees" panel: the status of each invariant. Those violated in this run come first, with a button that seeks

@@ -1,8 +1,8 @@
 import type { Session } from '../../../playback/session.ts';
 import { TraceReplay } from '../../../playback/traceReplay.ts';
+import { getActionEntryKinds } from '../../../scene/result/actionSummary/actions.ts';
 import type { ResultRun } from '../../../scene/result/drawResult.ts';
 import type { WorldFacts } from '../../../scene/result/fact.ts';
-import { getActionEntryKinds } from '../../../scene/result/freePlay/actions.ts';
 import { isFactEntry, readFacts, withFactTerms } from '../../../scene/result/readFacts.ts';
 import type { TraceEntry } from '../../../simulation/kernel/types.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';

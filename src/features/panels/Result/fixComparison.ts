@@ -1,5 +1,5 @@
 import type { SessionState } from '../../../playback/types.ts';
-import type { FixComparison } from '../../../scene/result/freePlay/freePlay.ts';
+import type { FixComparison } from '../../../scene/result/actionSummary/actionSummary.ts';
 import { describeChoice } from '../../../simulation/scenarios/fixRows.ts';
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { formatList } from '../../../utils/text.ts';

@@ -10,8 +10,8 @@ import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { isAnswerRevealed } from '../../../state/runProgress.ts';
 import { useEvidenceStore } from '../evidenceStore.ts';
 import { playToVerdict } from '../playToVerdict.ts';
+import { createActionSummaryReader } from './actionSummaryReader.ts';
 import { createFactReader } from './factReader.ts';
-import { createFreePlayReader } from './freePlayReader.ts';
 import type { ResultContent } from './resultContent.ts';
 
 /** What to draw, at any size. */
@@ -23,7 +23,7 @@ export type ResultSource = (withinMs: number) => ResultModel | undefined;
 /** `sides` are the session of a run, or both sessions of a comparison. */
 export function createResultSource(sides: readonly Session[], content: ResultContent): ResultSource {
   const { facts, verdicts } = content;
-  const readFreePlay = createFreePlayReader(sides, content);
+  const readActionSummary = createActionSummaryReader(sides, content);
   const readers = sides.map((side) => createFactReader(side, facts));
   return (withinMs) => {
     const readings = readers.flatMap((read) => read(withinMs / readers.length) ?? []);
@@ -31,13 +31,13 @@ export function createResultSource(sides: readonly Session[], content: ResultCon
     const runs = readings.map(({ run }) => run);
     const state = sides[0]!.getState();
     const { evidence, isDecided } = findEvidence(state, verdicts);
-    const freePlay = evidence === undefined ? readFreePlay(readings, withinMs) : undefined;
-    if (evidence === undefined && freePlay === undefined) return undefined;
+    const summary = evidence === undefined ? readActionSummary(readings, withinMs) : undefined;
+    if (evidence === undefined && summary === undefined) return undefined;
     const before = runs.length === 1 ? getLoadedPreset(evidence?.before) : undefined;
     return {
       world: withFactTerms(facts, state.world),
       evidence,
-      freePlay,
+      summary,
       isDecided,
       runs: before === undefined ? runs : [readBefore(state.world, before, facts), { ...runs[0]!, label: 'Now' }],
     };

@@ -1,5 +1,5 @@
 import type { SessionState } from '../../../playback/types.ts';
-import type { Action } from '../../../scene/result/freePlay/actions.ts';
+import type { Action } from '../../../scene/result/actionSummary/actions.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Command, Micros } from '../../../simulation/kernel/types.ts';
 import { liftsJobLimit } from '../../../simulation/scenarios/jobLimit.ts';

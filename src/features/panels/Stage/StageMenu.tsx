@@ -17,7 +17,7 @@ import {
   SlowIcon,
 } from '../../../ui/index.ts';
 import { performAtPlayhead } from '../actions.ts';
-import { setOpenDrawer } from '../drawerStore.ts';
+import { setOpenDetails } from '../detailsStore.ts';
 import { NodeMenu } from '../NodeMenu/NodeMenu.tsx';
 import { useCanInjectFaults } from '../toolStore.ts';
 import { getRestoreCommands } from '../tools.ts';
@@ -81,7 +81,7 @@ function ProcessMenu({ target: { address }, session, controller, anchor, perform
       onWhy={() => askWhy(session, { kind: 'address', id: address })}
       onInspect={() => {
         select({ kind: 'address', id: address });
-        setOpenDrawer({ drawer: 'story', panel: 'inspector' });
+        setOpenDetails({ tab: 'story', panel: 'inspector' });
       }}
       onShowStates={canShowStates ? showStates : undefined}
       onFollow={(id) => select({ kind: 'item', id })}

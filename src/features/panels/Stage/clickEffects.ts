@@ -62,7 +62,7 @@ const EXTREME_DRAWS = [0, 1 - Number.EPSILON];
 
 /** The command that the run waits for, if it would hit this process. */
 function findAwaitedCommand(state: SessionState, address: Address): Command | undefined {
-  if (state.hasDesk || !hasBegun(state)) return undefined;
+  if (state.isPlayground || !hasBegun(state)) return undefined;
   const { view } = state.frame;
   const command = findAwaitedAction(state)?.command(view);
   const target = command?.target;

@@ -12,7 +12,7 @@ import { CLIP_TABS_PX, drawClipTabs } from './clipTabs.ts';
 import { createStyleResolver } from './styleResolver.ts';
 
 /** The run to record, and the time at which to start. */
-export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'getPreset' | 'viewMicros' | 'hasDesk'> & {
+export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'getPreset' | 'viewMicros' | 'isPlayground'> & {
   /** Draws the Result view instead of the picture. */
   readonly showsResult?: boolean;
   /** Draws only this side of a comparison. */

@@ -21,9 +21,9 @@ export const useStageMenu = (session: Session): OpenMenu | undefined =>
 
 /** Pauses the run until the menu closes. A playground pauses only for menus with messages, which would arrive meanwhile. */
 export function openStageMenu(menu: OpenMenu, isFollowing: boolean): void {
-  const { playing, hasDesk, pause } = menu.session.getState();
+  const { playing, isPlayground, pause } = menu.session.getState();
   const hasMessages = menu.target.kind === 'message' || menu.target.kind === 'link';
-  const pauses = playing && !isFollowing && (hasMessages || !hasDesk);
+  const pauses = playing && !isFollowing && (hasMessages || !isPlayground);
   if (pauses) deferPanelUpdates(pause);
   useMenuStore.setState(({ hasPaused }) => ({ menu, hasPaused: hasPaused || pauses }));
 }

@@ -48,10 +48,10 @@ export function useStageActions(session: Session, controller: SceneController, s
     /** A scenario pauses by itself, so it plays on to show the effect. A playground stays as the user left it. */
     function perform(commands: readonly Command[]): void {
       if (commands.length === 0) return;
-      const { hasDesk, scenario } = session.getState();
+      const { isPlayground, scenario } = session.getState();
       if (!isFollowing && scenario.code !== undefined && !isCodeAllowed(scenario.code))
         return session.setState({ notice: RULE_MUST_RUN });
-      if (!hasDesk) ensurePlaying(session);
+      if (!isPlayground) ensurePlaying(session);
       session.getState().performAll(commands);
     }
 

@@ -4,7 +4,7 @@ import { formatDuration } from '../../../format/duration.ts';
 import { OFF } from '../../../simulation/machines/statechart.ts';
 import { Button, ChevronDownIcon, cx, Menu, MenuButton, type MenuItem } from '../../../ui/index.ts';
 import { capitalize } from '../../../utils/text.ts';
-import { setOpenDrawer } from '../drawerStore.ts';
+import { setOpenDetails } from '../detailsStore.ts';
 import { describeDown } from '../Inspector/plannedStop.ts';
 import { KeyFacts } from '../parts/KeyFacts.tsx';
 import { useIsPlaying } from '../useSession.ts';
@@ -33,7 +33,7 @@ export function Details({ model, kinds, placement, stepper }: DetailsProps) {
   const killMicros = focused.termination?.deadlineMicros;
   const inspect = () => {
     model.select(focused.address);
-    setOpenDrawer({ drawer: 'story', panel: 'inspector' });
+    setOpenDetails({ tab: 'story', panel: 'inspector' });
   };
   const showKind = ({ isMain, processes }: ChartKind) => model.select(isMain ? undefined : processes[0]!.address);
   const getKindName = ({ label, processes }: ChartKind) => capitalize(processes.length > 1 ? `${label}s` : label);

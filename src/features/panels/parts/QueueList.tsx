@@ -3,7 +3,7 @@ import { getItemHue } from '../../../scene/parts/hue.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import type { JobAction, JobLocation, ListedJob } from '../../../simulation/metrics/jobLocations.ts';
 import { getJobNoun, withDisplayNames } from '../../../simulation/scenarios/names.ts';
-import { findDeskBase } from '../../../state/worldModules.ts';
+import { findPlaygroundBase } from '../../../state/worldModules.ts';
 import { Button, VisuallyHidden } from '../../../ui/index.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { performAtPlayhead } from '../actions.ts';
@@ -15,7 +15,7 @@ import shared from './shared.module.css';
 /** What a queue or the dead-letter queue holds. Undefined for any other process. */
 export function useQueueContents(address: Address): readonly JobLocation[] | undefined {
   const { view } = useFrame();
-  const queues = useSession(({ world }) => findDeskBase(world.id)?.queues);
+  const queues = useSession(({ world }) => findPlaygroundBase(world.id)?.queues);
   const kind = view.process(address)?.kind;
   return kind !== undefined && queues?.kinds.includes(kind) ? queues.list(address, view) : undefined;
 }

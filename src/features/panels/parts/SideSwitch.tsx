@@ -8,12 +8,12 @@ import styles from './SideSwitch.module.css';
 export type SideSwitchProps = {
   readonly session: Session;
   readonly value: SideName;
-  /** Without the bar and the label that it has at the top of a drawer. */
+  /** Without the bar and the label that it has at the top of Details. */
   readonly isInline?: boolean;
   readonly onChange: (side: SideName) => void;
 };
 
-/** Says which side of a comparison a drawer or an answer is about, and switches to the other. */
+/** Says which side of a comparison Details or an answer is about, and switches to the other. */
 export function SideSwitch({ session, value, isInline = false, onChange }: SideSwitchProps) {
   const compare = useStore(session, (state) => state.scenario.compare);
   if (compare === undefined) return null;

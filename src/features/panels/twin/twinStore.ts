@@ -1,5 +1,5 @@
 import { shallow } from 'zustand/shallow';
-import { type DeskRun, toDeskRun } from '../../../forks/deskRun.ts';
+import { type PlaygroundRun, toPlaygroundRun } from '../../../forks/playgroundRun.ts';
 import { isSameChange } from '../../../forks/twin/fixChange.ts';
 import { Twin } from '../../../forks/twin/twin.ts';
 import { getSampleMicros } from '../../../playback/alarms.ts';
@@ -8,7 +8,7 @@ import type { Session } from '../../../playback/session.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
-import { getDesk } from '../../../state/worldModules.ts';
+import { getPlayground } from '../../../state/worldModules.ts';
 import { runInSlices } from '../../../ui/runInSlices.ts';
 import { type TwinReading, toTwinReading } from './twinReading.ts';
 
@@ -16,7 +16,7 @@ const SLICE_MS = 3;
 /** In wall time. A reading stands in for the next one this long, so that playback doesn't make it flicker. */
 const MAX_LAG_MS = 2_000;
 
-type Moment = { readonly twin: Twin; readonly run: DeskRun; readonly viewMicros: Micros };
+type Moment = { readonly twin: Twin; readonly run: PlaygroundRun; readonly viewMicros: Micros };
 
 const getPast = ({ script }: Scenario, micros: Micros) => script.filter((entry) => getEntryMicros(entry) <= micros);
 
@@ -57,17 +57,17 @@ class TwinStore {
   }
 
   private update(): void {
-    const { hasDesk, scenario, viewMicros, pendingSeekMicros } = this.session.getState();
-    const desk = hasDesk ? getDesk(scenario) : undefined;
+    const { isPlayground, scenario, viewMicros, pendingSeekMicros } = this.session.getState();
+    const playground = isPlayground ? getPlayground(scenario) : undefined;
     const isSeeking = pendingSeekMicros !== undefined;
     // A reading changes only at a sample or a command.
     const position = [Math.ceil(viewMicros / getSampleMicros(scenario)), getPast(scenario, viewMicros).length];
-    const inputs = [desk, scenario, this.session.history(), isSeeking, ...position];
+    const inputs = [playground, scenario, this.session.history(), isSeeking, ...position];
     if (shallow(inputs, this.inputs)) return;
     this.inputs = inputs;
     this.cancel?.();
 
-    const run = desk && toDeskRun(this.session, desk);
+    const run = playground && toPlaygroundRun(this.session, playground);
     const twin = run && Twin.of(run, viewMicros, this.target?.twin);
     if (twin !== this.target?.twin) this.reachedMicros = 0;
     const target = run && twin && { twin, run, viewMicros };
@@ -98,7 +98,7 @@ class TwinStore {
     if (shown === undefined || Math.abs(viewMicros - shown.viewMicros) > lagMicros) return false;
     if (twin === shown.twin) return true;
     // A following phone hears of a fault slightly late, which rebuilds its twin.
-    const toOlderPast = ({ scenario }: DeskRun) => JSON.stringify(getPast(scenario, viewMicros - lagMicros));
+    const toOlderPast = ({ scenario }: PlaygroundRun) => JSON.stringify(getPast(scenario, viewMicros - lagMicros));
     const isSameRun = run.history === shown.run.history && toOlderPast(run) === toOlderPast(shown.run);
     return playing && isSameRun && isSameChange(twin.change, shown.twin.change);
   }

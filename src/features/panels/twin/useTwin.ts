@@ -7,8 +7,8 @@ import type { TwinReading } from './twinReading.ts';
 
 const twinModule = lazyModule(() => import('./twinStore.ts'));
 
-const mayHaveTwin = ({ hasDesk, scenario }: SessionState): boolean =>
-  hasDesk && scenario.script.some((entry) => entry.do === 'set');
+const mayHaveTwin = ({ isPlayground, scenario }: SessionState): boolean =>
+  isPlayground && scenario.script.some((entry) => entry.do === 'set');
 
 /** Undefined also until the twin's code has loaded. */
 export const readTwin = (session: Session): TwinReading | undefined =>

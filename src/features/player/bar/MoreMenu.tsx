@@ -11,10 +11,10 @@ import { findRemarkAt, openRemarkEditor } from '../../authoring/remarks.ts';
 import { useEditItems } from '../../panels/editItems.ts';
 import { TimeMenu } from '../../panels/Transport/TimeMenu.tsx';
 import { useSessionStore } from '../../panels/useSession.ts';
+import { openDetails, useIsViolated } from '../details/useDetails.ts';
 import { QuestionDialog } from '../lazyAuthoring.ts';
 import type { StageViewState } from '../stage/useStageView.ts';
 import type { Commands } from '../useCommands.ts';
-import { openDrawer, useIsViolated } from '../useDrawer.ts';
 import { areSingleKeysEnabled, setSingleKeysEnabled } from '../useKeyboardShortcuts.ts';
 import type { Round } from '../useRound.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
@@ -61,9 +61,9 @@ function Items({ menu, open, view, commands, round, hasShare, hasScenarios }: It
   const { isFollowing } = useFollowing();
   const editItems = useEditItems();
   const violation = useIsViolated() ? 'A guarantee is violated.' : undefined;
-  const { scenario, viewMicros, hasDesk } = session.getState();
+  const { scenario, viewMicros, isPlayground } = session.getState();
   const controlsRun = !isFollowing && round === undefined && view.offered.length > 0;
-  const canAnnotate = !isFollowing && !hasDesk && scenario.compare === undefined && !isRound(scenario);
+  const canAnnotate = !isFollowing && !isPlayground && scenario.compare === undefined && !isRound(scenario);
   const areKeysOn = areSingleKeysEnabled();
   const repository = getRepositoryLinks();
 
@@ -74,7 +74,7 @@ function Items({ menu, open, view, commands, round, hasShare, hasScenarios }: It
         id: 'details',
         label: 'Details',
         sentence: violation,
-        onSelect: () => openDrawer({ drawer: 'what-if' }),
+        onSelect: () => openDetails({ tab: 'what-if' }),
       },
       hasShare && { id: 'share', label: 'Share', onSelect: commands.share },
       controlsRun && isPhone && { id: 'time', label: 'Time and speed …', onSelect: () => open('time') },
@@ -94,7 +94,7 @@ function Items({ menu, open, view, commands, round, hasShare, hasScenarios }: It
         onSelect: () => openRemarkEditor(session),
       },
       canAnnotate && { id: 'ask', label: 'Title and question …', onSelect: () => open('question') },
-      !isFollowing && { id: 'editor', label: 'Lesson editor', onSelect: () => openDrawer({ drawer: 'editor' }) },
+      !isFollowing && { id: 'editor', label: 'Lesson editor', onSelect: () => openDetails({ tab: 'editor' }) },
     ],
     [
       {

@@ -8,7 +8,7 @@ import { to } from '../../../state/route.ts';
 import { isChangedRun } from '../../../state/scenarioChanges.ts';
 import { ChevronDownIcon, cx, lazyModule, Menu, MenuButton, type MenuItem, type MenuProps } from '../../../ui/index.ts';
 import type { ScenarioBand, ScenarioRow } from '../../../worlds/registry/scenarios/scenarioBands.prepared.ts';
-import { usePanelStore } from '../../lessons/sidebarStore.ts';
+import { usePanelStore } from '../../lessons/panelStore.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import styles from './TopBar.module.css';
@@ -16,7 +16,7 @@ import styles from './TopBar.module.css';
 /** The run's title, and whether the user has changed a scenario. Games and playgrounds are there to be changed. */
 export function useRunTitle(): string {
   const opened = useSession((state) => state.opened);
-  const scenario = useSession((state) => (state.hasDesk ? undefined : state.scenario));
+  const scenario = useSession((state) => (state.isPlayground ? undefined : state.scenario));
   const isStepVariant = usePanelStore((state) => state.isStepVariant);
   const isChanged = useMemo(() => scenario && !isRound(scenario) && isChangedRun(opened, scenario), [opened, scenario]);
   const world = useSession((state) => state.world);
@@ -78,9 +78,9 @@ export function ScenarioMenu({ menu, firstItems = [] }: ScenarioMenuProps) {
   const opened = useSession((state) => state.opened);
   const { openScenario: onOpen } = useNavigationContext();
   const libraryPreset = getLoadedPreset(opened.preset);
-  const hasDesk = useSession((state) => state.hasDesk);
-  const counterparts = hasDesk ? [] : getPairedScenarios(opened);
-  const { row, others } = findInList(useScenarioBands(), hasDesk ? undefined : opened.preset);
+  const isPlayground = useSession((state) => state.isPlayground);
+  const counterparts = isPlayground ? [] : getPairedScenarios(opened);
+  const { row, others } = findInList(useScenarioBands(), isPlayground ? undefined : opened.preset);
   // Variants that only share the question are no counterparts: they open from their start.
   const otherVariants = (row ? [row.preset, ...row.variants] : [])
     .filter((preset) => !counterparts.some((counterpart) => counterpart.preset === preset))

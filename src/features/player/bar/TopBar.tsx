@@ -1,11 +1,11 @@
 import { memo, type ReactNode } from 'react';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { Button, cx, FullScreenIcon, IconButton, ShareIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
-import { useOpenDrawer } from '../../panels/drawerStore.ts';
+import { useOpenDetails } from '../../panels/detailsStore.ts';
 import { useSession } from '../../panels/useSession.ts';
-import { DeskWall } from '../../presenter/lazyWall.ts';
+import { PlaygroundWall } from '../../presenter/lazyWall.ts';
+import { openDetails, useIsViolated } from '../details/useDetails.ts';
 import type { PlayerParts } from '../playerParts.ts';
-import { openDrawer, useIsViolated } from '../useDrawer.ts';
 import { useIsNarrowerThan } from '../useFontScale.ts';
 import { useIsProjected } from '../useIsProjected.ts';
 import { MoreMenu, type MoreMenuProps } from './MoreMenu.tsx';
@@ -31,12 +31,12 @@ export const TopBar = memo(function TopBar({ title, hasMenus, siteMenu, theme, .
   const live = useLiveSession();
   const isPhone = useIsPhone();
   const isProjected = useIsProjected();
-  const hasDesk = useSession((state) => state.hasDesk);
+  const isPlayground = useSession((state) => state.isPlayground);
   const isNarrow = useIsNarrowerThan(
     MIN_WIDTH_REM.title + (title === 'tabs' ? MIN_WIDTH_REM.tabs : 0) + (live ? MIN_WIDTH_REM.badge : 0),
   );
   // A live session's badge, or the button to the next workshop, takes the place of *Share* on a phone.
-  const isCrowded = isPhone && (live !== undefined || (title === 'lesson' && hasDesk));
+  const isCrowded = isPhone && (live !== undefined || (title === 'lesson' && isPlayground));
   return (
     <>
       {hasMenus && siteMenu}
@@ -46,7 +46,7 @@ export const TopBar = memo(function TopBar({ title, hasMenus, siteMenu, theme, .
         {title === 'menu' && <TitleMenu theme={theme} />}
         {title === 'lesson' && <div ref={setTitleSlot} className={styles.title} />}
       </div>
-      {isProjected && hasDesk && <DeskWall />}
+      {isProjected && isPlayground && <PlaygroundWall />}
       {live && <live.Badge />}
       {hasMenus && !isPhone && (
         <>
@@ -67,7 +67,11 @@ export const TopBar = memo(function TopBar({ title, hasMenus, siteMenu, theme, .
         </Button>
       )}
       {hasMenus ? (
-        <MoreMenu {...menu} hasShare={isCrowded} hasScenarios={(title === 'lesson' && !hasDesk) || round === 'game'} />
+        <MoreMenu
+          {...menu}
+          hasShare={isCrowded}
+          hasScenarios={(title === 'lesson' && !isPlayground) || round === 'game'}
+        />
       ) : (
         <IconButton label="Full screen" keys="F" icon={<FullScreenIcon />} onClick={commands.toggleFullscreen} />
       )}
@@ -84,7 +88,7 @@ function Heading() {
 }
 
 function DetailsButton() {
-  const isOpen = useOpenDrawer() !== undefined;
+  const isOpen = useOpenDetails() !== undefined;
   const isMarked = useIsViolated();
   return (
     <Button
@@ -93,7 +97,7 @@ function DetailsButton() {
       title={isMarked ? 'A guarantee is violated' : undefined}
       aria-expanded={isOpen}
       data-opens-details=""
-      onClick={({ detail }) => openDrawer(isOpen ? undefined : { drawer: 'what-if', takesFocus: detail === 0 })}
+      onClick={({ detail }) => openDetails(isOpen ? undefined : { tab: 'what-if', takesFocus: detail === 0 })}
     >
       Details
     </Button>

@@ -1,22 +1,22 @@
 import type { MouseEvent } from 'react';
-import { isSandbox } from '../../../simulation/scenarios/sandbox.ts';
-import { toSandboxLink } from '../../../state/links.ts';
+import { isPlaygroundPreset } from '../../../simulation/scenarios/playgroundPreset.ts';
+import { toPlaygroundLink } from '../../../state/links.ts';
 import { openPlaygroundTab, openWorldTab } from '../../../state/playgroundTabs.ts';
 import { useIsPhone } from '../../../ui/index.ts';
 import { findForWorld, inWorldOrder } from '../../../worlds/registry/ids.ts';
-import { SANDBOXES, type WorldTab } from '../../../worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS, type WorldTab } from '../../../worlds/registry/playgrounds.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { ScenarioMenuButton, useRunTitle } from './ScenarioMenu.tsx';
 import styles from './TopBar.module.css';
 
 type TabsProps = { readonly theme: string | undefined };
 
-const useWorldTab = () => useSession(({ world }) => findForWorld(SANDBOXES, world.id));
+const useWorldTab = () => useSession(({ world }) => findForWorld(PLAYGROUNDS, world.id));
 
 /** A link to each world's playground. */
 export function WorldTabs({ theme }: TabsProps) {
   const current = useWorldTab();
-  const currentKind = useSession(({ opened }) => (isSandbox(opened) ? 'page' : 'true'));
+  const currentKind = useSession(({ opened }) => (isPlaygroundPreset(opened) ? 'page' : 'true'));
   function open(event: MouseEvent, tab: WorldTab): void {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
@@ -24,10 +24,10 @@ export function WorldTabs({ theme }: TabsProps) {
   }
   return (
     <nav className={styles.tabs} aria-label="Playgrounds">
-      {inWorldOrder(SANDBOXES).map((tab) => (
+      {inWorldOrder(PLAYGROUNDS).map((tab) => (
         <a
           key={tab.preset}
-          href={toSandboxLink(tab.preset, theme)}
+          href={toPlaygroundLink(tab.preset, theme)}
           aria-current={tab === current ? currentKind : undefined}
           onClick={(event) => open(event, tab)}
         >
@@ -41,17 +41,17 @@ export function WorldTabs({ theme }: TabsProps) {
 /** The world's set-ups and the tabs as one menu. A phone's side panel has no room for the scenario's title, so it stands here. */
 export function TitleMenu({ theme }: TabsProps) {
   const opened = useSession((state) => state.opened);
-  const showsRunTitle = useIsPhone() && !isSandbox(opened);
+  const showsRunTitle = useIsPhone() && !isPlaygroundPreset(opened);
   const runTitle = useRunTitle();
   const current = useWorldTab();
-  const setups = isSandbox(opened) && current && current.setups.length > 1 ? current.setups : [];
+  const setups = isPlaygroundPreset(opened) && current && current.setups.length > 1 ? current.setups : [];
   const setupItems = setups.map(({ preset, name }) => ({
     id: preset,
     label: name,
     checked: preset === opened.preset,
     onSelect: () => openPlaygroundTab(preset, theme),
   }));
-  const tabItems = inWorldOrder(SANDBOXES).map((tab) => ({
+  const tabItems = inWorldOrder(PLAYGROUNDS).map((tab) => ({
     id: tab.name,
     label: tab.name,
     checked: tab.setups.some(({ preset }) => preset === opened.preset),

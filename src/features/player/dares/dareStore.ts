@@ -5,7 +5,7 @@ import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { getSolvedDares, saveSolvedDare, toSolvedId } from '../../../state/solvedDares.ts';
 import { isString } from '../../../state/storage.ts';
 import { readTabValue, writeTabValue } from '../../../state/tabStorage.ts';
-import { getDesk } from '../../../state/worldModules.ts';
+import { getPlayground } from '../../../state/worldModules.ts';
 import { startAgain } from '../../panels/startAgain.ts';
 import { followProgress } from './followProgress.ts';
 import { hasDares } from './hasDares.ts';
@@ -31,7 +31,7 @@ function createDareStore(session: Session) {
   const ownActions = new OwnActions();
   /** By opened scenario, which Undo restores. */
   const daresOfRuns = new WeakMap<Scenario, number>();
-  const getSetup = () => getDesk(session.getState().scenario);
+  const getSetup = () => getPlayground(session.getState().scenario);
   const getId = (dare: number) => toSolvedId(getSetup().preset, getSetup().dares[dare]!.id);
   const isUnsolved = (dare: number) => !getSolvedDares().includes(getId(dare));
   const getStorageKey = () => `lockstep.dare.${getSetup().preset}`;

@@ -1,7 +1,7 @@
 import { countSamplesBefore, type DareProgress, DareTracker } from '../../../dares/dareTracker.ts';
-import { toDeskRun } from '../../../forks/deskRun.ts';
+import { toPlaygroundRun } from '../../../forks/playgroundRun.ts';
 import type { Session } from '../../../playback/session.ts';
-import { getDesk } from '../../../state/worldModules.ts';
+import { getPlayground } from '../../../state/worldModules.ts';
 import { runInSlices } from '../../../ui/runInSlices.ts';
 import { isShallowEqual } from '../../panels/useSession.ts';
 import { hasDares } from './hasDares.ts';
@@ -23,7 +23,11 @@ export function followProgress(session: Session, onProgress: (progress: readonly
     known = inputs;
     cancel?.();
     if (isSeeking || !hasDares(state)) return;
-    cancel = runInSlices(tracker.read(toDeskRun(session, getDesk(scenario)), viewMicros), SLICE_MS, onProgress);
+    cancel = runInSlices(
+      tracker.read(toPlaygroundRun(session, getPlayground(scenario)), viewMicros),
+      SLICE_MS,
+      onProgress,
+    );
   }
 
   update();

@@ -2,8 +2,8 @@ import { useStore } from 'zustand';
 import { describeNeed, describeWindow, findNeed } from '../../../dares/needs.ts';
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { toSolvedId, useSolvedDares } from '../../../state/solvedDares.ts';
-import { getDesk } from '../../../state/worldModules.ts';
-import { useDesk } from '../../desk/useDesk.ts';
+import { getPlayground } from '../../../state/worldModules.ts';
+import { usePlayground } from '../../controls/usePlayground.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import { getDareStore } from './dareStore.ts';
 
@@ -11,11 +11,11 @@ import { getDareStore } from './dareStore.ts';
 export function useDares() {
   const store = getDareStore(useSessionStore());
   const { current, progress, justSolved } = useStore(store);
-  const desk = useDesk();
+  const playground = usePlayground();
   const solvedIds = useSolvedDares();
-  const dares = desk.dares.map((dare, index) => {
+  const dares = playground.dares.map((dare, index) => {
     const metCount = progress?.[index]?.metCount ?? 0;
-    const isStored = solvedIds.includes(toSolvedId(desk.preset, dare.id));
+    const isStored = solvedIds.includes(toSolvedId(playground.preset, dare.id));
     return { ...dare, index, name: `Dare ${index + 1}`, metCount, stage: dare.stages[metCount], isStored };
   });
   return { store, dares, current: dares[current]!, justSolved };
@@ -25,8 +25,8 @@ export function useDares() {
 export function useNeed(): string | undefined {
   const { index, metCount, stage } = useDares().current;
   return useSession(({ scenario, world, frame: { view } }) => {
-    const desk = getDesk(scenario);
-    const need = findNeed(desk, desk.dares[index]!, metCount, view);
+    const playground = getPlayground(scenario);
+    const need = findNeed(playground, playground.dares[index]!, metCount, view);
     return need ? applyTerms(world, describeNeed(need, view)) : stage && describeWindow(stage, scenario.speed);
   });
 }

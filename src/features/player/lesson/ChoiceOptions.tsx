@@ -4,7 +4,7 @@ import { CheckIcon, CrossIcon, cx, VisuallyHidden } from '../../../ui/index.ts';
 import { sum } from '../../../utils/math.ts';
 import type { OptionRun } from '../../lessons/choiceRuns.ts';
 import { OptionText } from '../../lessons/parts/OptionText.tsx';
-import textStyles from '../sidebar/text.module.css';
+import textStyles from '../guide/text.module.css';
 import styles from './ChoiceOptions.module.css';
 
 type ChoiceOptionsProps = {

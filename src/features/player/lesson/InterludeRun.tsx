@@ -1,7 +1,7 @@
 import { useSession } from '../../panels/useSession.ts';
 import { INTERLUDE_TITLES } from '../../presenter/interludes.ts';
 import type { Interlude } from '../../presenter/notesProtocol.ts';
-import { useRunKey } from '../sidebar/useRunKey.ts';
+import { useRunKey } from '../guide/useRunKey.ts';
 import { OtherRun, type OtherRunProps } from './OtherRun.tsx';
 
 /** A run that the facilitator has put between two steps. */

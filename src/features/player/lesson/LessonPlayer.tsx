@@ -11,7 +11,7 @@ import { useFollowing } from '../../../state/liveSession.ts';
 import { setShownPlace } from '../../../state/positionStore.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { type LessonHost, LessonHostContext } from '../../lessons/lessonContext.ts';
-import type { PanelAction } from '../../lessons/sidebarStore.ts';
+import type { PanelAction } from '../../lessons/panelStore.ts';
 import { useStepScenario } from '../../lessons/stepRun.ts';
 import { setStepPicture } from '../../panels/stepPictureStore.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
@@ -19,10 +19,10 @@ import { useInterlude } from '../../presenter/interludes.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import type { StepOwner } from '../useNavigation.ts';
 import { ChoiceStep } from './ChoiceStep.tsx';
-import { DeskStep } from './DeskStep.tsx';
 import { GoalStep } from './GoalStep.tsx';
 import { InterludeRun } from './InterludeRun.tsx';
 import { PlayedStep } from './PlayedStep.tsx';
+import { PlaygroundStep } from './PlaygroundStep.tsx';
 import { ReplacedStep } from './ReplacedStep.tsx';
 import { StepMenu } from './StepMenu.tsx';
 import { StepPreview } from './StepPreview.tsx';
@@ -47,7 +47,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   const session = useSessionStore();
   const { openScenario, deferGame } = useNavigationContext();
   const { isFollowing } = useFollowing();
-  const hasDesk = useSession((state) => state.hasDesk);
+  const isPlayground = useSession((state) => state.isPlayground);
   const openPreset = useSession((state) => state.opened.preset);
   const path = getLessonPath(content);
   const { step, stage } = placed;
@@ -65,11 +65,12 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
     // reloading the page before the steps have loaded saves the opening moment, which the user didn't choose.
     const { opensAtMs = 0 } = state.scenario;
     const hasMoved = (getSavedViewMs() ?? opensAtMs) !== opensAtMs;
-    if (bareLink && !isFollowing && !state.hasDesk && !hasMoved) {
+    if (bareLink && !isFollowing && !state.isPlayground && !hasMoved) {
       const first = withStepSide(step, getFirstRun(step, run, content.verdicts));
       const { viewMicros, stageView } = first;
       const isOpen = isSameScenario(state.scenario, first.scenario) && !hasBegun(state) && stageView === undefined;
-      if (!isOpen) state.open({ ...first.scenario }, { viewMicros, stageView, hasDesk: false, isUrlNavigation: true });
+      if (!isOpen)
+        state.open({ ...first.scenario }, { viewMicros, stageView, isPlayground: false, isUrlNavigation: true });
       else if (viewMicros !== undefined) state.seek(viewMicros);
       if (first.selectedSide !== undefined) state.selectSide(first.selectedSide);
     }
@@ -94,7 +95,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   const host = useMemo<LessonHost>(() => ({ onOpen: openScenario }), [openScenario]);
 
   const menu = { lesson, path, placed, moves, interlude };
-  if (hasDesk) return <StepMenu {...menu} next={<DeskStep next={moves.next} onPhase={onPhase} />} />;
+  if (isPlayground) return <StepMenu {...menu} next={<PlaygroundStep next={moves.next} onPhase={onPhase} />} />;
   const shared = { placed, scenario, moves, onPhase };
   function getContent(): ReactNode {
     if (interlude) return <InterludeRun interlude={interlude} onLeave={moves.restart.onPress} onPhase={onPhase} />;

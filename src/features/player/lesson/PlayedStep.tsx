@@ -6,8 +6,8 @@ import { useFollowing } from '../../../state/liveSession.ts';
 import { OtherRunNotice } from '../../lessons/parts/OtherRunNotice.tsx';
 import { useDiffersFromStep } from '../../lessons/stepVersion.ts';
 import { useSession } from '../../panels/useSession.ts';
-import { RunPanel } from '../sidebar/RunPanel.tsx';
-import { useRunKey } from '../sidebar/useRunKey.ts';
+import { RunPanel } from '../guide/RunPanel.tsx';
+import { useRunKey } from '../guide/useRunKey.ts';
 import { OtherRun } from './OtherRun.tsx';
 import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
 

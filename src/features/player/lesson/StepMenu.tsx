@@ -7,7 +7,7 @@ import { useFollowing } from '../../../state/liveSession.ts';
 import { ChevronDownIcon, MenuButton, type MenuItem, useIsPhone } from '../../../ui/index.ts';
 import { clamp } from '../../../utils/math.ts';
 import { getForWorld } from '../../../worlds/registry/ids.ts';
-import { SANDBOXES } from '../../../worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../../../worlds/registry/playgrounds.ts';
 import { WallMenu } from '../../presenter/lazyWall.ts';
 import type { Interlude } from '../../presenter/notesProtocol.ts';
 import { useTitleSlot } from '../bar/titleSlot.ts';
@@ -63,7 +63,7 @@ export function StepMenu({ lesson, path, placed, moves, interlude, next }: StepM
   ) : (
     <span className={styles.lesson}>
       {lesson.own ? lesson.title : `Workshop ${lesson.number}`}
-      {!lesson.own && !isInBar && `: ${getForWorld(SANDBOXES, lesson.world).name}`}
+      {!lesson.own && !isInBar && `: ${getForWorld(PLAYGROUNDS, lesson.world).name}`}
     </span>
   );
   const steps = (

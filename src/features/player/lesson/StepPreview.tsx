@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Preview } from '../../../curriculum/preview.ts';
 import type { Step } from '../../../curriculum/step.ts';
+import { startFrameLoop } from '../../../playback/frameLoop.ts';
 import { playInLoop } from '../../../playback/loop.ts';
-import { createPlayer } from '../../../playback/player.ts';
 import { createSession, type Session } from '../../../playback/session.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import { msToMicros } from '../../../simulation/kernel/time.ts';
@@ -13,10 +13,10 @@ import { isRound } from '../../../state/gameRound.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { Button, PauseIcon, PlayIcon, useMediaQuery } from '../../../ui/index.ts';
-import { pressPanelButton } from '../../lessons/sidebarStore.ts';
+import { pressPanelButton } from '../../lessons/panelStore.ts';
 import { getPreviewScenario } from '../../lessons/stepRun.ts';
 import { differsFromStep } from '../../lessons/stepVersion.ts';
-import { useOpenDrawer } from '../../panels/drawerStore.ts';
+import { useOpenDetails } from '../../panels/detailsStore.ts';
 import { Stage } from '../../panels/Stage/index.ts';
 import { CanInjectFaultsContext } from '../../panels/toolStore.ts';
 import { SessionContext, useSession } from '../../panels/useSession.ts';
@@ -42,10 +42,10 @@ function isUntouched(state: SessionState, step: Step, scenario: Scenario): boole
 export function StepPreview({ step, scenario, preview }: StepPreviewProps) {
   const slots = usePreviewSlots();
   const { isGameShown } = useNavigationContext();
-  const hasDrawer = useOpenDrawer() !== undefined;
+  const isDetailsOpen = useOpenDetails() !== undefined;
   const isBeforeRun = usePositionStore(({ shown }) => shown?.phase !== 'run' && shown?.phase !== 'verdict');
   const isWaiting = useSession((state) => isUntouched(state, step, scenario));
-  const isShown = isBeforeRun && isWaiting && !isGameShown && !hasDrawer;
+  const isShown = isBeforeRun && isWaiting && !isGameShown && !isDetailsOpen;
 
   const prefersReducedMotion = useMediaQuery('(prefers-reduced-motion: reduce)');
   const [wantsMotion, setWantsMotion] = useState<boolean>();
@@ -93,7 +93,7 @@ function usePreviewSession(preset: Scenario, preview: Preview, isPlaying: boolea
   const [session] = useState(() =>
     createSession({ world: getLoadedWorld(preset.world)!, scenario: getPreviewScenario(preset, preview) }),
   );
-  useEffect(() => createPlayer(session).destroy, [session]);
+  useEffect(() => startFrameLoop(session).destroy, [session]);
   useEffect(() => (isPlaying ? playInLoop(session) : undefined), [session, isPlaying]);
   return session;
 }

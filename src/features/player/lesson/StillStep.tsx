@@ -1,23 +1,23 @@
 import { useContext, useEffect, useEffectEvent, useMemo, useState } from 'react';
-import { SANDBOX_STEP_ID } from '../../../curriculum/lesson.ts';
+import { PLAYGROUND_STEP_ID } from '../../../curriculum/lesson.ts';
 import type { AskStep, CodeStep, ReadStep } from '../../../curriculum/step.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
-import { isSandbox } from '../../../simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../../../simulation/scenarios/playgroundPreset.ts';
 import { setPastStepText, updateStepState, useStepState } from '../../../state/lessonPosition.ts';
 import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { Button, lazyComponent, useIsPhone } from '../../../ui/index.ts';
 import { Exercise } from '../../exercises/lazyExercises.ts';
 import { LessonHostContext, useLessonHost } from '../../lessons/lessonContext.ts';
+import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';
 import { Guess, RecalledGuess } from '../../lessons/parts/Guess.tsx';
-import { type PanelAction, usePanelControls } from '../../lessons/sidebarStore.ts';
 import { RUN_CHECKS_LABEL, type StepTask, StepTaskContext } from '../../lessons/stepTask.ts';
 import { useDiffersFromStep } from '../../lessons/stepVersion.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import { LiveNotesContext } from '../../presenter/notesContext.ts';
-import { PanelRecipe } from '../sidebar/PanelRecipe.tsx';
-import styles from '../sidebar/text.module.css';
-import { useRunKey } from '../sidebar/useRunKey.ts';
+import { PanelRecipe } from '../guide/PanelRecipe.tsx';
+import styles from '../guide/text.module.css';
+import { useRunKey } from '../guide/useRunKey.ts';
 import { useIsProjected } from '../useIsProjected.ts';
 import { OtherRun } from './OtherRun.tsx';
 import { StepFigure } from './StepFigure.tsx';
@@ -42,7 +42,7 @@ export function StillStep(props: StillStepProps) {
   const isOwnRun = useStepState()?.isOwnRun === true;
   const isParticipant = useParticipant() !== undefined;
   const differs = useDiffersFromStep(scenario);
-  const isSetup = useSession(({ opened }) => step.id === SANDBOX_STEP_ID && isSandbox(opened));
+  const isSetup = useSession(({ opened }) => step.id === PLAYGROUND_STEP_ID && isPlaygroundPreset(opened));
   // An editor replaces the step's run with its own, and a participant works on whatever the wall shows.
   const isWorkKept = step.kind === 'code' || (isParticipant && (needsScreen(step) || 'field' in step));
   if (differs && !isOwnRun && !isSetup && !isWorkKept)
@@ -170,7 +170,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
               {offeredTask.label}
             </Button>
           )}
-          {step.id === SANDBOX_STEP_ID && <WallDares />}
+          {step.id === PLAYGROUND_STEP_ID && <WallDares />}
           {step.recipe && <PanelRecipe source={{ topic: step.recipe }} isFolded={isExercise} />}
           <div className={styles.links}>
             {(answer === undefined || showsAnswer) && <DetourLinks placed={placed} moves={moves} />}

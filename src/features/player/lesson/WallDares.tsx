@@ -1,17 +1,17 @@
 import { usePresenter } from '../../../state/liveSession.ts';
 import { toSolvedId } from '../../../state/solvedDares.ts';
 import { Button } from '../../../ui/index.ts';
-import { useDesk } from '../../desk/useDesk.ts';
+import { usePlayground } from '../../controls/usePlayground.ts';
+import textStyles from '../guide/text.module.css';
 import { useNavigationContext } from '../navigationContext.ts';
 import { SetupPicker } from '../panel/SetupPicker.tsx';
-import textStyles from '../sidebar/text.module.css';
 import styles from './WallDares.module.css';
 
 /** A workshop's last step on a wall: one set-up's dares, and in a room how many phones have solved each. */
 export function WallDares() {
-  const { preset, dares } = useDesk();
+  const { preset, dares } = usePlayground();
   const presenter = usePresenter();
-  const { openSetup, openSandbox } = useNavigationContext();
+  const { openSetup, openPlayground } = useNavigationContext();
   return (
     <>
       <div className={styles.setups}>
@@ -24,7 +24,7 @@ export function WallDares() {
           </li>
         ))}
       </ol>
-      <Button className={textStyles.task} onClick={openSandbox}>
+      <Button className={textStyles.task} onClick={openPlayground}>
         Play on the screen
       </Button>
     </>

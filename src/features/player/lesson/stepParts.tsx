@@ -5,8 +5,8 @@ import { useFollowing } from '../../../state/liveSession.ts';
 import { cx } from '../../../ui/index.ts';
 import { Byline } from '../../authoring/Byline.tsx';
 import { LessonMarkup, UntrustedMarkup } from '../../lessons/parts/LessonMarkup.tsx';
-import { PanelLink } from '../sidebar/PanelLink.tsx';
-import styles from '../sidebar/text.module.css';
+import { PanelLink } from '../guide/PanelLink.tsx';
+import styles from '../guide/text.module.css';
 import type { StepMoves } from './useStepMoves.tsx';
 
 export type StepProps<Kind extends Step> = {

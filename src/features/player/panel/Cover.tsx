@@ -1,42 +1,42 @@
 import { lazyComponent, useIsPhone } from '../../../ui/index.ts';
-import type { OpenDrawer } from '../../panels/drawerStore.ts';
+import type { OpenDetails } from '../../panels/detailsStore.ts';
 import { type RunAnalysisQuery, useRunAnalysisQuery } from '../../panels/RunAnalysis/runAnalysisStore.ts';
 import { useWhyQuery, type WhyQuery } from '../../panels/whyStore.ts';
 import { RunAnalysis } from '../lazyRunAnalysis.ts';
 import { useNavigationContext } from '../navigationContext.ts';
-import { Why } from '../overlay/lazyWhy.ts';
 import { SelectedPane, usePaneAddress } from '../stage/SelectedPane.tsx';
+import { Why } from '../why/lazyWhy.ts';
 import styles from './SidePanel.module.css';
 
-export const Details = lazyComponent('the details', () => import('../Drawers.tsx'));
+export const Details = lazyComponent('the details', () => import('../details/Details.tsx'));
 
 /** What covers the side panel. Each hides those after it, which return when it closes. */
 export type CoverState = {
   readonly why?: WhyQuery | undefined;
-  readonly drawer?: OpenDrawer | undefined;
+  readonly details?: OpenDetails | undefined;
   readonly fixes?: RunAnalysisQuery;
   readonly hasPane?: true;
 };
 
 /** Undefined while nothing covers the panel. On a phone, *Details* is a sheet instead, and the pane is a cover. */
-export function useCover(openDrawer: OpenDrawer | undefined, isGame: boolean): CoverState | undefined {
+export function useCover(openDetails: OpenDetails | undefined, isGame: boolean): CoverState | undefined {
   const isPhone = useIsPhone();
   const why = useWhyQuery();
   const analysis = useRunAnalysisQuery();
-  const hasPane = usePaneAddress() !== undefined && isPhone && openDrawer === undefined;
-  const drawer = isPhone ? undefined : openDrawer;
-  if (why || drawer) return { why, drawer };
+  const hasPane = usePaneAddress() !== undefined && isPhone && openDetails === undefined;
+  const details = isPhone ? undefined : openDetails;
+  if (why || details) return { why, details };
   if (isGame) return undefined;
   if (analysis?.question === 'fixes') return { fixes: analysis };
   return hasPane ? { hasPane } : undefined;
 }
 
-export function Cover({ why, drawer, fixes, hasPane }: CoverState) {
+export function Cover({ why, details, fixes, hasPane }: CoverState) {
   const { openScenario } = useNavigationContext();
   return (
     <>
       {why && <Why query={why} place="panel" onOpen={openScenario} />}
-      {drawer && <Details opened={drawer} isHidden={why !== undefined} />}
+      {details && <Details opened={details} isHidden={why !== undefined} />}
       {fixes && <RunAnalysis query={fixes} onOpen={openScenario} />}
       {hasPane && <SelectedPane className={styles.pane} />}
     </>

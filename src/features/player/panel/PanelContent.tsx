@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { createPortal } from 'react-dom';
-import { isSandbox } from '../../../simulation/scenarios/sandbox.ts';
+import { isPlaygroundPreset } from '../../../simulation/scenarios/playgroundPreset.ts';
 import { usePlayedCustomLesson } from '../../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';
 import { useIsPhone } from '../../../ui/index.ts';
@@ -8,9 +8,9 @@ import { ScenarioByline } from '../../authoring/ScenarioByline.tsx';
 import { useSession } from '../../panels/useSession.ts';
 import { ScenarioMenuButton, useRunTitle } from '../bar/ScenarioMenu.tsx';
 import { useTitleSlot } from '../bar/titleSlot.ts';
+import { ScenarioPanel } from '../guide/ScenarioPanel.tsx';
 import { CustomLesson, Workshop } from '../lazyLesson.ts';
 import { useNavigationContext } from '../navigationContext.ts';
-import { ScenarioPanel } from '../sidebar/ScenarioPanel.tsx';
 import { PlaygroundPanel } from './PlaygroundPanel.tsx';
 import styles from './SidePanel.module.css';
 
@@ -27,7 +27,7 @@ export const PanelContent = memo(function PanelContent({ hasControls, hasTitleMe
   const titleSlot = useTitleSlot();
   const worldId = useSession(({ world }) => world.id);
   // A scenario that the user keeps playing has its title in place of the dares, which were made for other settings.
-  const isSetup = useSession(({ opened }) => isSandbox(opened));
+  const isSetup = useSession(({ opened }) => isPlaygroundPreset(opened));
   const { openSetup } = useNavigationContext();
   if (hasControls)
     return (

@@ -2,9 +2,9 @@ import { type ReactNode, useId, useState } from 'react';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { useIsPhone } from '../../../ui/index.ts';
 import { TabList } from '../../../ui/TabList.tsx';
-import { BreakControls, ControlGroup } from '../../desk/Controls.tsx';
-import { FixControls } from '../../desk/FixControls.tsx';
-import { useDesk } from '../../desk/useDesk.ts';
+import { BreakControls, ControlGroup } from '../../controls/Controls.tsx';
+import { FixControls } from '../../controls/FixControls.tsx';
+import { usePlayground } from '../../controls/usePlayground.ts';
 import { PlayButton, UndoButton } from '../../panels/Transport/index.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { hasDares } from '../dares/hasDares.ts';
@@ -21,11 +21,11 @@ type PlaygroundPanelProps = {
 
 /** A dare, *Break it* and *Fix it*. A phone shows one of them at a time. */
 export function PlaygroundPanel({ isStep, onSelectSetup }: PlaygroundPanelProps) {
-  const desk = useDesk();
+  const playground = usePlayground();
   const isPhone = useIsPhone();
   const breakIt = (
     <ControlGroup title="Break it">
-      <BreakControls buttons={desk.buttons} sliders={desk.sliders} />
+      <BreakControls buttons={playground.buttons} sliders={playground.sliders} />
     </ControlGroup>
   );
   const fixIt = (

@@ -4,16 +4,16 @@ import { getStageActions } from '../../../simulation/scenarios/stageActions.ts';
 import { useIsCodeAllowed } from '../../../state/allowedCodeStore.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { lazyComponent } from '../../../ui/index.ts';
-import type { DeskButton } from '../../../worlds/shared/picture/setup.ts';
-import { BreakControls, ControlGroup } from '../../desk/Controls.tsx';
-import { type Controls, toControls } from '../../desk/controls.ts';
+import type { PlaygroundButton } from '../../../worlds/shared/picture/setup.ts';
+import { BreakControls, ControlGroup } from '../../controls/Controls.tsx';
+import { type Controls, toControls } from '../../controls/controls.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { isShallowEqual, useSession } from '../../panels/useSession.ts';
+import { useRunKey } from '../guide/useRunKey.ts';
 import type { PlayerParts } from '../playerParts.ts';
-import { useRunKey } from '../sidebar/useRunKey.ts';
 
 // Lazy, because it imports the exercises of every world.
-const RuleNote = lazyComponent('the rule', () => import('../overlay/RuleNote.tsx'));
+const RuleNote = lazyComponent('the rule', () => import('./RuleNote.tsx'));
 
 export const ACTIONS_TITLE = 'What you can do';
 
@@ -49,14 +49,14 @@ export const ScenarioActions = memo(function ScenarioActions({ actions }: Pick<P
   );
 });
 
-function isOffered(button: DeskButton, { opened, frame }: SessionState): boolean {
+function isOffered(button: PlaygroundButton, { opened, frame }: SessionState): boolean {
   const verb = button.command(frame.view)?.do;
   return opened.offers?.some((offer) => offer.do === verb) ?? false;
 }
 
 /** A button stays once it was offered, also while it has no target. */
 function OfferedActions({ buttons }: Pick<Controls, 'buttons'>) {
-  const [shown, setShown] = useState<readonly DeskButton[]>([]);
+  const [shown, setShown] = useState<readonly PlaygroundButton[]>([]);
   const offered = useSession(
     (state) => buttons.filter((button) => shown.includes(button) || isOffered(button, state)),
     isShallowEqual,

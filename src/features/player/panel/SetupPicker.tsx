@@ -1,13 +1,13 @@
 import { Segmented } from '../../../ui/index.ts';
 import { findForWorld } from '../../../worlds/registry/ids.ts';
-import { SANDBOXES } from '../../../worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../../../worlds/registry/playgrounds.ts';
 import { useSession } from '../../panels/useSession.ts';
 import styles from './PlaygroundPanel.module.css';
 
 /** The set-ups of the open world, if it has several. */
 export function SetupPicker({ onSelect }: { readonly onSelect: (preset: string) => void }) {
   const { world, preset = '' } = useSession((state) => state.opened);
-  const setups = findForWorld(SANDBOXES, world)?.setups ?? [];
+  const setups = findForWorld(PLAYGROUNDS, world)?.setups ?? [];
   if (setups.length < 2) return null;
   const options = setups.map((setup) => ({ value: setup.preset, label: setup.name }));
   return (

@@ -8,18 +8,18 @@ import {
   IconButton,
   useIsPhone,
 } from '../../../ui/index.ts';
-import { getPanelButton, usePanelStore } from '../../lessons/sidebarStore.ts';
+import { getPanelButton, usePanelStore } from '../../lessons/panelStore.ts';
 import { useIsPlainWall } from '../../lessons/wallContext.ts';
 import { PanelBoundary } from '../../panels/PanelBoundary.tsx';
 import { closeRunAnalysis } from '../../panels/RunAnalysis/runAnalysisQueries.ts';
 import { useRunAnalysisQuery } from '../../panels/RunAnalysis/runAnalysisStore.ts';
 import { getSelectedSession } from '../../panels/sides.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
+import { openDetails } from '../details/useDetails.ts';
+import { usePanelDetails } from '../guide/panelDetailsStore.ts';
+import { useOverflowMark } from '../guide/useOverflowMark.ts';
+import { useScrollReset } from '../guide/useScrollReset.ts';
 import type { PlayerParts } from '../playerParts.ts';
-import { usePanelDetails } from '../sidebar/panelDetailsStore.ts';
-import { useOverflowMark } from '../sidebar/useOverflowMark.ts';
-import { useScrollReset } from '../sidebar/useScrollReset.ts';
-import { openDrawer } from '../useDrawer.ts';
 import { Cover, type CoverState } from './Cover.tsx';
 import { RecordedRule, ScenarioActions } from './ScenarioActions.tsx';
 import styles from './SidePanel.module.css';
@@ -97,7 +97,7 @@ function useUncover(isCovered: boolean): () => void {
   const isPhone = useIsPhone();
   const hasFixes = useRunAnalysisQuery()?.question === 'fixes';
   const uncover = useCallback(() => {
-    openDrawer(undefined);
+    openDetails(undefined);
     if (hasFixes) closeRunAnalysis();
     if (isPhone) getSelectedSession(session).getState().select(undefined);
   }, [session, isPhone, hasFixes]);

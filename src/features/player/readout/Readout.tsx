@@ -1,10 +1,10 @@
 import { memo } from 'react';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { cx, useIsPhone } from '../../../ui/index.ts';
-import { Meters } from '../../desk/Meters.tsx';
 import { useHeadline, useSession } from '../../panels/useSession.ts';
 import { hasDares } from '../dares/hasDares.ts';
 import { DareLine } from '../dares/lazyDares.ts';
+import { Meters } from './Meters.tsx';
 import styles from './Readout.module.css';
 import { StatusLine } from './StatusLine.tsx';
 

@@ -3,15 +3,15 @@ import { useFollowing } from '../../../state/liveSession.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
 import { createIcon } from '../../../ui/createIcon.tsx';
 import { Button, CheckIcon, cx, InfoIcon, useIsPhone, VisuallyHidden, WarningIcon } from '../../../ui/index.ts';
-import { askAboutStatus } from '../../desk/askAboutStatus.ts';
-import type { Status } from '../../desk/status.ts';
-import { usePanelStore } from '../../lessons/sidebarStore.ts';
+import { usePanelStore } from '../../lessons/panelStore.ts';
 import type { TwinReading } from '../../panels/twin/twinReading.ts';
 import { useTwin } from '../../panels/twin/useTwin.ts';
 import { useSelectedSession } from '../../panels/useSecondSession.ts';
 import { useIsPlaying, useSession, useSessionStore } from '../../panels/useSession.ts';
 import { useWhyQuery } from '../../panels/whyStore.ts';
+import { askAboutStatus } from './askAboutStatus.ts';
 import styles from './Readout.module.css';
+import type { Status } from './status.ts';
 import { useStatus } from './useStatus.ts';
 import { useTextFit } from './useTextFit.ts';
 
@@ -70,14 +70,14 @@ export function StatusLine() {
   const win = useWinAnnouncement(twin);
 
   const hasHarm = status.kind === 'alarm' || status.kind === 'harm';
-  const hasDesk = useSession((state) => state.hasDesk);
+  const isPlayground = useSession((state) => state.isPlayground);
   const isAnswerOpen = useWhyQuery() !== undefined;
   // The button outlasts the harm while it has the focus.
   const [hasFocus, setHasFocus] = useState(false);
   const { isFollowing } = useFollowing();
   const isPlaying = useIsPlaying();
   // A scenario's answer needs a paused run, and only the presenter can pause.
-  const canAsk = hasDesk || !(isFollowing && isPlaying);
+  const canAsk = isPlayground || !(isFollowing && isPlaying);
   const hasButton = canAsk && (hasHarm || hasFocus);
   const twinText = status.kind === 'twin' || (hasHarm && !isPhone) ? twin?.text : undefined;
   const paragraph = useTextFit([sideLabel, text, twinText?.headline, twinText?.detail, hasButton].join());
@@ -99,7 +99,7 @@ export function StatusLine() {
       </p>
       {hasButton && (
         <Button
-          kind={hasDesk && status.kind === 'alarm' && !isAnswerOpen ? 'primary' : 'quiet'}
+          kind={isPlayground && status.kind === 'alarm' && !isAnswerOpen ? 'primary' : 'quiet'}
           className={styles.why}
           aria-keyshortcuts="W"
           aria-disabled={!hasHarm}
@@ -112,7 +112,7 @@ export function StatusLine() {
       )}
       <VisuallyHidden>
         <span role="status">{announcement}</span>
-        {hasDesk && <span aria-live="polite">{win}</span>}
+        {isPlayground && <span aria-live="polite">{win}</span>}
       </VisuallyHidden>
     </div>
   );

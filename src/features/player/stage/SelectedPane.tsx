@@ -6,7 +6,7 @@ import { SessionContext, useSession, useSessionStore } from '../../panels/useSes
 
 const Pane = lazyExport(
   'the pane',
-  lazyModule(() => import('../../desk/Pane.tsx')),
+  lazyModule(() => import('./Pane.tsx')),
   (module) => module.Pane,
 );
 

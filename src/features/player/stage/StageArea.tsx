@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { cx, useIsPhone } from '../../../ui/index.ts';
-import { useOpenDrawer } from '../../panels/drawerStore.ts';
+import { useOpenDetails } from '../../panels/detailsStore.ts';
 import { useRunAnalysisQuery } from '../../panels/RunAnalysis/runAnalysisStore.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { CanSwitchViewContext } from '../../panels/viewSwitching.ts';
@@ -25,7 +25,7 @@ export function StageArea({ view, canSeek, hasSweep, children }: StageAreaProps)
   const analysis = useRunAnalysisQuery();
   const { openScenario } = useNavigationContext();
   // *Details* may show the selected process too. A phone has the pane in its side panel.
-  const hasPane = useOpenDrawer() === undefined && !isPhone;
+  const hasPane = useOpenDetails() === undefined && !isPhone;
   const hasVoteCard = useIsVoteRun() && !isPhone;
   return (
     <div className={styles.area}>

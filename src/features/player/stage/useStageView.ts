@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { StageView } from '../../../simulation/scenarios/stageView.ts';
 import { getShownView } from '../../../state/offeredViews.ts';
 import { useIsPhone } from '../../../ui/index.ts';
-import { setOpenDrawer } from '../../panels/drawerStore.ts';
+import { setOpenDetails } from '../../panels/detailsStore.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 
 export type StageViewState = {
@@ -21,7 +21,7 @@ export function useStageView(offered: readonly StageView[]): StageViewState {
     function select(view: StageView): void {
       session.getState().setStageView(view);
       // On a phone an open sheet covers the stage.
-      if (isPhone) setOpenDrawer(undefined);
+      if (isPhone) setOpenDetails(undefined);
     }
     function selectNext(): void {
       if (offered.length > 1) select(offered[offered.indexOf(getShownView(session.getState())) + 1] ?? 'picture');

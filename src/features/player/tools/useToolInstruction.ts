@@ -45,7 +45,7 @@ export function useToolInstruction(): string | undefined {
   const tool = useTool();
   // A scenario's captions tell its story, so there the instruction lasts only until the start.
   const isUntouched = useSession((state) =>
-    state.hasDesk ? state.scenario.script.length === 0 : tool !== 'inspect' && !hasBegun(state),
+    state.isPlayground ? state.scenario.script.length === 0 : tool !== 'inspect' && !hasBegun(state),
   );
   const instruction = `${useClickVerb()} ${useSession(nameMainProcess)} ${PURPOSES[tool]}.`;
   return isUntouched || pickCount > 0 ? instruction : undefined;

@@ -8,9 +8,9 @@ import type { LeaderElection, View } from '../model/types.ts';
 
 export type Context = SceneContext<LeaderElection>;
 
-/** Tokens appear under the desk, once the scenario's text has introduced them, or once storage has used them. */
-export function showsTokens(view: View, { hasDesk, isIntroduced, ruleName }: Audience = {}): boolean {
-  if (hasDesk || ruleName === ACCEPT.name) return true;
+/** Tokens appear in a playground, once the scenario's text has introduced them, or once storage has used them. */
+export function showsTokens(view: View, { isPlayground, isIntroduced, ruleName }: Audience = {}): boolean {
+  if (isPlayground || ruleName === ACCEPT.name) return true;
   if (isIntroduced === undefined || isIntroduced('fencing') || isIntroduced('token')) return true;
   return (getDataOrDisk(getProcess(view, STORAGE))?.refused ?? 0) > 0;
 }

@@ -55,7 +55,7 @@ function isShutOut(address: Address, lines: readonly ClassifiedLedgerLine[], vie
 
 /** From longest to shortest. The highest token follows the text, if storage has one. */
 function describeRule(context: Context, hasHighest: boolean, hasRefused: boolean): readonly string[] {
-  const { view, ruleName, hasDesk, isBetOpen } = context;
+  const { view, ruleName, isPlayground, isBetOpen } = context;
   const { storageChecksTokens, storageComparesRevision } = view.parameters;
   const describe = (rule: string, short: string) =>
     hasHighest
@@ -66,7 +66,7 @@ function describeRule(context: Context, hasHighest: boolean, hasRefused: boolean
   if (!storageChecksTokens) return describe(isBetOpen ? 'no check' : 'accepts any write', 'no check');
   if (!hasHighest) return ['knows no fencing token', 'knows no token'];
   // A scenario asks what the check does, so the first refusal tells it.
-  if (!hasDesk && !hasRefused) return describe('checks each write', 'checks');
+  if (!isPlayground && !hasRefused) return describe('checks each write', 'checks');
   return ['refuses fencing tokens below', 'refuses tokens below', 'refuses below'];
 }
 

@@ -32,7 +32,7 @@ export function getBoardProps(view: View, hasCard = false): PileProps {
 }
 
 export function getAlbumProps({ view }: Context): PileProps {
-  const { jobs, count } = getAlbumContents({ view, hasDesk: true });
+  const { jobs, count } = getAlbumContents({ view, isPlayground: true });
   const { effects = 0 } = getDataOrDisk(getProcess(view, RESULT_STORE)) ?? {};
   return { title: getStoreName(view), count, top: jobs.at(-1), duplicates: effects - count };
 }

@@ -1,6 +1,6 @@
-import { createSandboxStep } from '../../../curriculum/sandboxStep.ts';
+import { createPlaygroundStep } from '../../../curriculum/playgroundStep.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
-import { desks } from '../picture/desk.ts';
+import { playgrounds } from '../picture/playground.ts';
 import { challenge } from './challenge.ts';
 import { names } from './names.ts';
 import { pictures } from './pictures.ts';
@@ -12,10 +12,10 @@ import { reflect } from './steps/reflect.ts';
 import { test } from './steps/test.ts';
 import { verdicts } from './verdicts.ts';
 
-const sandbox = createSandboxStep(desks[0]!);
+const playground = createPlaygroundStep(playgrounds[0]!);
 
 export const workshop: WorkshopContent = {
-  stages: { context, observe, discuss, implement, test, reflect: [...reflect, sandbox] },
+  stages: { context, observe, discuss, implement, test, reflect: [...reflect, playground] },
   verdicts,
   challenge,
   pictures,

@@ -3,7 +3,7 @@ import { claimTooShort, conditionalClaim, lockConvoy, orphanedClaim, skipLocked,
 import { cloudScenarios } from './cloud.ts';
 import { cronTimesThree, uniqueKey } from './cron.ts';
 import { atomicUpdate, loseALike, loseALikeScripted, repeatableRead, versionCheck } from './likes.ts';
-import { sandboxes } from './sandboxes.ts';
+import { playgroundPresets } from './playgrounds.ts';
 import { dualWrite, inbox, jobBeforeCommit, outbox, relayCrashes, sendAfterCommit } from './uploads.ts';
 
 /** The shared-state presets, in the order of Workshop 6. Each failure is followed by its fix. */
@@ -28,5 +28,5 @@ export const library: readonly Scenario[] = [
   relayCrashes,
   inbox,
   ...cloudScenarios,
-  ...sandboxes,
+  ...playgroundPresets,
 ];

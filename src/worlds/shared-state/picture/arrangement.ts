@@ -96,7 +96,7 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
     routes: links.map(([from, to]) => ({ from, to, curves: getRoute([from, to], bodies, plan.kind, unit) })),
     isTight: plan.kind !== 'rows',
     // A scenario's text is about its lines of SQL. A playground keeps its legend, however many apps it gets.
-    needsAllHeight: !context.hasDesk && hidesLines(plan, needs),
+    needsAllHeight: !context.isPlayground && hidesLines(plan, needs),
     overflows: isTooSmall(plan, needs),
   };
 }

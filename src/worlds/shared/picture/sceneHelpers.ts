@@ -96,17 +96,20 @@ export function getLatestResults(view: WorldView<JobsWorld>): readonly JobAppear
   return jobs;
 }
 
-/** The album's jobs and their total. These are all jobs by id, or under the desk the latest ones as they arrived. */
-export function getAlbumContents({ view, hasDesk }: Pick<SceneContext<JobsWorld>, 'view' | 'hasDesk'>) {
+/** The album's jobs and their total. These are all jobs by id, or in a playground the latest ones as they arrived. */
+export function getAlbumContents({ view, isPlayground }: Pick<SceneContext<JobsWorld>, 'view' | 'isPlayground'>) {
   const { ledger } = getDataOrDisk(getProcess(view, RESULT_STORE)) ?? EMPTY_RESULT_STORE;
-  if (hasDesk) return { jobs: getLatestResults(view), count: ledger.size, isPaged: true };
+  if (isPlayground) return { jobs: getLatestResults(view), count: ledger.size, isPaged: true };
   const jobs = resultCache.get(ledger) ?? [...ledger.values()].map(toResultJob).sort((a, b) => a.id - b.id);
   resultCache.set(ledger, jobs);
   return { jobs, count: ledger.size, isPaged: false };
 }
 
-/** Lists the album's jobs for a node's description. Under the desk it lists the newest first. */
-export function formatAlbumJobs(context: Pick<SceneContext<JobsWorld>, 'view' | 'hasDesk'>, noun?: string): string {
+/** Lists the album's jobs for a node's description. In a playground it lists the newest first. */
+export function formatAlbumJobs(
+  context: Pick<SceneContext<JobsWorld>, 'view' | 'isPlayground'>,
+  noun?: string,
+): string {
   const { jobs, count, isPaged } = getAlbumContents(context);
   const listed = isPaged ? jobs.slice(-MAX_DESCRIBED_JOBS).reverse() : jobs.slice(0, MAX_DESCRIBED_JOBS);
   return formatJobIds(

@@ -1,10 +1,10 @@
 import type { Json, ParamName, WorldTypes, WorldView } from '../../../simulation/kernel/types.ts';
 import type { FixRow } from '../../../simulation/scenarios/fixRows.ts';
 import type { Severity } from '../../../simulation/scenarios/harm.ts';
-import type { DeskSlider } from '../../../simulation/scenarios/sliders.ts';
+import type { PlaygroundSlider } from '../../../simulation/scenarios/sliders.ts';
 import type { StageAction } from '../../../simulation/scenarios/types.ts';
 
-/** One of a world's playgrounds: the controls, meters and dares of a sandbox. */
+/** One of a world's playgrounds: the controls, meters and dares of a preset. */
 export type Setup<
   W extends WorldTypes = WorldTypes,
   MetricId extends string = string,
@@ -13,10 +13,15 @@ export type Setup<
   readonly preset: string;
   /** Whether *Keep playing* takes it for a scenario with these parameters. The first set-up takes the rest. */
   suits?(parameters: W['params']): boolean;
-  readonly buttons: readonly DeskButton<W>[];
-  readonly sliders: readonly DeskSlider<W, Name>[];
+  readonly buttons: readonly PlaygroundButton<W>[];
+  readonly sliders: readonly PlaygroundSlider<W, Name>[];
   readonly fixes: readonly FixRow<W, Name>[];
-  readonly meters: readonly [DeskMeter<MetricId>, DeskMeter<MetricId>, DeskMeter<MetricId>, DeskMeter<MetricId>];
+  readonly meters: readonly [
+    PlaygroundMeter<MetricId>,
+    PlaygroundMeter<MetricId>,
+    PlaygroundMeter<MetricId>,
+    PlaygroundMeter<MetricId>,
+  ];
   /** The aims and prices of its fixes that are none of the world's harms. */
   readonly tallies?: readonly SetupTally<MetricId>[];
   /** How far a trial looks ahead, in viewing time, if 30 s are too short for the slowest fix. */
@@ -24,7 +29,10 @@ export type Setup<
   readonly dares: readonly [Dare<MetricId>, Dare<MetricId>, Dare<MetricId>];
 };
 
-export type DeskButton<W extends WorldTypes = WorldTypes> = Extract<StageAction<W>, { readonly kind: 'press' }> & {
+export type PlaygroundButton<W extends WorldTypes = WorldTypes> = Extract<
+  StageAction<W>,
+  { readonly kind: 'press' }
+> & {
   /** Set if a press only arms the button, because its fault does harm only at some moments. */
   readonly wait?: {
     /** It follows the words "Waiting for". */
@@ -37,7 +45,7 @@ export type DeskButton<W extends WorldTypes = WorldTypes> = Extract<StageAction<
   appliesTo?(parameters: W['params']): boolean;
 };
 
-export type DeskMeter<MetricId extends string = string> = {
+export type PlaygroundMeter<MetricId extends string = string> = {
   readonly label: string;
   readonly metricId: MetricId;
   /** A `total` only rises, and a `level` also falls. */

@@ -6,12 +6,12 @@ import { finerKey, hotKey } from './hotKey.ts';
 import { defaultsEventHubs, leaseStolen } from './leases.ts';
 import { cooperativeRebalance, oneMoreJoins } from './oneMoreJoins.ts';
 import { overtaken } from './overtaken.ts';
+import { playgroundPresets } from './playgrounds.ts';
 import { poisonRecord } from './poisonRecord.ts';
 import { rebalanceLoop, smallerBatches } from './rebalanceLoop.ts';
 import { replay } from './replay.ts';
 import { retryTopic } from './retryTopic.ts';
 import { rollingDeploy, staticMembers } from './rollingDeploy.ts';
-import { sandboxes } from './sandboxes.ts';
 import { sixConsumers } from './sixConsumers.ts';
 import { storageChecksOffsets, zombie } from './zombie.ts';
 
@@ -40,5 +40,5 @@ export const library: readonly Scenario[] = [
   rollingDeploy,
   staticMembers,
   overtaken,
-  ...sandboxes,
+  ...playgroundPresets,
 ];

@@ -69,7 +69,7 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
       : placeShelfRow(allShelves, area, neededHeight * unit, unit);
   const { height } = rest;
   const hasFrame = widths !== COLUMNS[4];
-  const railWidth = context.hasDesk && !hasFrame ? RAIL_WIDTH * unit : 0;
+  const railWidth = context.isPlayground && !hasFrame ? RAIL_WIDTH * unit : 0;
   const groupX = area.x + rest.width - (widths.edge + widths.group) * unit - railWidth;
   // A shelf without room for its records is a tally below the group, as long as the consumers keep their room.
   const tallyRoom = Math.floor((height / unit - (addresses.length + 0.8) * MIN_ROW_HEIGHT) / TALLY_STEP);

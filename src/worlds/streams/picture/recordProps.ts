@@ -92,20 +92,20 @@ export function getAlbumProps(context: Context): ShelfProps {
     count: summary.count,
     expected: counts.arrivals,
     keepsLatest: true,
-    isPaged: context.hasDesk,
+    isPaged: context.isPlayground,
     note: toAlbumNote(summary),
   };
 }
 
-export function getDeadLetterProps({ view, hasDesk }: Context): ShelfProps {
+export function getDeadLetterProps({ view, isPlayground }: Context): ShelfProps {
   const { deadLetters } = getTopics(view);
-  const start = hasDesk ? Math.max(0, deadLetters.size - MAX_SHOWN_JOBS) : 0;
+  const start = isPlayground ? Math.max(0, deadLetters.size - MAX_SHOWN_JOBS) : 0;
   return {
     title: 'dead letters',
     shortTitle: 'DLQ',
     jobs: deadLetters.slice(start, start + MAX_SHOWN_JOBS).map(({ itemId }) => ({ id: itemId, isPoison: true })),
     count: deadLetters.size,
-    isPaged: hasDesk,
+    isPaged: isPlayground,
     emptyText: 'none',
     ...(deadLetters.size > 0 && { tone: 'failed' }),
   };
@@ -114,7 +114,7 @@ export function getDeadLetterProps({ view, hasDesk }: Context): ShelfProps {
 export function getFloorProps(context: Context): FloorProps {
   const { lost } = getTotals(context).tracker;
   const ids = [...lost.values()].map(({ itemId }) => itemId).sort((a, b) => a - b);
-  const isPaged = context.hasDesk;
+  const isPaged = context.isPlayground;
   const jobs = (isPaged ? ids.slice(-MAX_SHOWN_JOBS) : ids.slice(0, MAX_SHOWN_JOBS)).map((id) => ({ id }));
   return { jobs, count: lost.size, isPaged, falling: [], label: `${lost.size} lost`, emptyText: 'nothing lost' };
 }

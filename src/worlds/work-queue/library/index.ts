@@ -14,11 +14,11 @@ import { herdWithJitter } from './herdWithJitter.ts';
 import { idempotent } from './idempotent.ts';
 import { naive } from './naive.ts';
 import { oneIsNotEnough } from './oneIsNotEnough.ts';
+import { playgroundPresets } from './playgrounds.ts';
 import { poison, poisonWithLimit } from './poison.ts';
 import { race, raceLargePhoto } from './race.ts';
 import { requeue } from './requeue.ts';
 import { retryAtOnce } from './retryAtOnce.ts';
-import { sandboxes } from './sandboxes.ts';
 import { severalAtOnce } from './severalAtOnce.ts';
 import { signalIgnored } from './signalIgnored.ts';
 import { square2017, square2017OnCall } from './square2017.ts';
@@ -65,5 +65,5 @@ export const library: readonly Scenario[] = [
   github2018Webhooks,
   twilio2013,
   yourQueue,
-  ...sandboxes,
+  ...playgroundPresets,
 ];

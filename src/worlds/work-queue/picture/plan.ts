@@ -3,7 +3,7 @@ import type { Params } from '../model/parameters.ts';
 import { getDispatchLimit } from '../model/protocol/tokenBucket.ts';
 import type { WorkQueue } from '../model/types.ts';
 
-type Context = Pick<SceneContext<WorkQueue>, 'view' | 'script' | 'preset' | 'hasDesk'>;
+type Context = Pick<SceneContext<WorkQueue>, 'view' | 'script' | 'preset' | 'isPlayground'>;
 
 /** Which parts of the picture get the room. It follows from the scenario, so it is stable during a run. */
 export type PicturePlan = {
@@ -56,13 +56,13 @@ export function planPicture(context: Context): PicturePlan {
 }
 
 function chooseWorkers(
-  { view: { parameters }, hasDesk }: Context,
+  { view: { parameters }, isPlayground }: Context,
   { hasImport, isRateLimited }: { readonly hasImport: boolean; readonly isRateLimited: boolean },
 ): PicturePlan['workers'] {
   if (parameters.fetchCount > 1) return 'prefetching';
   if (isRateLimited) return 'pool';
-  // The desk's tools pick single workers and their links.
-  if (hasDesk) return 'named';
+  // The playground's tools pick single workers and their links.
+  if (isPlayground) return 'named';
   const minPoolSize = parameters.dependencyConcurrency > 0 ? MIN_POOL_SIZE_WITH_STORE : MIN_POOL_SIZE;
   if (parameters.workers >= minPoolSize) return 'pool';
   return hasImport ? 'narrow' : 'full';

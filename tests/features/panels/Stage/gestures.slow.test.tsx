@@ -11,14 +11,14 @@ import { getSpritePosition } from '../../../../src/scene/traffic.ts';
 import { hasBet } from '../../../../src/state/bets.ts';
 import { FollowingContext } from '../../../../src/state/liveSession.ts';
 import { worldModules } from '../../../../src/state/worldModules.ts';
-import { SANDBOXES } from '../../../../src/worlds/registry/sandboxes.ts';
+import { PLAYGROUNDS } from '../../../../src/worlds/registry/playgrounds.ts';
 import { createTestSession, preset, renderWithSession } from '../testSession.tsx';
 import { mockStageSize } from './support.ts';
 
 configure({ getElementError: (message) => new Error(message?.split('\n')[0]) });
 
 const SIZE = { width: 1_014, height: 482 };
-const PLAYGROUNDS = Object.values(SANDBOXES).map((sandbox) => sandbox.preset);
+const PRESET_IDS = Object.values(PLAYGROUNDS).map((tab) => tab.preset);
 
 beforeAll(() => Promise.all([...worldModules.values()].map((module) => module.load())));
 beforeEach(() => {
@@ -30,7 +30,7 @@ beforeEach(() => {
 function openStage(id: string, { hasTools = true, canAct = true } = {}) {
   const session = createTestSession(id);
   const state = session.getState;
-  if (id.startsWith('sandbox')) state().open(preset(id), { hasDesk: true });
+  if (id.startsWith('sandbox')) state().open(preset(id), { isPlayground: true });
   let controller: SceneController;
   const onController = (next: SceneController) => {
     controller = next;
@@ -167,7 +167,7 @@ describe('the tools', () => {
     expect(commands().map((command) => command.do)).toEqual(['cut', 'mend']);
   });
 
-  it.each(PLAYGROUNDS)('cut every link on which a process talks, and restore them: %s', (id) => {
+  it.each(PRESET_IDS)('cut every link on which a process talks, and restore them: %s', (id) => {
     const recorded = createTestSession(id).getState;
     const routes = Array.from({ length: 300 }, () => {
       recorded().stepEvent(1);
@@ -196,7 +196,7 @@ describe('the tools', () => {
   });
 
   // Leader election draws no client.
-  it.each(PLAYGROUNDS.filter((id) => id !== 'sandbox-leader'))('send a job from the marked client: %s', (id) => {
+  it.each(PRESET_IDS.filter((id) => id !== 'sandbox-leader'))('send a job from the marked client: %s', (id) => {
     const { commands } = openStage(id);
     const mark = document.querySelector<HTMLElement>('[data-sends-job]')!;
     click({ x: Number.parseFloat(mark.style.left), y: Number.parseFloat(mark.style.top) });

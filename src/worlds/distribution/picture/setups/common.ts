@@ -1,5 +1,5 @@
 import { formatMs } from '../../../../format/duration.ts';
-import { type DeskSlider, parameterSlider } from '../../../../simulation/scenarios/sliders.ts';
+import { type PlaygroundSlider, parameterSlider } from '../../../../simulation/scenarios/sliders.ts';
 import type { SetupTally } from '../../../shared/picture/setup.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import type { Distribution } from '../../model/types.ts';
@@ -8,7 +8,7 @@ import type { Distribution } from '../../model/types.ts';
 export const CONCURRENCY_LIMIT = 8;
 
 /** The autoscaler sets the same parameter, so it moves the slider and can overrule the user. */
-export const workersSlider = (min: number): DeskSlider<Distribution> =>
+export const workersSlider = (min: number): PlaygroundSlider<Distribution> =>
   parameterSlider<Distribution>(
     {
       id: 'workers',

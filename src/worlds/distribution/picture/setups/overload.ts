@@ -1,8 +1,8 @@
 import { formatExactMs } from '../../../../format/duration.ts';
 import { fixSwitch } from '../../../../simulation/scenarios/fixRows.ts';
 import { parameterSlider } from '../../../../simulation/scenarios/sliders.ts';
-import { countTally, findButton, jobTimeSlider, loadSlider } from '../../../shared/picture/deskControls.ts';
-import type { DeskButton, Setup } from '../../../shared/picture/setup.ts';
+import { countTally, findButton, jobTimeSlider, loadSlider } from '../../../shared/picture/playgroundControls.ts';
+import type { PlaygroundButton, Setup } from '../../../shared/picture/setup.ts';
 import type { DistributionMetricId } from '../../model/metrics/index.ts';
 import type { Distribution } from '../../model/types.ts';
 import { distributionActions } from '../../model/userActions.ts';
@@ -13,7 +13,7 @@ const MAX_ATTEMPTS = 3;
 
 const RETRY_FIX = { aims: ['gaveUp'], price: 'retries', canPostpone: true, fixIds: ['client-retries'] } as const;
 
-const stallButton: DeskButton<Distribution> = {
+const stallButton: PlaygroundButton<Distribution> = {
   id: 'stall',
   kind: 'press',
   label: `Stall for ${formatExactMs(STALL_MS)}`,

@@ -1,8 +1,8 @@
 import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import { fixSwitch } from '../../../../simulation/scenarios/fixRows.ts';
-import type { DeskSlider } from '../../../../simulation/scenarios/sliders.ts';
-import { countTally, findButton, jobTimeSlider, loadSlider } from '../../../shared/picture/deskControls.ts';
-import type { DeskButton, Setup } from '../../../shared/picture/setup.ts';
+import type { PlaygroundSlider } from '../../../../simulation/scenarios/sliders.ts';
+import { countTally, findButton, jobTimeSlider, loadSlider } from '../../../shared/picture/playgroundControls.ts';
+import type { PlaygroundButton, Setup } from '../../../shared/picture/setup.ts';
 import type { DistributionMetricId } from '../../model/metrics/index.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
@@ -23,7 +23,7 @@ function findSlowWorker(view: View) {
   );
 }
 
-const slowWorkerSlider: DeskSlider<Distribution> = {
+const slowWorkerSlider: PlaygroundSlider<Distribution> = {
   id: 'slow',
   label: 'Slow worker',
   read: (view) => ({ value: findSlowWorker(view)?.slowFactor ?? 1, min: 1, max: 8, step: 1 }),
@@ -44,7 +44,7 @@ function getBreakLabel({ parameters: { brokenWorkers } }: View): string {
   return brokenWorkers.length === 1 ? `Repair worker ${brokenWorkers[0]}` : `Repair ${brokenWorkers.length} workers`;
 }
 
-const breakButton: DeskButton<Distribution> = {
+const breakButton: PlaygroundButton<Distribution> = {
   id: 'break-worker-2',
   kind: 'press',
   label: BREAK_LABEL,

@@ -2,8 +2,14 @@ import { formatExactMs, formatMs } from '../../../../format/duration.ts';
 import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import { type FixOption, fixSwitch } from '../../../../simulation/scenarios/fixRows.ts';
 import { partitionSlider } from '../../../../simulation/scenarios/sliders.ts';
-import { countTally, delaySlider, findButton, loadSlider, lossSlider } from '../../../shared/picture/deskControls.ts';
-import type { DeskButton, Setup } from '../../../shared/picture/setup.ts';
+import {
+  countTally,
+  delaySlider,
+  findButton,
+  loadSlider,
+  lossSlider,
+} from '../../../shared/picture/playgroundControls.ts';
+import type { PlaygroundButton, Setup } from '../../../shared/picture/setup.ts';
 import type { LeaderElectionMetricId } from '../../model/metrics/index.ts';
 import type { Params } from '../../model/parameters.ts';
 import { hasLockService } from '../../model/protocol/addresses.ts';
@@ -36,7 +42,7 @@ const leaseOption = (id: string, leaseDurationMs: number, renewDeadlineMs: numbe
 
 const pauseLeader = findButton(leaderElectionActions, 'pause-leader');
 
-const freezeButton: DeskButton<LeaderElection> = {
+const freezeButton: PlaygroundButton<LeaderElection> = {
   ...pauseLeader,
   wait: {
     text: 'the leader to prepare a write',

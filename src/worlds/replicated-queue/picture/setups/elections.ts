@@ -1,5 +1,5 @@
 import { type FixOption, fixSwitch } from '../../../../simulation/scenarios/fixRows.ts';
-import { countTally, delaySlider, findButton, lossSlider } from '../../../shared/picture/deskControls.ts';
+import { countTally, delaySlider, findButton, lossSlider } from '../../../shared/picture/playgroundControls.ts';
 import type { Setup } from '../../../shared/picture/setup.ts';
 import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';
 import type { ReplicatedQueue } from '../../model/types.ts';

@@ -1,13 +1,13 @@
 import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import { fixSwitch } from '../../../../simulation/scenarios/fixRows.ts';
-import { countTally, findButton, lossSlider } from '../../../shared/picture/deskControls.ts';
-import type { DeskButton, Setup } from '../../../shared/picture/setup.ts';
+import { countTally, findButton, lossSlider } from '../../../shared/picture/playgroundControls.ts';
+import type { PlaygroundButton, Setup } from '../../../shared/picture/setup.ts';
 import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';
 import type { ReplicatedQueue } from '../../model/types.ts';
 import { replicatedQueueActions } from '../../model/userActions.ts';
 import { requestLoadSlider } from './sliders.ts';
 
-const loseReplyButton: DeskButton<ReplicatedQueue> = {
+const loseReplyButton: PlaygroundButton<ReplicatedQueue> = {
   ...findButton(replicatedQueueActions, 'lose-reply'),
   wait: {
     text: 'the client to submit a job',

@@ -1,6 +1,6 @@
 import { formatMs } from '../../../../format/duration.ts';
 import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
-import { delaySlider, findButton, lossSlider } from '../../../shared/picture/deskControls.ts';
+import { delaySlider, findButton, lossSlider } from '../../../shared/picture/playgroundControls.ts';
 import type { Setup } from '../../../shared/picture/setup.ts';
 import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';
 import type { ReplicatedQueue } from '../../model/types.ts';

@@ -1,13 +1,13 @@
 import type { WorldView } from '../../../../simulation/kernel/types.ts';
-import { type DeskSlider, partitionSlider } from '../../../../simulation/scenarios/sliders.ts';
-import { formatRate } from '../../../shared/picture/deskControls.ts';
+import { type PlaygroundSlider, partitionSlider } from '../../../../simulation/scenarios/sliders.ts';
+import { formatRate } from '../../../shared/picture/playgroundControls.ts';
 import type { ReplicatedQueue } from '../../model/types.ts';
 import { replicatedQueueActions } from '../../model/userActions.ts';
 
 type GetSide = (usual: readonly string[], count: number, view: WorldView<ReplicatedQueue>) => readonly string[];
 
 /** The world's partition, with another choice of who is cut off. */
-export function clusterPartitionSlider(id: string, getSide: GetSide): DeskSlider<ReplicatedQueue> {
+export function clusterPartitionSlider(id: string, getSide: GetSide): PlaygroundSlider<ReplicatedQueue> {
   const action = replicatedQueueActions.find((candidate) => candidate.kind === 'cutOff')!;
   return partitionSlider<ReplicatedQueue>([
     { ...action, id, sides: (view, count) => [getSide(action.sides(view, count)[0]!, count, view), ['rest']] },
@@ -24,7 +24,7 @@ function readRate({ workload, operationIntervalMs }: ReplicatedQueue['params']):
 const getWorkload = ({ parameters: { workload } }: WorldView<ReplicatedQueue>) =>
   workload === 'nothing' ? 'jobs' : workload;
 
-export const requestLoadSlider = (max: number): DeskSlider<ReplicatedQueue> => ({
+export const requestLoadSlider = (max: number): PlaygroundSlider<ReplicatedQueue> => ({
   id: 'raft-load',
   label: 'Load',
   readSetting: readRate,

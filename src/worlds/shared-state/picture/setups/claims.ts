@@ -1,5 +1,10 @@
 import { fixSwitch } from '../../../../simulation/scenarios/fixRows.ts';
-import { findButton, jobTimeSlider, loadSlider, waitingKillButton } from '../../../shared/picture/deskControls.ts';
+import {
+  findButton,
+  jobTimeSlider,
+  loadSlider,
+  waitingKillButton,
+} from '../../../shared/picture/playgroundControls.ts';
 import type { Setup } from '../../../shared/picture/setup.ts';
 import type { SharedStateMetricId } from '../../model/metrics/index.ts';
 import { getApps } from '../../model/queries.ts';

@@ -2,7 +2,7 @@ import { formatMs } from '../../../../format/duration.ts';
 import { fixSwitch } from '../../../../simulation/scenarios/fixRows.ts';
 import { SEVERITY } from '../../../../simulation/scenarios/harm.ts';
 import { parameterSlider } from '../../../../simulation/scenarios/sliders.ts';
-import { countTally } from '../../../shared/picture/deskControls.ts';
+import { countTally } from '../../../shared/picture/playgroundControls.ts';
 import type { SetupTally } from '../../../shared/picture/setup.ts';
 import type { SharedStateMetricId } from '../../model/metrics/index.ts';
 import { MAX_APPS } from '../../model/parameters.ts';

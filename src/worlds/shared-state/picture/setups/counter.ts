@@ -1,6 +1,6 @@
 import { formatExactMs } from '../../../../format/duration.ts';
 import { fixSwitch } from '../../../../simulation/scenarios/fixRows.ts';
-import type { DeskButton, Setup } from '../../../shared/picture/setup.ts';
+import type { PlaygroundButton, Setup } from '../../../shared/picture/setup.ts';
 import type { SharedStateMetricId } from '../../model/metrics/index.ts';
 import { isAtCommit } from '../../model/protocol/app.ts';
 import { getApps } from '../../model/queries.ts';
@@ -14,7 +14,7 @@ const listRunningApps = (view: View) => getApps(view).filter(({ status }) => sta
 /** It has written the row, and has not sent its commit yet. */
 const findLockHolder = (view: View) => listRunningApps(view).find(({ data }) => isAtCommit(data!) && !data!.pending);
 
-const freezeButton: DeskButton<SharedState> = {
+const freezeButton: PlaygroundButton<SharedState> = {
   id: 'freeze-holder',
   kind: 'press',
   label: 'Freeze an app',

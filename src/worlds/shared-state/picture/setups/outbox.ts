@@ -1,7 +1,7 @@
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import { fixSwitch } from '../../../../simulation/scenarios/fixRows.ts';
-import { jobTimeSlider, loadSlider } from '../../../shared/picture/deskControls.ts';
-import type { DeskButton, Setup } from '../../../shared/picture/setup.ts';
+import { jobTimeSlider, loadSlider } from '../../../shared/picture/playgroundControls.ts';
+import type { PlaygroundButton, Setup } from '../../../shared/picture/setup.ts';
 import type { SharedStateMetricId } from '../../model/metrics/index.ts';
 import { type AppData, isAtCommit } from '../../model/protocol/app.ts';
 import { RELAY, WEB_APP } from '../../model/protocol/constants.ts';
@@ -18,7 +18,7 @@ type Victim = {
 };
 
 /** The kill waits until it can do harm. The restart doesn't wait. */
-function killOrRestartButton({ target, name, waitsFor, isExposed }: Victim): DeskButton<SharedState> {
+function killOrRestartButton({ target, name, waitsFor, isExposed }: Victim): PlaygroundButton<SharedState> {
   const isCrashed = (view: View) => view.process(target)?.status === 'crashed';
   function isReady(view: View): boolean {
     const app = getApp(view, target);

@@ -8,7 +8,7 @@ import {
   jobTimeSlider,
   loadSlider,
   waitingKillButton,
-} from '../../../shared/picture/deskControls.ts';
+} from '../../../shared/picture/playgroundControls.ts';
 import type { Setup } from '../../../shared/picture/setup.ts';
 import type { StreamsMetricId } from '../../model/metrics/index.ts';
 import { commitsAheadOfWork } from '../../model/protocol/consumerCommit.actions.ts';

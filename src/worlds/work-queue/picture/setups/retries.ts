@@ -10,20 +10,20 @@ import {
   jobTimeSlider,
   loadSlider,
   lossSlider,
-} from '../../../shared/picture/deskControls.ts';
-import type { DeskButton, Setup } from '../../../shared/picture/setup.ts';
+} from '../../../shared/picture/playgroundControls.ts';
+import type { PlaygroundButton, Setup } from '../../../shared/picture/setup.ts';
 import type { WorkQueueMetricId } from '../../model/metrics/index.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { isStoreDown, workQueueActions } from '../../model/userActions.ts';
 
-const outageButton: DeskButton<WorkQueue> = {
+const outageButton: PlaygroundButton<WorkQueue> = {
   ...findButton(workQueueActions, 'outage'),
   isOn: (view) => isStoreDown(view) || getProcesses(view, 'photo-store').some(({ status }) => status !== 'up'),
   appliesTo: ({ dependencyConcurrency }) => dependencyConcurrency > 0,
 };
 
-const poisonButton: DeskButton<WorkQueue> = {
+const poisonButton: PlaygroundButton<WorkQueue> = {
   id: 'poison-job',
   kind: 'press',
   label: 'Poison a job',

@@ -1,0 +1,20 @@
+import type { Setup } from '../worlds/shared/picture/setup.ts';
+import { PLAYGROUND_STEP_ID } from './lesson.ts';
+import type { ReadStep } from './step.ts';
+
+/**
+ * A workshop's last step. A learner gets the playground, and only a wall shows this text, above the dares.
+ * It is in no section, so custom lessons can't import it.
+ */
+export const createPlaygroundStep = ({ preset }: Setup): ReadStep => ({
+  kind: 'read',
+  id: PLAYGROUND_STEP_ID,
+  title: 'Playground',
+  preset,
+  minutes: 12,
+  say: 'Break it, and solve the dares.',
+  notes:
+    'Each phone plays by itself, and checks its own dares. In a live room, the screen counts the phones that have solved each one. After eight minutes, ask how they did it. *Play on the screen* lets you show one, and the phones then follow the screen.',
+  slack: 'Leave the dares as homework.',
+  sections: [],
+});

@@ -1,0 +1,82 @@
+import { type ReactNode, useState } from 'react';
+import { findArmed } from '../../playback/waitingButtons.ts';
+import { applyTerms } from '../../simulation/scenarios/terms.ts';
+import { useFollowing } from '../../state/liveSession.ts';
+import { Button, ChevronDownIcon } from '../../ui/index.ts';
+import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
+import { ACTION_ICONS } from '../panels/actionIcons.tsx';
+import { isButtonShown, performStageAction } from '../panels/actions.ts';
+import { deferPanelUpdates } from '../panels/sessionThrottle.ts';
+import { useSession, useSessionStore } from '../panels/useSession.ts';
+import { BreakSlider } from './BreakSlider.tsx';
+import styles from './Controls.module.css';
+import type { Controls } from './controls.ts';
+
+type ControlGroupProps = {
+  readonly title: string;
+  /** Only the title shows until it is pressed. */
+  readonly isFoldable?: boolean;
+  readonly children: ReactNode;
+};
+
+export function ControlGroup({ title, isFoldable = false, children }: ControlGroupProps) {
+  const { canAct } = useFollowing();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <fieldset className={styles.group} aria-label={title} disabled={!canAct} data-controls="">
+      <h2 className={styles.title}>
+        {isFoldable ? (
+          <Button kind="plain" size="small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            {title} <ChevronDownIcon size={14} />
+          </Button>
+        ) : (
+          title
+        )}
+      </h2>
+      {(isOpen || !isFoldable) && children}
+    </fieldset>
+  );
+}
+
+/** The buttons and sliders of a playground's *Break it*, or of a scenario. */
+export function BreakControls({ buttons, sliders }: Controls) {
+  return (
+    <>
+      <div className={styles.buttons}>
+        {buttons.map((action) => (
+          <BreakButton key={action.id} action={action} />
+        ))}
+      </div>
+      {sliders.map((slider) => (
+        <BreakSlider key={slider.id} slider={slider} />
+      ))}
+    </>
+  );
+}
+
+type BreakButtonProps = { readonly action: PlaygroundButton; readonly isLocked?: boolean; readonly isShort?: boolean };
+
+export function BreakButton({ action, isLocked, isShort }: BreakButtonProps) {
+  const session = useSessionStore();
+  const verb = useSession(({ frame }) => action.command(frame.view)?.do);
+  const label = useSession(({ world, frame }) =>
+    applyTerms(world, action.getCurrentLabel?.(frame.view) ?? action.label),
+  );
+  const sentence = useSession(({ world }) => applyTerms(world, action.sentence));
+  const isArmed = useSession((state) => findArmed(state, action) !== undefined);
+  const isShown = useSession(({ frame }) => isButtonShown(action, frame.view));
+  if (!isShown) return null;
+  return (
+    <Button
+      pressed={action.wait && isArmed}
+      kind={!isArmed && verb === 'crash' ? 'danger' : 'quiet'}
+      icon={!isShort && ACTION_ICONS[action.icon]}
+      title={action.key === undefined ? sentence : `${sentence} (${action.key})`}
+      aria-keyshortcuts={action.key}
+      aria-disabled={isLocked || (verb === undefined && !isArmed)}
+      onClick={() => isLocked || deferPanelUpdates(() => performStageAction(session, action))}
+    >
+      {isShort ? (action.shortLabel ?? label) : label}
+    </Button>
+  );
+}

@@ -1,0 +1,48 @@
+import type { Session } from '../../playback/session.ts';
+import { formatParameterValue } from '../../simulation/scenarios/formatParameter.ts';
+import { getSliderMax } from '../../simulation/scenarios/parameters.ts';
+import { type PlaygroundSlider, parameterSlider, partitionSlider } from '../../simulation/scenarios/sliders.ts';
+import type { StageAction, World } from '../../simulation/scenarios/types.ts';
+import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
+import { ensurePlaying } from '../panels/actions.ts';
+
+/* What buttons and sliders show and do. In a scenario they start a paused run, and in a playground they don't. */
+
+export type Controls = { readonly buttons: readonly PlaygroundButton[]; readonly sliders: readonly PlaygroundSlider[] };
+
+/** A scenario's actions, as the controls that a playground has. */
+export const toControls = (world: World, actions: readonly StageAction[]): Controls => ({
+  buttons: actions.filter((action) => action.kind === 'press'),
+  sliders: actions.flatMap((action) => toSlider(world, action) ?? []),
+});
+
+function toSlider(world: World, action: StageAction): PlaygroundSlider | undefined {
+  if (action.kind === 'press') return undefined;
+  if (action.kind === 'cutOff') return partitionSlider([action]);
+  const parameter = world.parameters.find(({ name }) => name === action.parameter);
+  if (parameter?.kind !== 'number') return undefined;
+  const { id, label, max } = action;
+  const { name, min, step, scale, words } = parameter;
+  const slider = parameterSlider(
+    { id, label, parameter: name, format: (value) => words?.[value] ?? formatParameterValue(parameter, value) },
+    max === undefined ? { min, step, scale, max: getSliderMax(parameter) } : { min, step, max },
+  );
+  return { ...slider, isShownIfUnused: true };
+}
+
+/** Returns false if there was nothing to change. With `continuesGesture`, the change joins the last undo step. */
+export function moveSlider(
+  session: Session,
+  slider: PlaygroundSlider,
+  value: number,
+  continuesGesture: boolean,
+): boolean {
+  const { frame, isPlayground, performAll, setParameter } = session.getState();
+  const commands = value === slider.read(frame.view)?.value ? [] : slider.commands(value, frame.view);
+  if (commands.length === 0) return false;
+  if (!isPlayground) ensurePlaying(session);
+  // A scenario's parameter may apply only from the start of the run, which `setParameter` knows.
+  if (!isPlayground && slider.parameter !== undefined) setParameter(slider.parameter, value);
+  else performAll(commands, { continuesGesture });
+  return true;
+}

@@ -1,0 +1,42 @@
+import { isSameRow, listMoves, MAX_COMBINED_MOVES, type Move } from '../../forks/help/moves.ts';
+import type { SessionState } from '../../playback/types.ts';
+import type { Command, Parameters } from '../../simulation/kernel/types.ts';
+import { sortedJson } from '../../simulation/scenarios/json.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { getLoadedPreset } from '../../state/catalogues.ts';
+import type { Playground } from '../../worlds/shared/picture/playground.ts';
+
+/** The settings to which a repair moves a slider back. A link or a restart may have put the fault into the opened run's. */
+export const getUsualParameters = (opened: Scenario): Parameters =>
+  (getLoadedPreset(opened.preset) ?? opened).parameters;
+
+/** The moves that issue exactly these commands, if *What helps* could offer them together at the playhead. */
+export function findMoves(
+  { world, frame, opened }: Pick<SessionState, 'world' | 'frame' | 'opened'>,
+  playground: Playground,
+  commands: readonly Command[],
+): readonly Move[] | undefined {
+  const candidates = listMoves({ playground, world }, frame.view, getUsualParameters(opened));
+  return commands.length === 0 ? undefined : splitIntoMoves(commands, candidates, MAX_COMBINED_MOVES);
+}
+
+function splitIntoMoves(
+  commands: readonly Command[],
+  candidates: readonly Move[],
+  maxCount: number,
+): readonly Move[] | undefined {
+  if (commands.length === 0) return [];
+  if (maxCount === 0) return undefined;
+  for (const move of candidates) {
+    const { length } = move.commands;
+    if (sortedJson(commands.slice(0, length)) !== sortedJson(move.commands)) continue;
+    const others = candidates.filter((other) => canCombine(move, other));
+    const rest = splitIntoMoves(commands.slice(length), others, maxCount - 1);
+    if (rest !== undefined) return [move, ...rest];
+  }
+  return undefined;
+}
+
+function canCombine(a: Move, b: Move): boolean {
+  return a !== b && !isSameRow(a, b) && a.kind !== 'rollback' && b.kind !== 'rollback';
+}

@@ -1,0 +1,281 @@
+import {
+  type ComponentType,
+  type ReactNode,
+  type RefObject,
+  useEffectEvent,
+  useLayoutEffect,
+  useMemo,
+  useReducer,
+  useRef,
+  useState,
+} from 'react';
+import { PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
+import { canBePlayground } from '../../playback/playground.ts';
+import { afterSeek, createSession, type Session } from '../../playback/session.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import type { LinkView, OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
+import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
+import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
+import type { Checked } from '../../simulation/scenarios/types.ts';
+import { accept } from '../../simulation/scenarios/validation.ts';
+import { autoplayRequest } from '../../state/autoplayRequest.ts';
+import { isUnanswered } from '../../state/bets.ts';
+import { getLoadedPreset, getLoadedWorld } from '../../state/catalogues.ts';
+import { getHistoryEntryId, getSavedViewMs, wasLeftPaused } from '../../state/historyEntries.ts';
+import { getLessonState } from '../../state/lessonPosition.ts';
+import { type OpenLesson, parseLessonQuery, validateLessonQuery } from '../../state/lessonQuery.ts';
+import { toLessonLink } from '../../state/links.ts';
+import { useFollowing, useLiveSession } from '../../state/liveSession.ts';
+import { longRuns } from '../../state/longRuns.ts';
+import { getMissingSelectionNotice } from '../../state/missingSelection.ts';
+import { openLink } from '../../state/openLink.ts';
+import { PLAYGROUND_PANEL_ID } from '../../state/panelIds.ts';
+import { findTabRun, type TabRun } from '../../state/playgroundTabs.ts';
+import { queryToLink } from '../../state/queryLink.ts';
+import { loadUndoHistory } from '../../state/undoStorage.ts';
+import type { UrlContext } from '../../state/urlSync.ts';
+import { getViewKeys } from '../../state/viewLink.ts';
+import { ErrorBoundary, Lazy, lazyComponent, useUpdateForLink } from '../../ui/index.ts';
+import { lessonDefaults } from '../../worlds/registry/workshops/lessonDefaults.prepared.ts';
+import { SessionContext } from '../panels/useSession.ts';
+import { Player, type PlayerProps } from './Player.tsx';
+import { StartupError } from './StartupError.tsx';
+import { useIsProjected } from './useIsProjected.ts';
+
+// Lazy, because it imports every world to suggest a scenario.
+const BadLink = lazyComponent('what is wrong with this link', () => import('../share/BadLink.tsx'));
+
+export type PlayerPageProps = {
+  readonly query: URLSearchParams;
+  /** The site's navigation menu. */
+  readonly siteMenu?: ReactNode;
+  /** The layout component. Defaults to `Player`. */
+  readonly Layout?: ComponentType<PlayerProps>;
+};
+
+/** Opens the scenario in the URL, with its lesson if the URL names one. */
+export default function PlayerPage(props: PlayerPageProps) {
+  const session = useRef<Session>(undefined);
+  return (
+    <ErrorBoundary
+      fallback={(error, retry) => (
+        <StartupError
+          error={error}
+          query={props.query}
+          previousScenario={session.current?.getState().scenario}
+          onNavigate={retry}
+        />
+      )}
+    >
+      <PlayerPageContent {...props} session={session} />
+    </ErrorBoundary>
+  );
+}
+
+function PlayerPageContent({
+  query,
+  siteMenu,
+  Layout = Player,
+  session,
+}: PlayerPageProps & {
+  /** The session outlives the error boundary, so it survives a run that fails to start. */
+  readonly session: RefObject<Session | undefined>;
+}) {
+  const live = useLiveSession();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new query signals a navigation, after which `history.state` must be read again.
+  const entry = useMemo(getHistoryEntryId, [query]);
+  const lesson = useMemo(() => parseLessonQuery(query), [query]);
+  const text = queryToLink(query, lesson?.defaultPreset);
+  const [visit, setVisit] = useState<Visit>();
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
+  // Within one history entry, URL changes come from the playground itself and need no reopening.
+  const opening = entry === visit?.entry ? undefined : openLink(text);
+  if (opening?.ok !== undefined) {
+    const opened = withPendingLongRun(opening);
+    const isPlayground = opensPlayground(opened, lesson);
+    const tabRun = opened.ok && isPlayground ? findTabRun(opened.value.scenario) : undefined;
+    setVisit({ text, entry, lesson, opened, isPlayground, tabRun, viewMicros: getInitialViewMicros(opened, tabRun) });
+  }
+  const urlContext = useRef<UrlContext>({ entry, lesson, displayOptions: {} });
+
+  const opened = visit?.opened;
+  // The link opens, but it has keys that this version ignores, or was made by another version.
+  useUpdateForLink(opened?.ok && opened.value.notice !== undefined ? visit?.text : undefined);
+  const viewMicros = visit?.viewMicros;
+  // A wall shows the dares of a workshop's playground, instead of its controls.
+  const isLessonWall = useIsProjected() && visit?.lesson !== undefined;
+  const isPlayground = visit?.isPlayground === true && !isLessonWall;
+  const activeSession = useMemo(() => {
+    if (!opened?.ok) return undefined;
+    const { scenario } = opened.value;
+    const world = getLoadedWorld(scenario.world);
+    if (world === undefined) return undefined;
+    session.current ??= createSession({
+      world,
+      scenario,
+      isPlayground,
+      worldOf: getLoadedWorld,
+      getPreset: getLoadedPreset,
+      viewMicros,
+      steps: loadUndoHistory(world, scenario),
+      hash: live !== undefined,
+    });
+    return session.current;
+  }, [opened, viewMicros, isPlayground, session, live]);
+
+  const { isFollowing } = useFollowing();
+  // For a participant who follows the presenter, the link names only the run. The presenter sends the view separately.
+  const showView = useEffectEvent((target: Session, { stageView, selectedSide, showsBoth }: LinkView) => {
+    const { setStageView, selectSide, setShowsBoth } = target.getState();
+    if (stageView !== undefined || !isFollowing) setStageView(stageView ?? 'picture');
+    if (isFollowing) return;
+    selectSide(selectedSide ?? 'first');
+    setShowsBoth(showsBoth);
+  });
+
+  // The presenter also decides what is open and whether it plays, so the link only mirrors that.
+  const isLinkInControl = useEffectEvent(() => !isFollowing);
+
+  const opensAsPlayground = useEffectEvent(() => isPlayground);
+
+  useLayoutEffect(() => {
+    if (!visit?.opened.ok || activeSession === undefined) return;
+    longRuns.clearPending();
+    const { scenario, view } = visit.opened.value;
+    const { viewMicros, tabRun } = visit;
+    const isPlayground = opensAsPlayground();
+    const state = activeSession.getState();
+    const steps = activeSession.steps();
+    // Steps may share a run, so Back, Forward and links reopen it for its phases to start again. A participant's run is the wall's.
+    const isOtherStep =
+      visit.lesson !== undefined && visit.entry !== urlContext.current.entry && live?.role !== 'participant';
+    // A link to the current scenario may still point to a different time.
+    const isOtherRun = isOtherStep || isPlayground !== state.isPlayground || !isSameScenario(state.scenario, scenario);
+    if ((isOtherRun || tabRun !== undefined) && isLinkInControl()) {
+      try {
+        state.open(scenario, { viewMicros, isPlayground, isUrlNavigation: true, edits: tabRun });
+        if (tabRun !== undefined) state.setSpeed(tabRun.speed);
+      } catch (error) {
+        // Restore the previous run as the user left it.
+        const { world, scenario: before } = state;
+        session.current = createSession({
+          world,
+          scenario: before,
+          isPlayground: state.isPlayground,
+          worldOf: getLoadedWorld,
+          getPreset: getLoadedPreset,
+          viewMicros: state.viewMicros,
+          steps,
+          hash: live !== undefined,
+        });
+        throw error;
+      }
+    } else if (
+      isLinkInControl() &&
+      viewMicros !== undefined &&
+      viewMicros !== (state.pendingSeekMicros ?? state.viewMicros)
+    )
+      state.seek(viewMicros);
+    const { theme, ui } = view;
+    // Only `p=desk` tells a set-up that *Keep playing* has opened from its tab's run.
+    const panel = isPlaygroundPreset(scenario) && view.panel === PLAYGROUND_PANEL_ID ? view.panel : undefined;
+    urlContext.current = { entry: visit.entry, lesson: visit.lesson, displayOptions: { theme, ui, panel } };
+    const shownView = { ...view, ...tabRun?.view };
+    showView(activeSession, shownView);
+    const isAsked = autoplayRequest.take() && !isUnanswered(scenario, live);
+    if (isAsked || (isPlayground && isLinkInControl() && playsOnOpening(view))) activeSession.getState().play();
+    const { selection } = shownView;
+    if (selection === undefined) return;
+    // Wait for the seek to finish: the selected item may not exist before then.
+    return afterSeek(activeSession, () => {
+      const notice = getMissingSelectionNotice(activeSession.getState(), selection);
+      if (notice === undefined) activeSession.getState().select(selection);
+      else activeSession.setState({ notice });
+    });
+  }, [visit, activeSession, session, live]);
+
+  // A change of theme can turn the playground's step into a wall, or back. The run stays as the user left it.
+  const updatePlayground = useEffectEvent((wantsPlayground: boolean) => {
+    const state = activeSession?.getState();
+    if (!opened?.ok || state === undefined || state.isPlayground === wantsPlayground || isFollowing) return;
+    const atMicros = state.pendingSeekMicros ?? state.viewMicros;
+    state.open(state.scenario, { viewMicros: atMicros, isPlayground: wantsPlayground, isUrlNavigation: true });
+    if (wantsPlayground && playsOnOpening(opened.value.view)) state.play();
+  });
+  useLayoutEffect(() => updatePlayground(isPlayground), [isPlayground]);
+
+  const lessonProblem = validateLessonQuery(query);
+  if (lessonProblem)
+    return (
+      <BadLink
+        text={toLessonLink(text, query.get('lesson') ?? undefined, query.get('stage') ?? undefined)}
+        problem={lessonProblem}
+        lessonId={lesson?.id ?? lessonDefaults[0]?.id}
+      />
+    );
+  if (opening !== undefined && opening.ok === undefined)
+    return (
+      <Lazy key={text} name={opening.missingWorld.name} module={opening.missingWorld}>
+        {() => <OnMount run={rerender} />}
+      </Lazy>
+    );
+  if (visit === undefined || opened === undefined) return null;
+  if (!opened.ok) {
+    const before = session.current?.getState();
+    return (
+      <BadLink
+        text={visit.text}
+        problem={opened.problem}
+        previousScenario={before?.scenario}
+        previousView={before && getViewKeys(before)}
+      />
+    );
+  }
+  if (activeSession === undefined) return null;
+  return (
+    <SessionContext value={activeSession}>
+      <Layout session={activeSession} link={opened.value} lesson={lesson} siteMenu={siteMenu} urlContext={urlContext} />
+    </SessionContext>
+  );
+}
+
+function OnMount({ run }: { readonly run: () => void }) {
+  useLayoutEffect(run, [run]);
+  return null;
+}
+
+type Visit = {
+  readonly text: string;
+  /** The ID of the browser history entry. */
+  readonly entry: string;
+  readonly lesson: OpenLesson | undefined;
+  readonly opened: Checked<OpenedLink>;
+  /** The initial playback time. Undefined if neither the link nor the history entry has one. */
+  readonly viewMicros: Micros | undefined;
+  readonly isPlayground: boolean;
+  /** The playground's remembered run, if this visit continues it. */
+  readonly tabRun: TabRun | undefined;
+};
+
+/** A lesson keeps its panel, also if one of its steps plays a set-up's preset. Only a workshop's last step is a playground. */
+function opensPlayground(opened: Checked<OpenedLink>, lesson: OpenLesson | undefined): boolean {
+  if (!opened.ok) return false;
+  const { scenario, view } = opened.value;
+  if (lesson !== undefined) return lesson.step === PLAYGROUND_STEP_ID && isPlaygroundPreset(scenario);
+  if (getLessonState().step !== undefined) return false;
+  return (isPlaygroundPreset(scenario) || view.panel === PLAYGROUND_PANEL_ID) && canBePlayground(scenario);
+}
+
+/** A playground is already running, unless its link names a moment, or the user paused it or prefers reduced motion. */
+const playsOnOpening = ({ viewMs }: OpenedLink['view']): boolean =>
+  viewMs === undefined && !wasLeftPaused() && !window.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
+
+const withPendingLongRun = (opened: Checked<OpenedLink>): Checked<OpenedLink> =>
+  opened.ok ? accept({ ...opened.value, scenario: longRuns.getPending() ?? opened.value.scenario }) : opened;
+
+/** Returns the time saved in the history entry (after a reload or Back), or else the tab's or the link's. */
+function getInitialViewMicros(opened: Checked<OpenedLink>, tabRun: TabRun | undefined): Micros | undefined {
+  const viewMs = opened.ok ? (getSavedViewMs() ?? tabRun?.view.viewMs ?? opened.value.view.viewMs) : undefined;
+  return viewMs === undefined ? undefined : msToMicros(viewMs);
+}

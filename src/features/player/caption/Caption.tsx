@@ -1,0 +1,167 @@
+import { useEffect, useLayoutEffect, useState } from 'react';
+import type { WhySubject } from '../../../narration/why.ts';
+import { getComparison } from '../../../playback/comparison.ts';
+import { PAUSED_WHILE_AWAY } from '../../../playback/frameLoop.ts';
+import type { Session } from '../../../playback/session.ts';
+import type { SessionState } from '../../../playback/types.ts';
+import { DAY_MS } from '../../../simulation/scenarios/commands.ts';
+import { withDisplayNames } from '../../../simulation/scenarios/names.ts';
+import type { SideName } from '../../../simulation/scenarios/types.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
+import { Button, cx, VisuallyHidden } from '../../../ui/index.ts';
+import { useIsPlainWall } from '../../lessons/wallContext.ts';
+import { ensurePlaying } from '../../panels/actions.ts';
+import { highlightStore } from '../../panels/highlightStore.ts';
+import { getSideSession, getSoleSide } from '../../panels/sides.ts';
+import { useSession, useSessionStore } from '../../panels/useSession.ts';
+import { askWhy } from '../../panels/whyStore.ts';
+import styles from './Caption.module.css';
+import { type CaptionLine, createCaptionSelector } from './captionSelector.ts';
+import { CaptionTrack } from './captionTrack.ts';
+import { PlaygroundCaptionTrack } from './playgroundCaptionTrack.ts';
+
+/** A screen reader queues what it is given, and would fall behind. So captions that follow sooner are only shown. */
+const MIN_SPOKEN_INTERVAL_MS = 3_000;
+
+export type CaptionProps = {
+  /** An instruction, which takes the narration's place. */
+  readonly hint?: string | undefined;
+  /** False if the page has the scenario's “Watch …” hint elsewhere, or lacks the picture that it is about. */
+  readonly showsWatch?: boolean;
+  readonly isHidden?: boolean;
+  /** No primary button resumes a run that has stopped by itself, so the caption offers that. */
+  readonly canResume?: boolean;
+};
+
+/** The run's narration, one sentence at a time. */
+export function Caption({ hint, showsWatch = true, isHidden = false, canResume = false }: CaptionProps) {
+  const session = useSessionStore();
+  const soleSide = useSession(getSoleSide);
+  const latest = useCaptionLine(!isHidden && hint === undefined, soleSide);
+  const watch = useSession(({ scenario }) => scenario.watch);
+  // An announcement about the run replaces any earlier notice.
+  useEffect(() => {
+    if (latest?.isAnnouncement) session.setState({ notice: undefined });
+  }, [session, latest]);
+  const isPlayground = useSession((state) => state.isPlayground);
+  // A playground's instruction can last, so it gives way to what the user has asked for.
+  const showsHint = hint !== undefined && !(isPlayground && latest?.isAnnouncement);
+  const line = isHidden || showsHint || (!showsWatch && latest?.text === watch) ? undefined : latest;
+  const { isFollowing } = useFollowing();
+  const hasEnded = useSession((state) => !state.playing && state.viewMicros >= state.untilMicros) && !isPlayground;
+  const canContinue = useSession(hasStoppedByItself) && !isPlayground && !isFollowing && (canResume || hasEnded);
+  const text = showsHint ? hint : (line?.text ?? (hasEnded ? 'The run ends here.' : undefined));
+  const world = useSession((state) => state.world);
+  const names = line?.highlightedAddresses?.map((address) => withDisplayNames(world, address)) ?? [];
+  const hasLinks = !useIsPlainWall();
+  useHighlight(isPlayground ? undefined : line?.text);
+  if (isHidden) return null;
+  return (
+    <div className={styles.caption} role="status" aria-live={line?.isSpoken ? 'polite' : 'off'} data-caption="">
+      {text !== undefined && (
+        <p key={line?.id} className={cx(styles.text, showsHint && styles.muted)}>
+          {names.length > 0 && <VisuallyHidden>{`About ${names.join(' and ')}: `}</VisuallyHidden>}
+          {line?.isEarlier && <span className={styles.muted}>Earlier: </span>}
+          {withNonBreakingHyphens(text)}
+        </p>
+      )}
+      {/* With both sides shown, *Why?* is offered only for the first. */}
+      {hasLinks && line?.about && <WhyButton about={line.about} side={soleSide ?? 'first'} />}
+      {canContinue && !showsHint && (
+        <Button kind="plain" onClick={() => ensurePlaying(session)}>
+          {hasEnded ? 'Run longer' : 'Continue'}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** It acts on the press, because the next caption could take the button away before the click. */
+function WhyButton({ about, side }: { readonly about: WhySubject; readonly side: SideName }) {
+  const session = useSessionStore();
+  const { isFollowing } = useFollowing();
+  const { isPlayground, pause } = session.getState();
+  const ask = () => askWhy(getSideSession(session, side), about);
+  // A playground must not pause for anything less than the question.
+  const hold = () => isFollowing || isPlayground || pause();
+  return (
+    <Button
+      kind="plain"
+      onFocus={hold}
+      onPointerDown={({ currentTarget, pointerId }) => {
+        // Pausing may move the button.
+        currentTarget.setPointerCapture?.(pointerId);
+        if (isPlayground) ask();
+        else hold();
+      }}
+      onClick={({ detail }) => (detail === 0 || !isPlayground) && ask()}
+    >
+      Why?
+    </Button>
+  );
+}
+
+/** Has the stage highlight what a caption mentions. A layout effect, so that both are painted in the same frame. */
+function useHighlight(caption: string | undefined): void {
+  useLayoutEffect(() => highlightStore.setState({ caption }), [caption]);
+  useLayoutEffect(() => () => highlightStore.setState({ caption: undefined }), []);
+}
+
+/** Uses a non-breaking hyphen in file names. */
+const withNonBreakingHyphens = (text: string): string => text.replace(/\b-(?=\d+\.)/g, '\u2011');
+
+/** The sentence for the moment in view. It isn't throttled, so that it changes in the same frame as the picture. */
+function useCaptionLine(
+  showsNarration: boolean,
+  soleSide: SideName | undefined,
+): (CaptionLine & { readonly isSpoken: boolean }) | undefined {
+  const session = useSessionStore();
+  const [line, setLine] = useState<CaptionLine & { readonly isSpoken: boolean }>();
+  // A playground has no slowdowns, so it is narrated only for captions that are shown.
+  const needsNarration = useSession(({ isPlayground }) => showsNarration || !isPlayground);
+  useEffect(() => {
+    const track = new CaptionTrack(session, soleSide);
+    const playgroundTrack = needsNarration
+      ? new PlaygroundCaptionTrack(session.getState().scenario, () => update())
+      : undefined;
+    const select = createCaptionSelector(getNarratedState(session, soleSide));
+    let shown: CaptionLine | undefined;
+    let spokenAtMs = Number.NEGATIVE_INFINITY;
+    const update = () => {
+      const caption = (session.getState().isPlayground ? playgroundTrack : track)?.at(session.getState());
+      const state = getNarratedState(session, soleSide);
+      const next = select(state, caption);
+      if (next?.id === shown?.id && next?.text === shown?.text) return;
+      shown = next;
+      if (next === undefined) return setLine(undefined);
+      const nowMs = performance.now();
+      const isSpoken = next.isAnnouncement || (state.playing && nowMs - spokenAtMs >= MIN_SPOKEN_INTERVAL_MS);
+      if (isSpoken) spokenAtMs = nowMs;
+      setLine({ ...next, isSpoken });
+    };
+    setLine(undefined);
+    update();
+    // Unlike the session, it also reports when the second side of a comparison has caught up.
+    const unsubscribe = getComparison(session).playable.subscribe(update);
+    return () => {
+      unsubscribe();
+      track.close();
+      playgroundTrack?.close();
+    };
+  }, [session, needsNarration, soleSide]);
+  return line;
+}
+
+/** The page's playback state, with the events of the side that the captions are about. */
+function getNarratedState(session: Session, soleSide: SideName | undefined) {
+  if (soleSide !== 'second') return session.getState();
+  const { side, frame, frontier, marks, queryEventLog } = getSideSession(session, soleSide).getState();
+  return { ...session.getState(), side, frame, frontier, marks, queryEventLog };
+}
+
+/** Whether playback stands still at a stop, after an absence, or at the end of a run that can be extended. */
+function hasStoppedByItself({ playing, stoppedBecause, notice, scenario, viewMicros, untilMicros }: SessionState) {
+  if (playing) return false;
+  if (viewMicros >= untilMicros) return scenario.untilMs < DAY_MS;
+  return stoppedBecause !== undefined || notice === PAUSED_WHILE_AWAY;
+}

@@ -1,0 +1,74 @@
+import { useStore } from 'zustand';
+import type { Session } from '../../../playback/session.ts';
+import type { SessionState } from '../../../playback/types.ts';
+import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
+import { isStep } from '../../../simulation/scenarios/stageActions.ts';
+import { hasBet } from '../../../state/bets.ts';
+import { isRound } from '../../../state/gameRound.ts';
+import { hasBegun, type VerdictRule } from '../../../state/runProgress.ts';
+import { PauseIcon, PlayIcon, StepForwardIcon } from '../../../ui/index.ts';
+import { type PanelAction, usePanelStore } from '../../lessons/panelStore.ts';
+import { findAwaitedAction, performStageAction } from '../../panels/actions.ts';
+import { playToVerdict } from '../../panels/playToVerdict.ts';
+import { deferPanelUpdates } from '../../panels/sessionThrottle.ts';
+import { togglePlayback } from '../../panels/togglePlayback.ts';
+import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
+import { useSecondSession } from '../../panels/useSecondSession.ts';
+import { useIsPlaying, useSession, useSessionStore } from '../../panels/useSession.ts';
+
+/** Whether the run's result depends on what the user has yet to do, so there is none to skip to. */
+function needsUser({ world, opened, marks }: SessionState): boolean {
+  const awaited = opened.shownWhen?.after;
+  if (isRound(opened) || isOnCall(opened) || isStep(world, awaited)) return true;
+  return awaited !== undefined && !marks.some(({ command, missed }) => command.do === awaited && !missed);
+}
+
+/** Seeks to the verdict's moment as if the run had played there. A changed run has its verdict at its end. */
+function skipToResult(session: Session, rule: VerdictRule | undefined): void {
+  const { world, opened, scenario, viewMicros, untilMicros, seek } = session.getState();
+  const hasMoment = rule !== undefined || hasBet(opened, scenario);
+  const atMicros = hasMoment ? playToVerdict(world, scenario, rule).atMicros : untilMicros;
+  seek(atMicros > viewMicros ? atMicros : untilMicros);
+}
+
+export type PlaybackAction = {
+  readonly action: PanelAction;
+  /** Plays or pauses. */
+  readonly toggle: () => void;
+};
+
+/** The primary button during a run: the action that the question waits for, or else a skip to the result, or *Resume*. */
+export function usePlaybackAction(rule?: VerdictRule): PlaybackAction {
+  const session = useSessionStore();
+  const isPlaying = useIsPlaying();
+  const isBegun = useSession(hasBegun);
+  // A fix that is tried beside the run may need more steps than the run did.
+  const second = useSecondSession(session);
+  const isStepped = useSession(({ world, opened }) => isStep(world, opened.shownWhen?.after));
+  const awaitedByFix = useStore(second ?? session, (state) =>
+    second && isStepped ? findAwaitedAction(state) : undefined,
+  );
+  const awaitedByRun = useSession(findAwaitedAction);
+  const awaited = awaitedByFix ?? awaitedByRun;
+  const isVote = useIsVoteRun();
+  // Details would hide the verdict, and on a phone it also hides the transport's *Pause*.
+  const isCovered = usePanelStore(({ uncover }) => uncover !== undefined);
+  const canSkip = !useSession(needsUser) && !isVote && !isCovered;
+
+  const toggle = () => deferPanelUpdates(() => togglePlayback(session));
+  function getAction(): PanelAction {
+    if (awaited !== undefined && isBegun)
+      return { label: awaited.label, onPress: () => performStageAction(session, awaited) };
+    if (isPlaying && canSkip)
+      return {
+        label: 'Skip to the result',
+        icon: <StepForwardIcon size={18} />,
+        isEnterOnly: true,
+        onPress: () => skipToResult(session, rule),
+      };
+    const label = isPlaying ? 'Pause' : isBegun ? 'Resume' : 'Run it';
+    const icon = isPlaying ? <PauseIcon size={18} /> : <PlayIcon size={18} />;
+    return { label, icon, isPlayback: true, onPress: toggle };
+  }
+  return { toggle, action: getAction() };
+}

@@ -1,0 +1,187 @@
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import type { ShrunkRun } from '../../../analysis/worker.ts';
+import type { Answer } from '../../../narration/why.ts';
+import { plainText } from '../../../narration/wording.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
+import type { StageChoice } from '../../../simulation/scenarios/linkFormat.ts';
+import type { Scenario, SideName } from '../../../simulation/scenarios/types.ts';
+import { isRound } from '../../../state/gameRound.ts';
+import { Button, CloseIcon, cx, IconButton, useEscape } from '../../../ui/index.ts';
+import { requestAnalysis } from '../../panels/analysisClient.ts';
+import { highlightStore } from '../../panels/highlightStore.ts';
+import { SideSwitch } from '../../panels/parts/SideSwitch.tsx';
+import { TimedText } from '../../panels/parts/TimedText.tsx';
+import { positionOverlay } from '../../panels/positionOverlay.ts';
+import { describeError } from '../../panels/RunAnalysis/describeError.ts';
+import type { SceneController } from '../../panels/Stage/index.ts';
+import { getSideSession, isViolated } from '../../panels/sides.ts';
+import { useSession, useSessionStore } from '../../panels/useSession.ts';
+import { askWhy, closeWhy, type WhyQuery } from '../../panels/whyStore.ts';
+import { useOverflowMark } from '../guide/useOverflowMark.ts';
+import { WhatHelps } from './WhatHelps.tsx';
+import styles from './Why.module.css';
+import { WhyDiagnosis } from './WhyDiagnosis.tsx';
+
+export type WhyProps = {
+  /** The open *Why?* query: its subject, its loading state and its answer. */
+  readonly query: WhyQuery;
+  /** The picture, used to position the card where it covers the least. */
+  readonly sceneController?: Pick<SceneController, 'findFreeArea'> | undefined;
+  /** An embed has no panel. There the answer is a card on the stage, or a sheet if the embed is small. */
+  readonly place: 'panel' | 'card' | 'sheet';
+  /** Opens another run in a new history entry, optionally at a given time. */
+  readonly onOpen: (scenario: Scenario, viewMicros?: Micros, choice?: StageChoice) => void;
+};
+
+/** Candidate card widths, widest first. */
+const CARD_WIDTHS_REM = [27, 24, 21, 18];
+
+/**
+ * The answer to *Why?*: the question, and up to three steps whose times are seek links. A scenario adds its diagnosis, and a
+ * playground *What helps*.
+ */
+export function Why({ query, sceneController, place, onOpen }: WhyProps) {
+  const { about, answer, isLoading, hasFailed, scenario, side } = query;
+  const isPlayground = useSession((state) => state.isPlayground);
+  const noHarm = isPlayground ? 'Nothing has gone wrong lately.' : 'Nothing has gone wrong so far.';
+  const id = useId();
+  const card = useRef<HTMLElement>(null);
+  const hasAnswer = answer !== undefined;
+  useLayoutEffect(() => {
+    if (hasAnswer) card.current!.focus({ preventScroll: true });
+  }, [hasAnswer]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the card grows with each part of the answer, and may outgrow its place.
+  useLayoutEffect(() => {
+    if (sceneController === undefined) return;
+    const position = () => positionOverlay(card.current!, sceneController, CARD_WIDTHS_REM);
+    position();
+    if (!isPlayground) return;
+    // The offers arrive apart from the answer.
+    const observer = new MutationObserver(position);
+    observer.observe(card.current!, { childList: true, subtree: true });
+    return () => observer.disconnect();
+  }, [sceneController, answer, isPlayground]);
+  useEscape(closeWhy);
+  const steps = answer && <Steps steps={answer.steps} side={side} />;
+  const minimalRun = answer?.invariantId !== undefined && scenario.rule === undefined && !isRound(scenario) && (
+    <MinimalRun scenario={scenario} side={side} promise={answer.invariantId} onOpen={onOpen} />
+  );
+  return (
+    <section
+      ref={card}
+      className={cx(styles.why, place !== 'panel' && styles.card, place === 'sheet' && styles.sheet)}
+      aria-labelledby={id}
+      tabIndex={-1}
+      data-why={place}
+    >
+      <div className={styles.head}>
+        <h2 id={id} className={styles.question}>
+          {answer?.question ?? (isLoading ? 'Looking for the reason …' : 'No answer')}
+        </h2>
+        <IconButton label="Close the answer" size="small" icon={<CloseIcon />} onClick={closeWhy} />
+      </div>
+      {scenario.compare && <Side query={query} />}
+      {answer === undefined && !isLoading && !hasFailed && (
+        <p>{about.kind === 'run' ? noHarm : 'Nothing went wrong here at this moment.'}</p>
+      )}
+      {isPlayground ? (
+        <>
+          {steps}
+          <WhatHelps key={query.id} query={query} isEmbedded={place !== 'panel'}>
+            <div className={styles.next}>{minimalRun}</div>
+          </WhatHelps>
+        </>
+      ) : (
+        <WhyDiagnosis
+          query={query}
+          isEmbedded={place !== 'panel'}
+          steps={steps}
+          minimalRun={minimalRun}
+          onOpen={onOpen}
+        />
+      )}
+      <div className={styles.result} aria-live="polite">
+        {hasFailed && <p>{describeError(query)}</p>}
+      </div>
+    </section>
+  );
+}
+
+/** The answer's steps. While one is selected, the stage highlights what it mentions. */
+function Steps({ steps, side }: Pick<Answer, 'steps'> & { readonly side: SideName }) {
+  const list = useRef<HTMLOListElement>(null);
+  useOverflowMark(list, true);
+  const [chosen, setChosen] = useState<string>();
+  const selected = steps.find(({ text }) => text === chosen)?.text;
+  useLayoutEffect(() => {
+    if (selected === undefined) return;
+    highlightStore.setState({ step: { text: plainText(selected), side } });
+    return () => highlightStore.setState({ step: undefined });
+  }, [selected, side]);
+  return (
+    <ol ref={list} className={styles.steps}>
+      {steps.map(({ text }, index) => (
+        <li key={text}>
+          <button
+            type="button"
+            className={styles.selectStep}
+            aria-label={`Highlight step ${index + 1} in the picture`}
+            aria-pressed={text === selected}
+            onClick={() => setChosen(text === selected ? undefined : text)}
+          />
+          <TimedText text={text} onSeek={() => setChosen(text)} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Says which side of a comparison the answer is about. A question about a whole run can switch to the other. */
+function Side({ query: { about, scenario, side } }: Pick<WhyProps, 'query'>) {
+  const session = useSessionStore();
+  if (about.kind !== 'run' && about.kind !== 'promise')
+    return <p className={styles.side}>{`In “${scenario.compare?.[side].label}”`}</p>;
+  const askAbout = (next: SideName) => {
+    const other = getSideSession(session, next);
+    askWhy(other, about.kind === 'promise' && isViolated(other, about.id) ? about : { kind: 'run' });
+  };
+  return <SideSwitch session={session} value={side} isInline onChange={askAbout} />;
+}
+
+type MinimalRunProps = Pick<WhyProps, 'onOpen'> & {
+  readonly scenario: Scenario;
+  readonly side: SideName;
+  readonly promise: string;
+};
+
+/** Shrinks the run to a minimal one that still violates the invariant. */
+function MinimalRun({ onOpen, ...request }: MinimalRunProps) {
+  const [shrunk, setShrunk] = useState<ShrunkRun | 'none' | 'looking'>('none');
+  const cancel = useRef(() => {});
+  useEffect(() => () => cancel.current(), []);
+  if (typeof shrunk === 'string')
+    return (
+      <Button
+        size="small"
+        disabled={shrunk === 'looking'}
+        onClick={() => {
+          setShrunk('looking');
+          cancel.current = requestAnalysis({ kind: 'shrink', ...request }, (message) =>
+            setShrunk((message.kind === 'shrunk' && message.short) || 'none'),
+          );
+        }}
+      >
+        {shrunk === 'looking' ? 'Leaving out what is not needed …' : 'Minimal repro'}
+      </Button>
+    );
+  return (
+    <div className={styles.minimalRun}>
+      {shrunk.words.map((text) => (
+        <p key={text}>{text}</p>
+      ))}
+      <Button size="small" onClick={() => onOpen(shrunk.scenario)}>
+        Watch the minimal repro
+      </Button>
+    </div>
+  );
+}

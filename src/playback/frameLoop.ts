@@ -1,0 +1,114 @@
+import type { Micros } from '../simulation/kernel/types.ts';
+import { getErrorMessage } from '../utils/values.ts';
+import type { SessionActions } from './types.ts';
+
+type MotionState = { readonly playing: boolean; readonly pendingSeekMicros: Micros | undefined };
+
+/** What a frame loop drives: a session, or two on one clock (`comparison.ts`). */
+export type Playable = {
+  getState(): MotionState & Pick<SessionActions, 'advance' | 'pause'> & { readonly isPlayground?: boolean };
+  setState(change: { readonly notice: string } & Partial<MotionState>): void;
+  subscribe(listener: (state: MotionState, before: MotionState) => void): () => void;
+};
+
+/** The browser APIs that the frame loop uses, injectable for tests. */
+export type FrameHost = {
+  requestFrame(callback: (atMs: number) => void): number;
+  cancelFrame(id: number): void;
+  isHidden(): boolean;
+  /** Time of day in milliseconds. Unlike the frame clock, it always keeps running while a phone is locked. */
+  wallMs(): number;
+  /** Calls `listener` whenever the page is hidden or shown. Returns an unsubscribe function. */
+  onVisibility(listener: () => void): () => void;
+};
+
+/** A longer gap between frames means that the tab was hidden or the machine suspended. The run does not catch up. */
+const MAX_FRAME_GAP_MS = 500;
+/** After an absence this long, the run pauses until the user presses Play. A playground goes on where it was. */
+const AUTO_PAUSE_AFTER_MS = 10_000;
+
+export const PAUSED_WHILE_AWAY = 'Paused while you were away.';
+
+const STOPPED: MotionState = { playing: false, pendingSeekMicros: undefined };
+
+const isMoving = ({ playing, pendingSeekMicros }: MotionState): boolean => playing || pendingSeekMicros !== undefined;
+
+/**
+ * Advances a session on every animation frame while it plays or seeks. Idle otherwise, and while the page is hidden.
+ */
+export function startFrameLoop(session: Playable, host: FrameHost = createBrowserHost()): { destroy(): void } {
+  let frameId: number | undefined;
+  let lastMs: number | undefined;
+  /** Wall time of the last frame, or of pressing Play. */
+  let lastWallMs: number | undefined;
+
+  function onFrame(atMs: number): void {
+    frameId = undefined;
+    const wallMs = host.wallMs();
+    const gapMs = lastMs === undefined ? 0 : atMs - lastMs;
+    const awayMs = Math.max(gapMs, wallMs - (lastWallMs ?? wallMs));
+    lastMs = atMs;
+    lastWallMs = wallMs;
+    try {
+      advanceFrame(gapMs, awayMs);
+    } catch (error) {
+      // Show the error, or the run would freeze without explanation.
+      const message = getErrorMessage(error);
+      session.setState({ ...STOPPED, notice: `Lockstep made a mistake, and the run can’t go on: ${message}` });
+    }
+    syncFrameLoop();
+  }
+
+  function advanceFrame(gapMs: number, awayMs: number): void {
+    // A seek resumes even after a long gap.
+    const { playing, pendingSeekMicros, isPlayground } = session.getState();
+    if (pendingSeekMicros !== undefined || !playing) session.getState().advance(Math.min(gapMs, MAX_FRAME_GAP_MS));
+    else if (awayMs >= AUTO_PAUSE_AFTER_MS && !isPlayground) {
+      session.getState().pause();
+      session.setState({ notice: PAUSED_WHILE_AWAY });
+    } else if (gapMs > 0 && gapMs <= MAX_FRAME_GAP_MS) session.getState().advance(gapMs);
+  }
+
+  function syncFrameLoop(): void {
+    const isRunning = isMoving(session.getState()) && !host.isHidden();
+    if (isRunning && frameId === undefined) frameId = host.requestFrame(onFrame);
+    if (!isRunning && frameId !== undefined) {
+      host.cancelFrame(frameId);
+      frameId = undefined;
+    }
+    // Time spent paused doesn't count as absence, but time spent hidden does.
+    if (session.getState().playing) lastWallMs ??= host.wallMs();
+    else {
+      lastMs = undefined;
+      lastWallMs = undefined;
+    }
+  }
+
+  const unsubscribeSession = session.subscribe((state, before) => {
+    if (isMoving(state) !== isMoving(before) || state.playing !== before.playing) syncFrameLoop();
+  });
+  const unsubscribeVisibility = host.onVisibility(syncFrameLoop);
+  syncFrameLoop();
+
+  return {
+    destroy() {
+      unsubscribeSession();
+      unsubscribeVisibility();
+      if (frameId !== undefined) host.cancelFrame(frameId);
+      frameId = undefined;
+    },
+  };
+}
+
+function createBrowserHost(): FrameHost {
+  return {
+    requestFrame: (callback) => requestAnimationFrame(callback),
+    cancelFrame: (id) => cancelAnimationFrame(id),
+    isHidden: () => document.hidden,
+    wallMs: () => Date.now(),
+    onVisibility(listener) {
+      document.addEventListener('visibilitychange', listener);
+      return () => document.removeEventListener('visibilitychange', listener);
+    },
+  };
+}

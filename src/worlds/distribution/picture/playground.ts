@@ -1,0 +1,110 @@
+import { formatCounted } from '../../../format/format.ts';
+import type { WhySubject } from '../../../narration/why.ts';
+import { countedWere } from '../../../simulation/scenarios/harm.ts';
+import type { PlaygroundAlarm, PlaygroundBase, PlaygroundMoment } from '../../shared/picture/playground.ts';
+import {
+  aboutJob,
+  aboutLatest,
+  aboutOldestJob,
+  aboutProcess,
+  backlogOf,
+  countedAre,
+  lossAlarm,
+  outageAlarm,
+  RISING,
+} from '../../shared/picture/playgroundAlarms.ts';
+import { harmRules } from '../explanations/harms.ts';
+import type { DistributionMetricId } from '../model/metrics/index.ts';
+import { BUCKET_MICROS, counters, type DistributionTotals, distributionTotals } from '../model/metrics/totals.ts';
+import { hasNodes } from '../model/parameters.ts';
+import { CLIENTS } from '../model/protocol/addresses.ts';
+import { toJobId } from '../model/protocol/job.ts';
+import type { Distribution } from '../model/types.ts';
+import { overload } from './setups/overload.ts';
+import { unevenWorkers } from './setups/unevenWorkers.ts';
+
+type Moment = PlaygroundMoment<Distribution>;
+
+const getTracker = (moment: Moment) => moment.fold<DistributionTotals>(distributionTotals.id).tracker;
+
+/** A backlog can build up before any one job has waited long, so the question goes to the worker that holds up the oldest. */
+function aboutBacklog(moment: Moment): WhySubject {
+  const { waiting, working } = getTracker(moment);
+  const [oldest] = [...waiting].sort(([, a], [, b]) => a.sinceMicros - b.sinceMicros);
+  if (oldest === undefined) return aboutOldestJob([...working.keys()].map(toJobId))!;
+  const [copyId, { at: worker }] = oldest;
+  const isBusy = worker !== undefined && [...working.values()].includes(worker) && !hasNodes(moment.view.parameters);
+  return isBusy ? aboutProcess(worker) : aboutJob(toJobId(copyId));
+}
+
+/** With retries, one job can fail or be rejected several times. */
+const getAttemptNoun = ({ view }: Moment): string => (view.parameters.maxAttempts === 1 ? 'job' : 'attempt');
+
+const rejectionAlarm: PlaygroundAlarm<Distribution, DistributionMetricId> = {
+  metricId: 'refused',
+  tone: 'failed',
+  when: RISING,
+  describe: (count, moment) => `${countedWere(count, getAttemptNoun(moment))} just rejected.`,
+  findSubject: (recent) => aboutLatest(recent, ['jobRefused']),
+};
+
+/** Four seconds, as in the answers of *Why?* about retries. */
+const STORM_BUCKETS = 16;
+/** The retries of a job or two are no storm, however low the load is. */
+const MIN_STORM_RETRIES = 5;
+
+const retryStormAlarm: PlaygroundAlarm<Distribution, DistributionMetricId> = {
+  tone: 'failed',
+  tally: { id: 'retryStorm', words: 'in a retry storm' },
+  applies(moment) {
+    const { counts, buckets } = moment.fold<DistributionTotals>(distributionTotals.id);
+    const index = Math.floor(moment.view.nowMicros / BUCKET_MICROS) - STORM_BUCKETS - 1;
+    // A bucket is closed by the next event, so nothing has happened since one that is missing.
+    const before = index < 0 ? counters.zero : (buckets.get(index)?.counts ?? counts);
+    const retries = counts.retries - before.retries;
+    return retries >= MIN_STORM_RETRIES && retries > counts.arrivals - before.arrivals;
+  },
+  describe: () => 'Retries outnumber new jobs.',
+  findSubject(recent, moment) {
+    const cause = recent.findLast(({ kind }) => ['clientGaveUp', 'jobRefused', 'workFailed'].includes(kind));
+    if (cause !== undefined) return { kind: 'entry', id: cause.id };
+    return getTracker(moment).waiting.size > 0 ? aboutBacklog(moment) : aboutProcess(CLIENTS);
+  },
+};
+
+const base: PlaygroundBase<Distribution, DistributionMetricId> = {
+  alarms: [
+    lossAlarm('lost', (moment) => getTracker(moment).losses.last!.itemId),
+    // A storm always has timeouts or rejections, which would hide it.
+    retryStormAlarm,
+    {
+      metricId: 'gaveUp',
+      tone: 'failed',
+      when: RISING,
+      describe: (count) => `${formatCounted(count, 'client')} just timed out.`,
+      findSubject: (recent) => aboutLatest(recent, ['clientGaveUp']),
+    },
+    {
+      metricId: 'failures',
+      tone: 'failed',
+      when: RISING,
+      describe: (count, moment) => `${formatCounted(count, getAttemptNoun(moment))} just failed.`,
+      findSubject: (recent) => aboutLatest(recent, ['workFailed', 'connectionFailed']),
+    },
+    outageAlarm('dispatcher', 'load balancer', { isSingle: true }),
+    outageAlarm('worker', 'worker'),
+    // Without load shedding, a job is rejected only because no worker is left for it.
+    { ...rejectionAlarm, applies: ({ view }) => view.parameters.openJobsLimit === 0 },
+    {
+      metricId: 'openJobs',
+      when: backlogOf(10, harmRules, 'openJobs'),
+      describe: (count) => `${countedAre(count, 'job')} unfinished.`,
+      findSubject: (_, moment) => aboutBacklog(moment),
+    },
+    { ...rejectionAlarm, isIntended: true },
+  ],
+  harmRules,
+  externalKinds: ['clients', 'results'],
+};
+
+export const playgrounds = [unevenWorkers, overload].map((setup) => ({ ...base, ...setup }));

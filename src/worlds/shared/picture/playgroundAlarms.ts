@@ -1,0 +1,130 @@
+import type { HarmRules } from '../../../failures/harmRules.ts';
+import { formatCounted } from '../../../format/format.ts';
+import type { WhySubject } from '../../../narration/why.ts';
+import { findBlockingRule } from '../../../simulation/kernel/network.ts';
+import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
+import type {
+  Address,
+  EntryKind,
+  EntryOf,
+  Parameters,
+  ProcessKind,
+  TraceEntry,
+  WorldTypes,
+} from '../../../simulation/kernel/types.ts';
+import { countedWere } from '../../../simulation/scenarios/harm.ts';
+import type { ProducerData } from '../model/producer.ts';
+import type { AlarmCondition, PlaygroundAlarm, PlaygroundMoment } from './playground.ts';
+
+/* The status lines that several worlds' playgrounds share. */
+
+export const RISING = { kind: 'rising' } as const;
+
+/** After *Keep playing*, the threshold rises to the floor of one of the world's harms, because a larger system holds more. */
+export function backlogOf<Id extends string>(
+  threshold: number,
+  { harms }: Pick<HarmRules<WorldTypes, Id>, 'harms'>,
+  harmId: NoInfer<Id>,
+): AlarmCondition {
+  const harm = harms.find(({ id }) => id === harmId)!;
+  const getFloor = (parameters: Parameters) => Math.max(threshold, harm.getFloor!(parameters) + 1);
+  return { kind: 'atLeast', threshold, getFloor };
+}
+
+/** "1 job is", "3 jobs are". */
+export const countedAre = (count: number, noun: string): string =>
+  `${formatCounted(count, noun)} ${count === 1 ? 'is' : 'are'}`;
+
+export const aboutJob = (id: number): WhySubject => ({ kind: 'job', id });
+
+export const aboutProcess = (id: Address): WhySubject => ({ kind: 'address', id });
+
+/** Jobs are numbered in the order of their arrival. Undefined without any. */
+export const aboutOldestJob = (ids: readonly number[]): WhySubject | undefined =>
+  ids.length === 0 ? undefined : aboutJob(ids.reduce((oldest, id) => Math.min(oldest, id)));
+
+/** The latest entry of some kinds. Call it only for a total that these entries raise, and that has just risen. */
+export function aboutLatest<W extends WorldTypes, Kind extends EntryKind<W>>(
+  recent: readonly TraceEntry<W>[],
+  kinds: readonly Kind[],
+  matches: (entry: EntryOf<W, Kind>) => boolean = () => true,
+): WhySubject {
+  const isWanted = (entry: TraceEntry<W>) => kinds.includes(entry.kind as Kind) && matches(entry as EntryOf<W, Kind>);
+  return { kind: 'entry', id: recent.findLast(isWanted)!.id };
+}
+
+/** No entry of the trace records a loss, so the world's tracker names the job. */
+export const lossAlarm = <W extends WorldTypes, Id extends string>(
+  metricId: Id,
+  getLatestLostId: (moment: PlaygroundMoment<W>) => number,
+  noun = 'job',
+): PlaygroundAlarm<W, Id> => ({
+  metricId,
+  when: RISING,
+  tone: 'failed',
+  describe: (count) => `${countedWere(count, noun)} just lost.`,
+  findSubject: (_, moment) => aboutJob(getLatestLostId(moment)),
+});
+
+/** For the worlds with the shared result store. It counts results, because one job can have several duplicates. */
+export const duplicateAlarm = <W extends WorldTypes, Id extends string>(metricId: Id): PlaygroundAlarm<W, Id> => ({
+  metricId,
+  when: RISING,
+  tone: 'duplicate',
+  describe: (count) => `${countedWere(count, 'duplicate')} just stored.`,
+  findSubject: (recent: readonly TraceEntry[]) =>
+    aboutLatest(recent, ['effectApplied'], ({ data }) => Number(data.times) > 1),
+});
+
+export const noLeaderAlarm = <W extends WorldTypes>(): PlaygroundAlarm<W, 'leadersNow'> => ({
+  metricId: 'leadersNow',
+  when: { kind: 'zero' },
+  tally: { id: 'leaderlessMs' },
+  describe: () => 'There is no leader.',
+  findSubject: () => ({ kind: 'noLeader' }),
+});
+
+/** Every process of a kind is crashed or paused. `isSingle`: the world never has more than one. */
+export function outageAlarm<W extends WorldTypes>(
+  kind: ProcessKind<W>,
+  name: string,
+  { isSingle = false } = {},
+): PlaygroundAlarm<W, never> {
+  const list = ({ view }: PlaygroundMoment<W>) => getProcesses(view, kind);
+  return {
+    tone: 'failed',
+    isFault: true,
+    tally: { id: `outage:${kind}`, words: `without ${isSingle ? 'the' : 'a running'} ${name}` },
+    applies: (moment) => list(moment).length > 0 && list(moment).every(({ status }) => status !== 'up'),
+    describe: () => (isSingle ? `The ${name} is not running.` : `No ${name} is running.`),
+    findSubject(recent, moment) {
+      const addresses = list(moment).map(({ address }) => address);
+      const last = recent.findLast(
+        (entry) => ['crashed', 'paused'].includes(entry.kind) && addresses.includes(entry.address),
+      );
+      return aboutProcess(last?.address ?? addresses[0]!);
+    },
+  };
+}
+
+/** A producer retries for a long time, and until it gives up, no metric counts the jobs that it can't submit. */
+export function cutOffUploadsAlarm<W extends WorldTypes>(
+  recipient: Address,
+  name: string,
+  isRecipient: (parameters: W['params']) => boolean = () => true,
+): PlaygroundAlarm<W, never> {
+  // Of the unconfirmed jobs, an older one may have arrived just before the cut.
+  const findNewestId = ({ view }: PlaygroundMoment<W>) =>
+    getProcesses(view, 'producer' as ProcessKind<W>)
+      .filter(({ address }) => findBlockingRule(view.rules(), address, recipient) !== undefined)
+      .flatMap(({ data }) => (data as ProducerData | undefined)?.pending ?? [])
+      .at(-1)?.item.id;
+  return {
+    tone: 'failed',
+    isFault: true,
+    tally: { id: `cutOff:${recipient}`, words: 'with uploads cut off' },
+    applies: (moment) => isRecipient(moment.view.parameters) && findNewestId(moment) !== undefined,
+    describe: () => `Uploads can’t reach ${name}.`,
+    findSubject: (_, moment) => aboutJob(findNewestId(moment)!),
+  };
+}

@@ -1,0 +1,54 @@
+import { playgroundScenario } from '../../../simulation/scenarios/preset.ts';
+import type { WorkQueue } from '../model/types.ts';
+
+/** Released links name it. It opens under the first set-up's controls. */
+const unlisted = playgroundScenario<WorkQueue>('work-queue', 'sandbox-queue', {
+  title: 'Playground: Work queues',
+  seed: 3,
+  speed: 1,
+  opensAtMs: 6_000,
+  headline: 'done',
+  parameters: {
+    retryStrategy: 'exponential',
+    maxAttempts: 1,
+    processingMs: 1_000,
+    failAfterMs: 400,
+    arrivalRatePerSecond: 1.5,
+    workers: 4,
+    longPollMs: 2_000,
+    visibilityTimeoutMs: 2_500,
+    lateDeleteAccepted: true,
+    returnTo: 'front',
+    linkMs: 200,
+    storeLinkMs: 150,
+  },
+});
+
+const retries = playgroundScenario<WorkQueue>('work-queue', 'sandbox-retries', {
+  title: 'Playground: Retries and dead letters',
+  seed: 3,
+  speed: 1,
+  opensAtMs: 6_000,
+  headline: 'done',
+  parameters: {
+    retryStrategy: 'immediate',
+    maxAttempts: 4,
+    maxReceiveCount: 5,
+    backoffBaseMs: 1_000,
+    processingMs: 500,
+    failAfterMs: 400,
+    arrivalRatePerSecond: 1.5,
+    workers: 4,
+    longPollMs: 2_000,
+    visibilityTimeoutMs: 4_000,
+    lateDeleteAccepted: true,
+    returnTo: 'back',
+    linkMs: 200,
+    storeLinkMs: 100,
+    dependencyConcurrency: 20,
+    dependencyMs: 300,
+    dependencyRefuseMs: 50,
+  },
+});
+
+export const playgroundPresets = [retries, unlisted];

@@ -1,0 +1,205 @@
+import type { Page } from 'playwright';
+import { getForWorld } from '../../../src/worlds/registry/ids.ts';
+import { lessons } from '../../../src/worlds/registry/lessons.ts';
+import { PLAYGROUNDS } from '../../../src/worlds/registry/playgrounds.ts';
+import { playgrounds } from '../../../src/worlds/replicated-queue/picture/playground.ts';
+import {
+  button,
+  CRASHED_LABEL,
+  expect,
+  findAccessibilityViolations,
+  getHorizontalOverflow,
+  LAPTOP,
+  node,
+  PHONE,
+  PROJECTOR,
+  panel,
+  primaryButton,
+  test,
+} from '../../support/journey.ts';
+import { liveTest } from '../../support/liveSession.ts';
+
+const RECAP = '#/learn/04-consensus?step=recap';
+
+const controls = (page: Page) => page.getByRole('region', { name: 'Controls' });
+const dares = (page: Page) => page.getByRole('list', { name: 'Dares' }).getByRole('listitem');
+const dare = (page: Page) => page.getByRole('region', { name: 'Dare', exact: true });
+const pickSetup = (page: Page, name: string) =>
+  page.locator('label', { has: page.getByRole('radio', { name }) }).click();
+const waitForSetup = (page: Page, index: number) => dare(page).getByText(playgrounds[index]!.dares[0].say).waitFor();
+const crashed = (page: Page, server: number) => node(page, `server-${server}`, CRASHED_LABEL);
+
+async function killServer(page: Page, server: number): Promise<void> {
+  const { x, y, width, height } = (await page
+    .locator(`[data-address="server-${server}"] > rect`)
+    .first()
+    .boundingBox())!;
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await crashed(page, server).waitFor();
+  expect(await page.evaluate(() => location.hash)).toContain(`crash:server-${server}`);
+}
+
+test.for([
+  ['a laptop', LAPTOP],
+  ['a phone', PHONE],
+] as const)('on %s, a workshop ends in its playground, with all of its set-ups', async ([, device], { open }) => {
+  const { page } = await open(RECAP, device);
+  await primaryButton(page).getByText('Next').click();
+  await controls(page).waitFor();
+  await waitForSetup(page, 0);
+  await button(page, 'Next: Workshop 5').waitFor();
+  expect(await getHorizontalOverflow(page)).toBeLessThanOrEqual(0);
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+
+  await killServer(page, 2);
+  await page.reload();
+  await controls(page).waitFor();
+  await crashed(page, 2).waitFor();
+
+  await pickSetup(page, 'Exactly once');
+  await waitForSetup(page, 2);
+  await button(page, 'Pause').waitFor();
+  expect(page.url()).toMatch(/#\/learn\/04-consensus\?.*step=sandbox.*s=sandbox-exactly-once/);
+  await page.reload();
+  await waitForSetup(page, 2);
+  await page.goBack();
+  await crashed(page, 2).waitFor();
+
+  await page.goBack();
+  await panel(page).getByRole('heading', { name: 'Check these on Monday' }).waitFor();
+  await page.goForward();
+  await button(page, 'Next: Workshop 5').click();
+  await panel(page).waitFor();
+  expect(page.url()).toContain('#/learn/05-streams');
+});
+
+test.for([
+  ['01-work-queues', 'sandbox-queue'],
+  ['02-sharing-work', 'sandbox-balancer'],
+])('a released link to the last step of %s opens %s', async ([lesson, preset], { open }) => {
+  const query = `stage=reflect&step=sandbox&s=${preset}&do=crash:worker-1@1000&t=2000&e=5`;
+  const { page } = await open(`#/learn/${lesson}?${query}`, LAPTOP);
+  await controls(page).waitFor();
+  await node(page, 'worker-1', CRASHED_LABEL).waitFor();
+  await page.getByRole('button', { name: /^Next: Workshop/ }).waitFor();
+  expect(page.url()).toContain(`s=${preset}`);
+});
+
+test('a change to the projector theme and back keeps the run', async ({ open }) => {
+  const { page } = await open(RECAP, LAPTOP);
+  const setTheme = (theme: string) =>
+    page.evaluate((name) => document.documentElement.setAttribute('data-theme', name), theme);
+  await primaryButton(page).getByText('Next').click();
+  await controls(page).waitFor();
+  await killServer(page, 2);
+
+  await setTheme('projector');
+  await button(page, 'Play on the screen').waitFor();
+  await crashed(page, 2).waitFor();
+
+  await setTheme('light');
+  await controls(page).waitFor();
+  await crashed(page, 2).waitFor();
+  expect(page.url()).toContain('crash:server-2');
+});
+
+liveTest('in a room, each phone plays the last step by itself, and the wall shows the dares', async ({ room }) => {
+  const wall = await room.openPresenter(PROJECTOR);
+  const first = await room.openParticipant();
+  await wall.getByRole('dialog').getByText('1 here').waitFor();
+  await wall.keyboard.press('Escape');
+  await wall.evaluate((hash) => location.assign(hash), RECAP);
+  await button(first, 'Save it').waitFor();
+
+  await wall.keyboard.press('PageDown');
+  await panel(wall).getByRole('heading', { name: 'Playground' }).waitFor();
+  expect(await dares(wall).allInnerTexts()).toEqual(playgrounds[0]!.dares.map(({ say }) => `${say} Solved by 0 of 1`));
+  await dare(first).waitFor();
+  await killServer(first, 2);
+
+  const latecomer = await room.openParticipant();
+  await dare(latecomer).waitFor();
+  await killServer(latecomer, 3);
+  expect(await crashed(latecomer, 2).count()).toBe(0);
+  expect(await crashed(wall, 2).count()).toBe(0);
+
+  await first.reload();
+  await crashed(first, 2).waitFor();
+  await button(first, 'Next: Workshop 5').waitFor();
+  expect(await button(first, 'With the screen').count()).toBe(0);
+
+  await button(wall, 'Play on the screen').click();
+  await controls(wall).waitFor();
+  await first.getByText('You follow the screen.').waitFor();
+  await wall.keyboard.press('PageUp');
+  await dare(first).waitFor();
+
+  await button(wall, 'Previous step').click();
+  for (const phone of [first, latecomer]) await button(phone, 'Save it').waitFor();
+});
+
+liveTest('the wall counts a solved dare, and a following phone arms a button in another set-up', async ({ room }) => {
+  const wall = await room.openPresenter(PROJECTOR);
+  const phone = await room.openParticipant();
+  await wall.getByRole('switch', { name: 'Everyone may break it' }).click();
+  await wall.keyboard.press('Escape');
+  await wall.evaluate(() => location.assign('#/learn/06-shared-state?step=sandbox'));
+  await pickSetup(phone, 'Outbox');
+  await phone.getByRole('tab', { name: 'Break it' }).click();
+  await button(phone, 'Kill the web app').click();
+  await pickSetup(wall, 'Outbox');
+  await dares(wall).first().getByText('Solved by 1 of 1').waitFor();
+  // A set-up returns to its run, with Undo.
+  for (const name of ['Counter', 'Outbox']) {
+    await phone.getByRole('tab', { name: 'Dares' }).click();
+    await pickSetup(phone, name);
+  }
+  await phone.getByRole('tab', { name: 'Break it' }).click();
+  await button(phone, 'Restart the web app').waitFor();
+  await button(phone, 'Undo').click();
+  await button(phone, 'Kill the web app').waitFor();
+  for (const page of [phone, wall]) await page.reload();
+  await dares(wall).first().getByText('Solved by 1 of 1').waitFor();
+  expect(phone.url()).toContain('s=sandbox-outbox');
+
+  await button(wall, 'Play on the screen').click();
+  await button(wall, 'Kill the web app').waitFor();
+  await button(wall, 'Playgrounds').click();
+  await wall.getByRole('menuitemradio', { name: 'Claim a job' }).click();
+  await phone.getByRole('tab', { name: 'Break it' }).click();
+  await button(phone, 'Kill an app').waitFor();
+  await wall.keyboard.press('PageUp');
+  await dares(wall).first().getByText('Solved by 1 of 1').waitFor();
+
+  // Without load, the button waits for its full time.
+  await wall.evaluate(() => location.assign('#/play?s=sandbox-outbox&set=arrivalRatePerSecond:0&e=6'));
+  await phone.getByText('Break it!').waitFor();
+  await phone.getByRole('tab', { name: 'Break it' }).click();
+  await button(phone, 'Kill the web app').click();
+  await Promise.all([
+    phone
+      .getByRole('status')
+      .getByText(/^Waiting for /)
+      .waitFor(),
+    wall
+      .getByRole('status')
+      .getByText(/^Otter is waiting for /)
+      .waitFor(),
+    ...[phone, wall].map((page) => page.getByRole('button', { name: 'Kill the web app', pressed: true }).waitFor()),
+  ]);
+  await phone.getByRole('button', { name: 'Restart the web app', pressed: false }).waitFor();
+});
+
+liveTest('the dares of every set-up fit the wall', async ({ room }) => {
+  const wall = await room.openPresenter(PROJECTOR);
+  await wall.getByRole('dialog').waitFor();
+  await wall.keyboard.press('Escape');
+  let previous = 'no dare';
+  for (const { id, world } of lessons)
+    for (const { preset } of getForWorld(PLAYGROUNDS, world).setups) {
+      await wall.evaluate((hash) => location.assign(hash), `#/learn/${id}?stage=reflect&step=sandbox&s=${preset}`);
+      previous = await dares(wall).first().filter({ hasNotText: previous }).innerText();
+      const { y, height } = (await button(wall, 'Play on the screen').boundingBox())!;
+      expect.soft(y + height, preset).toBeLessThanOrEqual((await primaryButton(wall).boundingBox())!.y);
+    }
+});

@@ -1,0 +1,54 @@
+import { describe, expect, it } from 'vitest';
+import { getRowParameters } from '../../../src/simulation/scenarios/fixRows.ts';
+import { openPlayground, SETUP_IDS } from '../../support/playground/driver.ts';
+
+/** "Least outstanding requests for slow workers" just fits. */
+const MAX_SWITCH_LENGTH = 43;
+
+describe.each(SETUP_IDS)('the playground of %s', (preset) => {
+  const player = openPlayground(preset, 0);
+  const { playground, view } = player;
+  const { world } = player.state;
+
+  it('sets no parameter that needs a restart', () => {
+    const commands = [
+      ...playground.buttons.map((button) => button.command(view)),
+      ...playground.sliders.flatMap((slider) => slider.commands(player.readSlider(slider.id)!.max, view)),
+    ];
+    const names = [
+      ...commands.flatMap((command) => (command?.do === 'set' ? [command.parameter] : [])),
+      ...playground.fixes.flatMap(getRowParameters),
+    ];
+    for (const name of names)
+      expect(world.parameters.find((parameter) => parameter.name === name)!.changes, `${name}`).not.toBe('restart');
+  });
+
+  it('opens with every row at one of its options, and every slider on one of its steps', () => {
+    for (const { id } of playground.fixes) expect(player.readOption(id), id).toBeDefined();
+    for (const { id } of playground.sliders) {
+      const { value, min, step } = player.readSlider(id)!;
+      expect((value - min) / step, id).toBeCloseTo(Math.round((value - min) / step));
+    }
+  });
+
+  it('gives every fix a price', () => {
+    const fixes = playground.fixes.flatMap(({ options }) => options).filter(({ aims }) => aims !== undefined);
+    expect(fixes.filter(({ price }) => price === undefined)).toEqual([]);
+  });
+
+  it('has dares that name only its controls, and whose texts fit their card', () => {
+    const controlIds = [...playground.buttons, ...playground.sliders, ...playground.fixes].map(({ id }) => id);
+    for (const { say, hint, lesson, stages } of playground.dares) {
+      for (const text of [say, hint, lesson]) expect(text.length, text).toBeLessThanOrEqual(110);
+      for (const stage of stages) {
+        expect(stage.say.length, stage.say).toBeLessThanOrEqual(60);
+        for (const condition of stage.when) if ('control' in condition) expect(controlIds).toContain(condition.control);
+      }
+    }
+  });
+
+  it('has switches whose labels fit on one line', () => {
+    const lines = playground.fixes.map(({ label, against }) => `${label} for ${against}`);
+    expect(lines.filter(({ length }) => length > MAX_SWITCH_LENGTH)).toEqual([]);
+  });
+});

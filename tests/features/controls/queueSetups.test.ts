@@ -1,0 +1,108 @@
+import { describe, expect, it } from 'vitest';
+import type { Json } from '../../../src/simulation/kernel/types.ts';
+import { listOptions } from '../../../src/simulation/scenarios/fixRows.ts';
+import { readTwin, readTwinSentence } from '../../forks/support.ts';
+import { openPlayground, type PlaygroundDriver } from '../../support/playground/driver.ts';
+
+const set = (parameter: string, value: Json) => ({ do: 'set', parameter, value });
+
+const listRowIds = ({ playground, state, view }: PlaygroundDriver) =>
+  playground.fixes.filter((row) => listOptions(row, state.world, view.parameters).length > 0).map(({ id }) => id);
+
+describe('sandbox-queue', () => {
+  it('reads one attempt as None, and more as choosing its strategy', () => {
+    const player = openPlayground('sandbox-queue');
+    expect(player.readOption('retry')).toBe('none');
+    expect(readTwin(player.perform(set('maxAttempts', 5)).wait(1))!.change.rows).toMatchObject([
+      { previous: { id: 'none' }, option: { id: 'backoff' } },
+    ]);
+  });
+
+  it('allows five attempts, as the released switch did, once retries are chosen', () => {
+    const { parameters } = openPlayground('sandbox-queue').choose('retry', 'requeue').view;
+    expect(parameters).toMatchObject({ retryStrategy: 'requeue', maxAttempts: 5 });
+  });
+
+  it('has a twin for the renewal of its own timeout', () => {
+    const player = openPlayground('sandbox-queue').perform(set('heartbeatMs', 1_000)).wait(1);
+    expect(readTwinSentence(player)).toMatch(/2\.5\ss, renewed/);
+  });
+});
+
+describe('sandbox-balancer', () => {
+  it('keeps load shedding, which its successor shows only while it is on', () => {
+    expect(listRowIds(openPlayground('sandbox-balancer'))).toContain('limit');
+    const successor = openPlayground('sandbox-uneven');
+    expect(listRowIds(successor)).not.toContain('limit');
+    expect(listRowIds(successor.perform(set('openJobsLimit', 8)))).toContain('limit');
+  });
+
+  it.each([
+    [[], 'Break worker 2', [2]],
+    [[4], 'Repair worker 4', []],
+    [[1, 2, 4], 'Repair 3 workers', []],
+  ])('with the broken workers %j, offers “%s”', (broken, label, after) => {
+    const player = openPlayground('sandbox-balancer').perform(set('brokenWorkers', broken));
+    expect(player.playground.buttons.at(-1)!.getCurrentLabel!(player.view)).toBe(label);
+    expect(player.press('break-worker-2').view.parameters.brokenWorkers).toEqual(after);
+  });
+});
+
+describe('sandbox-retries', () => {
+  it('keeps the poison list within its limit', () => {
+    const player = openPlayground('sandbox-retries');
+    for (let count = 0; count < 51; count++) player.press('poison-job');
+    expect(player.view.parameters.poisonItems).toHaveLength(50);
+  });
+
+  it('prices twice the workers in idle ones, once the load is back to normal', () => {
+    const player = openPlayground('sandbox-retries')
+      .slide('load', 4)
+      .flip('workers')
+      .wait(15)
+      .slide('load', 1.5)
+      .wait(15);
+    expect(readTwin(player)!.price!.tally.id).toBe('idleWorkers');
+  });
+});
+
+describe('sandbox-overload', () => {
+  it('shows the autoscaler’s workers on the slider', () => {
+    const player = openPlayground('sandbox-overload').flip('scale').slide('load', 8).wait(15);
+    const slider = player.playground.sliders.find(({ id }) => id === 'workers')!;
+    expect(player.metric('workersUp')).toBe(8);
+    expect(slider.format(player.readSlider('workers')!.value, player.view)).toBe('8 (auto)');
+  });
+
+  it('names a storm only while retries outnumber new jobs', () => {
+    const player = openPlayground('sandbox-overload').choose('retry', 'immediate').press('stall').wait(15);
+    const newJobs = 4 * Number(player.view.parameters.arrivalRatePerSecond);
+    expect(player.measureRise('retries', 4)).toBeGreaterThan(newJobs);
+    expect(player.status).toMatch(/^Retries outnumber/);
+    expect(player.flip('budget').measureRise('retries', 4)).toBeLessThan(newJobs);
+    expect(player.status).toMatch(/timed out/);
+  });
+
+  it('gives retries no credit for putting off the timeouts of an overload', () => {
+    const player = openPlayground('sandbox-overload').slide('load', 6).wait(11).choose('retry', 'immediate').wait(6);
+    expect(readTwin(player)).toMatchObject({ gain: undefined, price: { tally: { id: 'openJobs' } } });
+  });
+
+  it('loses two more jobs to a crashed worker only after its two slots are freed', () => {
+    const player = openPlayground('sandbox-overload')
+      .choose('limit', 'hold')
+      .slide('load', 6)
+      .wait(20)
+      .press('kill-worker');
+    expect([4.75, 3].map((seconds) => player.wait(seconds).metric('lost'))).toEqual([2, 4]);
+  });
+});
+
+it.each(['sandbox-retries', 'sandbox-uneven', 'sandbox-overload'])(
+  '%s takes one job at no load, and a load again',
+  (id) => {
+    const player = openPlayground(id).slide('load', 0).wait(6);
+    expect(player.perform({ do: 'submit' }).measureRise('completions', 6)).toBe(1);
+    expect(player.slide('load', 2).measureRise('completions', 6)).toBeGreaterThan(5);
+  },
+);

@@ -1,0 +1,93 @@
+import { describe, expect, it } from 'vitest';
+import { getExplanations } from '../../../../src/worlds/registry/explanations.ts';
+import { WORLD_IDS, type WorldId } from '../../../../src/worlds/registry/ids.ts';
+import type { AppData } from '../../../../src/worlds/shared-state/model/protocol/app.ts';
+import { getPlayground, openPlayground, type PlaygroundDriver } from '../../../support/playground/driver.ts';
+
+it.each([
+  [
+    'work-queue',
+    (player) =>
+      player.choose('retry', 'none').flip('workers').slide('load', 6).slide('fails', 1).slide('job-time', 500),
+  ],
+  ['distribution', (player) => player.slide('load', 8).press('kill-worker').wait(1).press('kill-worker')],
+] satisfies [WorldId, (player: PlaygroundDriver) => PlaygroundDriver][])(
+  'after hundreds of losses in %s, *Why?* still explains a recent one',
+  (worldId, loseJobs) => {
+    const player = loseJobs(openPlayground(worldId)).wait(70);
+    expect(player.metric('lost')).toBeGreaterThan(200);
+    const [, jobId] = /^Why is job (\d+) lost\?$/.exec(player.askWhy()!.question)!;
+    expect(Number(jobId)).toBeGreaterThan(player.metric('lost') - 5);
+  },
+);
+
+it('a job that a claim timeout has freed waits again', () => {
+  const player = openPlayground('shared-state');
+  player.waitFor(() => player.view.process('app-1')!.state === 'working');
+  player.press('kill-working-app').wait(10).flip('claim-timeout').wait(1).perform({ do: 'restart', target: 'app-1' });
+  expect(player.wait(0.25).status).toMatch(/jobs are unfinished/);
+  expect(player.askWhy()!.question).toMatch(/^Why does job \d+ wait\?$/);
+});
+
+it.each([
+  ['work-queue', 'producer-1', 'broker', 'the queue'],
+  ['leader-election', 'producer-1', 'broker', 'the job board'],
+  ['streams', 'producer', 'broker', 'the broker'],
+  ['shared-state', 'producer', 'database', 'the database'],
+] as const)(
+  'in %s, the status line says that uploads are cut off, until the link is back',
+  (worldId, from, to, name) => {
+    const player = openPlayground(worldId, 3).perform({ do: 'cut', from, to }).wait(4);
+    expect(player.status).toBe(`Uploads can’t reach ${name}.`);
+    expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/The link between .* broke/);
+    expect(player.perform({ do: 'mend', from, to }).wait(0.25).status).not.toMatch(/Uploads/);
+  },
+);
+
+it('*Why?* about a backlog in the database asks about a job that no app works on', () => {
+  const player = openPlayground('shared-state').slide('job-time', 6_000);
+  player.waitFor(() => /unfinished/.test(player.status));
+  const [, jobId] = /^Why does job (\d+) wait\?$/.exec(player.askWhy()!.question)!;
+  expect(Number(jobId)).toBeGreaterThan((player.view.process('app-1')!.data as AppData).variables.itemId!);
+});
+
+it.each(WORLD_IDS)('the switches of %s name fixes of its catalogue', (worldId) => {
+  const known = Object.keys(getExplanations(worldId).fixTexts);
+  for (const { fixIds = [] } of getPlayground(worldId).fixes.flatMap(({ options }) => options))
+    expect(known).toEqual(expect.arrayContaining([...fixIds]));
+});
+
+it('names what the user did to the network, while a client retries on another server', () => {
+  const player = openPlayground('replicated-queue', 3)
+    .perform({ do: 'partition', sides: [['server-5', 'server-1', 'client-1'], ['rest']] })
+    .flip('pre-vote')
+    .flip('check-quorum');
+  for (let seconds = 0; seconds < 20; seconds++)
+    if (/Nothing has been committed/.test(player.wait(1).status))
+      expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/network split|partition/);
+  expect.hasAssertions();
+});
+
+describe('a question about the whole run', () => {
+  const ask = (player: PlaygroundDriver) => player.askWhy({ kind: 'run' });
+  const withOldLosses = () => openPlayground('sandbox-queue').slide('fails', 1).wait(10).slide('fails', 0).wait(60);
+
+  it.each(WORLD_IDS)('has no answer while %s is healthy', (worldId) => {
+    expect(ask(openPlayground(worldId, 30))).toBeUndefined();
+  });
+
+  it('is about the latest loss', () => {
+    const player = withOldLosses().slide('fails', 1).wait(5);
+    expect(ask(player)!.question).toBe(player.askWhy()!.question);
+  });
+
+  it('is about the current backlog, although the old losses are worse', () => {
+    expect(ask(withOldLosses().slide('load', 6).wait(15))!.question).toMatch(/^Why does job \d+ wait\?$/);
+  });
+
+  it('is about the latest time without a leader', () => {
+    const player = openPlayground('replicated-queue', 3).press('kill-leader').wait(60).press('kill-leader').wait(1);
+    expect(player.status).toMatch(/no leader/);
+    expect(ask(player)!.steps).toEqual(player.askWhy()!.steps);
+  });
+});

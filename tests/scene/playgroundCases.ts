@@ -1,0 +1,137 @@
+import { selectPlayground } from '../../src/playback/selectPlayground.ts';
+import { getDrawnLinks } from '../../src/scene/cuts.ts';
+import type { Address, WorldView } from '../../src/simulation/kernel/types.ts';
+import { getRowParameters, getSettingCommands } from '../../src/simulation/scenarios/fixRows.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { getLoaders } from '../../src/worlds/registry/loaders.ts';
+import type { Playground } from '../../src/worlds/shared/picture/playground.ts';
+import { stages } from '../support/stages.ts';
+import type { Screen } from './layoutProblems.ts';
+import { createViewport, getPreset, runTo } from './support.ts';
+
+export const PLAYGROUNDS = ['queue', 'balancer', 'leader', 'raft', 'stream', 'database', 'counter'].map(
+  (name) => `sandbox-${name}`,
+);
+
+const WALL_UNIT = 1.22;
+
+/** The space that the playground leaves for the picture. */
+export const PLAYGROUND_SCREENS = {
+  laptop: { ...createViewport(1_020, 445), leastPx: 14, discPx: 64 },
+  'beside the pane': { ...createViewport(720, 445), leastPx: 12, discPx: 50 },
+  '1280 × 720': { ...createViewport(935, 515), leastPx: 14, discPx: 64 },
+  projector: { ...createViewport(935, 515), unit: WALL_UNIT, leastPx: 12 * WALL_UNIT, discPx: 60 },
+  phone: { ...createViewport(390, 307), isPhone: true, isUpright: true, leastPx: 12, discPx: 40 },
+} as const satisfies { readonly [name: string]: Screen };
+
+/** A set-up with a script, and the moments at which to look at it. */
+export type PlaygroundCase = {
+  readonly name: string;
+  readonly scenario: Scenario;
+  readonly momentsMs: readonly number[];
+};
+
+type Command = object;
+
+const getSwitchCommands = (fixes: Playground['fixes']): Command[] =>
+  fixes.flatMap((row) =>
+    getSettingCommands({ row, option: row.options.findLast(({ isUnlisted }) => !isUnlisted)! }, {}),
+  );
+
+/** Each slider's command for its maximum. A partition has one for each size. */
+function getSliderCommands({ sliders }: Playground, view: WorldView) {
+  return sliders.flatMap((slider) => {
+    const { max } = slider.read(view)!;
+    const isPartition = slider.preview !== undefined;
+    const values = isPartition ? Array.from({ length: max }, (_, i) => i + 1) : [max];
+    return values.map((value) => ({
+      name: `${slider.label} ${value}`,
+      isPartition,
+      commands: slider.commands(value, view),
+    }));
+  });
+}
+
+type Link = readonly [Address, Address];
+type FaultAndRecovery = readonly [readonly Command[], readonly Command[]];
+
+function cutAndMend(links: readonly Link[]): FaultAndRecovery {
+  const forLinks = (action: string) => links.map(([from, to]) => ({ do: action, from, to, bothWays: true }));
+  return [forLinks('cut'), forLinks('mend')];
+}
+
+/** Each process is slowed, frozen, killed and isolated in turn. Then all drawn links are cut. */
+function getFaults(scenario: Scenario, atMs: number): FaultAndRecovery[] {
+  const { run, draw } = runTo(scenario, atMs);
+  const stage = stages[scenario.world]!;
+  const { layout } = draw(PLAYGROUND_SCREENS.laptop, false, { isPlayground: true });
+  const drawn = getDrawnLinks(layout, []).map(({ from, to }): Link => [from, to]);
+  const links = [
+    ...drawn,
+    ...stage.links({ view: run.view, fold: (id) => run.foldState(id) as never }),
+    ...(stage.hiddenLinks?.(run.view) ?? []),
+  ];
+  // A process that a small picture leaves out can't be clicked there.
+  const { nodes } = draw(PLAYGROUND_SCREENS.phone, false, { isPlayground: true }).scene;
+  return [
+    ...nodes.flatMap(({ address: target }): FaultAndRecovery[] => [
+      [[{ do: 'slow', target, factor: 4 }], []],
+      [
+        [{ do: 'pause', target }],
+        [
+          { do: 'resume', target },
+          { do: 'slow', target, factor: 1 },
+        ],
+      ],
+      [[{ do: 'crash', target }], [{ do: 'restart', target }]],
+      cutAndMend(links.filter((ends) => ends.includes(target))),
+    ]),
+    cutAndMend(drawn),
+  ];
+}
+
+/** A set-up with each control at its extreme and with every fault, after one minute of viewing and after 29. */
+export async function getPlaygroundCases(id: string): Promise<PlaygroundCase[]> {
+  const base = getPreset(id);
+  const playground = selectPlayground((await getLoaders(base.world).play()).playgrounds, base);
+  const secondMs = 1_000 * Number(base.speed);
+  const opensAtMs = base.opensAtMs!;
+  const at = (atMs: number, commands: readonly Command[]) => commands.map((command) => ({ ...command, atMs }));
+  const withScript = (script: readonly object[]) => ({ ...base, untilMs: 3_600 * secondMs, script }) as Scenario;
+
+  function createCase(name: string, commands: readonly Command[], minutes: number, later: readonly Command[] = []) {
+    const startMs = minutes * 60 * secondMs;
+    const setup = [...at(opensAtMs, commands), ...at(startMs - 40 * secondMs, later)];
+    const faults = getFaults(withScript(at(opensAtMs, commands)), opensAtMs + secondMs);
+    const getStartMs = (i: number) => startMs + (1 + 5 * i) * secondMs;
+    const script = faults.flatMap(([fault, recovery], i) => [
+      ...at(getStartMs(i), fault),
+      ...at(getStartMs(i) + 4.5 * secondMs, recovery),
+    ]);
+    return {
+      name: `${name}, minute ${minutes}`,
+      scenario: withScript([...setup, ...script]),
+      momentsMs: [startMs, ...faults.map((_, i) => getStartMs(i) + 4 * secondMs)],
+    };
+  }
+
+  const sliders = getSliderCommands(playground, runTo(base, opensAtMs).run.view);
+  const maxima = sliders.filter(({ isPartition }) => !isPartition).flatMap(({ commands }) => commands);
+  const switches = getSwitchCommands(playground.fixes);
+  const fullLoad = sliders.filter(({ name }) => name.startsWith('Load')).flatMap(({ commands }) => commands);
+  return [
+    createCase('untouched', [], 1),
+    ...sliders.map(({ name, commands }) => createCase(name, commands, 1)),
+    createCase('all controls', [...maxima, ...switches], 1),
+    // With all switches on, nothing is lost, so only this case has the most workers above the floor.
+    ...playground.fixes
+      .filter((row) => getRowParameters(row).includes('workers'))
+      .map((playgroundSwitch) =>
+        createCase(playgroundSwitch.label, [...fullLoad, ...getSwitchCommands([playgroundSwitch])], 29),
+      ),
+    createCase('untouched', [], 29),
+    createCase('all controls', [...maxima, ...switches], 29),
+    ...sliders.map(({ name, commands }) => createCase(name, fullLoad, 29, commands)),
+    createCase('all switches', [...fullLoad, ...switches], 29),
+  ];
+}

@@ -1,0 +1,153 @@
+import { explain } from '../../../src/analysis/explain.ts';
+import {
+  createPlaygroundReader,
+  findAlarmSubject,
+  type PlaygroundReading,
+} from '../../../src/features/player/readout/meters.ts';
+import type { Answer } from '../../../src/narration/why.ts';
+import { selectPlayground } from '../../../src/playback/selectPlayground.ts';
+import { createSession, type Session } from '../../../src/playback/session.ts';
+import type { Command, Micros } from '../../../src/simulation/kernel/types.ts';
+import { getSettingCommands, readOption } from '../../../src/simulation/scenarios/fixRows.ts';
+import { readSlider } from '../../../src/simulation/scenarios/sliders.ts';
+import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
+import { findForWorld, WORLD_IDS } from '../../../src/worlds/registry/ids.ts';
+import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { getLoaders } from '../../../src/worlds/registry/loaders.ts';
+import type { MetricId } from '../../../src/worlds/registry/metricIds.ts';
+import { PLAYGROUNDS } from '../../../src/worlds/registry/playgrounds.ts';
+import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import type { Playground } from '../../../src/worlds/shared/picture/playground.ts';
+
+const playgrounds = new Map<string, readonly Playground[]>(
+  await Promise.all(WORLD_IDS.map(async (id) => [id, (await getLoaders(id).play()).playgrounds] as const)),
+);
+
+export const SETUP_IDS = Object.values(PLAYGROUNDS).flatMap(({ setups }) => setups.map(({ preset }) => preset));
+
+/** `id` is a preset's, or a world's for its first set-up. */
+export const getPlaygroundPreset = (id: string): Scenario =>
+  catalogue.presets.find(({ preset }) => preset === (findForWorld(PLAYGROUNDS, id)?.preset ?? id))!;
+
+const findPlayground = (scenario: Scenario): Playground => selectPlayground(playgrounds.get(scenario.world)!, scenario);
+
+export const getPlayground = (id: string): Playground => findPlayground(getPlaygroundPreset(id));
+
+const FRAME_SECONDS = 0.25;
+
+/** Plays a run as a playground as a user does, without a page. Times are seconds of viewing. */
+export class PlaygroundDriver {
+  readonly session: Session;
+  readonly playground: Playground;
+  readonly read: () => PlaygroundReading;
+
+  constructor(scenario: Scenario, viewMicros?: Micros) {
+    // The clock stands still, so that no seek runs out of time.
+    const options = { world: getWorld(scenario.world)!, scenario, isPlayground: true, hash: true, now: () => 0 };
+    this.session = createSession({ ...options, ...(viewMicros !== undefined && { viewMicros }) });
+    this.playground = findPlayground(scenario);
+    this.read = createPlaygroundReader(this.session, this.playground);
+    this.state.play();
+  }
+
+  get state() {
+    return this.session.getState();
+  }
+
+  get view() {
+    return this.state.frame.view;
+  }
+
+  /** The status line, or an empty text while there is no harm. */
+  get status(): string {
+    return this.read().status?.text ?? '';
+  }
+
+  metric(id: string): number {
+    return this.state.frame.metrics.get(id as MetricId)?.value ?? 0;
+  }
+
+  wait(seconds: number): this {
+    for (let left = seconds; left > 0; left -= FRAME_SECONDS) this.state.advance(Math.min(left, FRAME_SECONDS) * 1_000);
+    return this;
+  }
+
+  /** Plays until a condition holds, and returns how long that took: infinity if more than `maxSeconds`. */
+  waitFor(isMet: () => boolean, maxSeconds = 30): number {
+    for (let seconds = FRAME_SECONDS; seconds <= maxSeconds; seconds += FRAME_SECONDS) {
+      this.wait(FRAME_SECONDS);
+      if (isMet()) return seconds;
+    }
+    return Number.POSITIVE_INFINITY;
+  }
+
+  /** How much a total rises in the next seconds. */
+  measureRise(metricId: string, seconds: number): number {
+    const before = this.metric(metricId);
+    return this.wait(seconds).metric(metricId) - before;
+  }
+
+  perform(...commands: readonly (Command | undefined)[]): this {
+    this.state.performAll(commands.filter((command) => command !== undefined));
+    return this;
+  }
+
+  press(id: string): this {
+    const button = this.playground.buttons.find((action) => action.id === id)!;
+    return this.perform(button.command(this.view));
+  }
+
+  toggleArmed(id: string): this {
+    this.state.toggleArmed(this.playground.buttons.find((action) => action.id === id)!);
+    return this;
+  }
+
+  /** Presses a button as the page does: if it waits, this plays until it has issued its command. */
+  pressAndWait(id: string): this {
+    if (!this.playground.buttons.find((action) => action.id === id)!.wait) return this.press(id);
+    this.toggleArmed(id);
+    while (this.state.armed.length > 0 && this.state.playing) this.wait(0.05);
+    return this;
+  }
+
+  readSlider(id: string) {
+    return readSlider(this.playground.sliders.find((slider) => slider.id === id)!, this.state.world, this.view);
+  }
+
+  slide(id: string, value: number): this {
+    const { min, max } = this.readSlider(id)!;
+    if (value < min || value > max) throw new Error(`The slider ${id} doesn’t reach ${value}.`);
+    return this.perform(...this.playground.sliders.find((slider) => slider.id === id)!.commands(value, this.view));
+  }
+
+  readOption(rowId: string): string | undefined {
+    return readOption(this.playground.fixes.find(({ id }) => id === rowId)!, this.view.parameters)?.id;
+  }
+
+  choose(rowId: string, optionId: string): this {
+    const row = this.playground.fixes.find(({ id }) => id === rowId)!;
+    return this.perform(
+      ...getSettingCommands({ row, option: row.options.find(({ id }) => id === optionId)! }, this.view.parameters),
+    );
+  }
+
+  flip(rowId: string, isOn = true): this {
+    return this.choose(rowId, isOn ? 'on' : 'off');
+  }
+
+  /** The steps with which *Why?* answers, by default about the status line. */
+  askWhy(about = findAlarmSubject(this.session, this.read().status!.alarm)): Answer | undefined {
+    const { scenario, world, viewMicros } = this.state;
+    const [answer] = explain(scenario, world, {
+      about,
+      atMicros: viewMicros,
+      knownMicros: viewMicros,
+      prefersLatest: true,
+    });
+    return answer;
+  }
+}
+
+/** A set-up, some seconds after it has opened. */
+export const openPlayground = (id: string, afterSeconds = 1): PlaygroundDriver =>
+  new PlaygroundDriver(getPlaygroundPreset(id)).wait(afterSeconds);

@@ -85,7 +85,7 @@ it('reads a chosen UTF-16 file, and keeps the form when the page is left', async
 });
 
 const getCase = (path: string) =>
-  new File([readFileSync(join(process.cwd(), 'tests/config-reader/cases', path))], basename(path));
+  new File([readFileSync(join(process.cwd(), 'tests/config-check/reader/cases', path))], basename(path));
 const choose = (...files: File[]) => fireEvent.change(document.querySelector('[type=file]')!, { target: { files } });
 
 it('takes the stack from the files, and offers each subject with its number of findings', async () => {

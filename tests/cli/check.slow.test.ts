@@ -6,7 +6,7 @@ import { main } from '../../src/cli/main.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 
-const SAMPLES = join(import.meta.dirname, '../config-reader/samples');
+const SAMPLES = join(import.meta.dirname, '../config-check/reader/samples');
 type Expected = {
   stack: string;
   settings?: object;
@@ -119,7 +119,7 @@ test('refuses a file over 1 MB', async () => {
   expect(err).toContain('larger than 1 MB');
 });
 
-const CASES = join(import.meta.dirname, '../config-reader/cases');
+const CASES = join(import.meta.dirname, '../config-check/reader/cases');
 type Case = {
   files?: string[];
   stdin?: true;

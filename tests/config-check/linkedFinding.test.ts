@@ -5,13 +5,13 @@ import { checkSubject } from '../../src/config-check/checkSubject.ts';
 import { readLinkedFinding } from '../../src/config-check/linkedFinding.ts';
 import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
 import type { SubjectReport } from '../../src/config-check/types.ts';
-import { checkFiles } from '../config-reader/checkFiles.ts';
+import { checkFiles } from './reader/checkFiles.ts';
 
 const summarize = ({ settings, findings }: SubjectReport) => ({
   settings,
   findings: findings.map(({ id, threshold, scenario }) => [id, threshold, scenario?.parameters]),
 });
-const readCase = (name: string) => readFileSync(join(import.meta.dirname, '../config-reader/cases', name), 'utf8');
+const readCase = (name: string) => readFileSync(join(import.meta.dirname, './reader/cases', name), 'utf8');
 
 const QUIETED = `${readCase('framework-timeout-a.yaml').trimEnd()}
           lifecycle: {preStop: {exec: {command: [sh, -c, "kill -TSTP 1; sleep 10"]}}}`;

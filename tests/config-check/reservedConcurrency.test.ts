@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { getFormFields, withFormFields } from '../../src/app/pages/check/formFields.ts';
 import { checkSubject } from '../../src/config-check/checkSubject.ts';
-import { checkFiles } from '../config-reader/checkFiles.ts';
+import { checkFiles } from './reader/checkFiles.ts';
 
 const ID = 'reserved-concurrency';
 const ARN = 'arn:aws:sqs:eu-west-1:1:jobs';

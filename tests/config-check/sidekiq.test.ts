@@ -4,7 +4,7 @@ import { checkSubject } from '../../src/config-check/checkSubject.ts';
 import { findReplayKind } from '../../src/config-check/replayTexts.ts';
 import { REPLAY_VERDICTS } from '../../src/config-check/replayVerdicts.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
-import { checkFiles } from '../config-reader/checkFiles.ts';
+import { checkFiles } from './reader/checkFiles.ts';
 
 const ID = 'sidekiq-outlasts-grace';
 

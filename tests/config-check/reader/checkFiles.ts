@@ -1,0 +1,24 @@
+import { checkSubject } from '../../../src/config-check/checkSubject.ts';
+import { readSubjects } from '../../../src/config-check/reader/readSubjects.ts';
+import { getStackCheck, STACK_CHECKS } from '../../../src/config-check/stacks.ts';
+import type { StackId } from '../../../src/vendors/stacks.ts';
+
+/** Texts by their files' names, or pasted text. */
+export type Files = string | { readonly [name: string]: string };
+
+/** Reads and checks the files. `fields` has each value as its origin's kind and the value: "line 5000". */
+export function checkFiles(files: Files, jobMs = 10, stack?: StackId) {
+  const sources = Object.entries(typeof files === 'string' ? { '-': files } : files).map(([name, text]) => ({
+    name,
+    text,
+  }));
+  const reading = readSubjects(sources, STACK_CHECKS, stack && getStackCheck(stack));
+  const subjects = reading.subjects.map((subject) => ({
+    ...subject,
+    ...checkSubject(subject, { usualMs: jobMs, longestMs: jobMs }),
+    fields: Object.fromEntries(
+      subject.values.map(({ id, origin, value = '' }) => [id, `${origin.kind} ${value}`.trim()]),
+    ),
+  }));
+  return { ...reading, subjects };
+}

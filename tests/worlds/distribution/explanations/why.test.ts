@@ -1,0 +1,116 @@
+import { describe, expect, test } from 'vitest';
+import { explain } from '../../../../src/analysis/explain.ts';
+import { type Answer, formatAnswer, type WhySubject } from '../../../../src/narration/why.ts';
+import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
+import type { Scenario, SideName } from '../../../../src/simulation/scenarios/types.ts';
+import { world as distribution } from '../../../../src/worlds/distribution/world.ts';
+import { catalogue } from '../../../../src/worlds/registry/library.ts';
+
+const complete = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
+
+function ask(
+  id: string,
+  about: WhySubject,
+  atMs: number,
+  { side = 'first', ...changes }: { readonly side?: SideName } & Partial<Scenario> = {},
+): Answer {
+  const question = { about, atMicros: msToMicros(atMs), knownMicros: msToMicros(atMs) };
+  const [answer] = explain({ ...complete(id), ...changes }, distribution, question, side);
+  return answer!;
+}
+const job = (id: number): WhySubject => ({ kind: 'job', id });
+const process = (id: string): WhySubject => ({ kind: 'address', id });
+const promise = (id: string): WhySubject => ({ kind: 'promise', id });
+const words = (answer: Answer): string => formatAnswer(answer).join(' ');
+
+describe('one worker is slow', () => {
+  test('explains that a job waits because of round robin', () => {
+    const answer = ask('one-slow-worker', job(19), 13_000);
+    expect(words(answer)).toMatch(/worker 3 has to do job 15 first.* 4 times as long.* since 3 s/i);
+    expect(words(answer)).toMatch(/worker 4 had nothing to do, but it was worker 3’s turn/i);
+  });
+
+  test.each([
+    ['the promise', promise('noIdleBesideQueue')],
+    ['the idle worker', process('worker-2')],
+  ])('%s names the idle worker and the one with the queue', (_, about) => {
+    const answer = ask('one-slow-worker', about, 13_000);
+    expect(words(answer)).toMatch(/worker 2 ha\w+ .*nothing to do.* wait(ed)? for worker 3/i);
+  });
+
+  test('under least outstanding requests, reports the counts that it saw', () => {
+    const answer = ask('one-slow-worker', job(11), 13_000, { side: 'second' });
+    expect(words(answer)).toMatch(/worker 4 had no unfinished job/i);
+  });
+});
+
+test('a photo behind a video: the dispatcher counts jobs', () => {
+  const answer = ask('one-queue-or-four', job(15), 13_000);
+  expect(words(answer)).toMatch(/job 12 first, a video/);
+  expect(words(answer)).toMatch(/counts jobs, not their sizes/);
+});
+
+test('explains that an idle worker stole a job from one that is busy with a video', () => {
+  const answer = ask('every-fourth-a-video', job(8), 6_000, { side: 'second' });
+  expect(words(answer)).toMatch(/worker 2 had nothing to do.*worker 4 was busy with job 4, a video/i);
+});
+
+test('explains that a broken worker attracts jobs under least outstanding requests', () => {
+  const fooled = ask('broken-worker', job(16), 20_000, { side: 'second' });
+  expect(words(fooled)).toMatch(/worker 2 has been broken since 4 s/i);
+});
+
+test.each([
+  ['breaker', 'worker-2', 9_000, 'second', /failed 3 jobs in a row.*breaker opened at 7\.5 s/i],
+  ['busy-or-dead', 'worker-4', 9_000, 'first', /did not answer a health check.*busy with job \d+/i],
+  ['short-rush', 'worker-5', 10_000, 'first', /ordered at 8 s, and needs 6 s/i],
+] as const)('%s: why a worker gets no jobs', (id, worker, atMs, side, reason) => {
+  const answer = ask(id, process(worker), atMs, { side });
+  expect(answer.question).toMatch(/why does worker \d get no jobs/i);
+  expect(words(answer)).toMatch(reason);
+});
+
+test('explains that a job waits because health checks removed workers that were only busy', () => {
+  const answer = ask('busy-or-dead', job(18), 16_000);
+  expect(words(answer)).toMatch(
+    /had taken workers 1, 2, 3 and 4 out, because a busy worker.*worker 4 has to do jobs 14/i,
+  );
+});
+
+describe('more jobs than capacity', () => {
+  test('a client times out because its job reached a worker too late', () => {
+    const answer = ask('more-than-they-can-do', promise('answeredInTime'), 20_000);
+    expect(words(answer)).toMatch(/job 17 had no answer after 5 s.*worker 1 had started on it only at 8\.7 s/i);
+  });
+
+  test('a rejected job: names the limit and the load', () => {
+    const answer = ask('more-than-they-can-do', job(13), 13_000, { side: 'second' });
+    expect(words(answer)).toMatch(/8 jobs were unfinished.*the limit is 8.*3 jobs arrive each second.*only 2/);
+  });
+});
+
+test('a retry storm: compares load with capacity', () => {
+  const answer = ask('slow-spell', job(20), 20_000, { side: 'second' });
+  expect(words(answer)).toMatch(/no answer after 3 attempts.*calls arrived each second.*only 4/);
+});
+
+describe('a worker crashes', () => {
+  const script = [{ atMs: 3_000, do: 'crash', target: 'worker-3' }] as const;
+  const parameters = { ...complete('one-slow-worker').parameters, processingMs: 1_500 };
+  const crash = { compare: undefined, script, parameters };
+
+  test('the running job is lost', () => {
+    const answer = ask('one-slow-worker', job(3), 6_000, crash);
+    expect(words(answer)).toMatch(/worker 3 had job 3.*worker 3 crashed at 3 s/i);
+  });
+
+  test('later jobs are sent there too, because the dispatcher does not notice', () => {
+    const answer = ask('one-slow-worker', job(11), 13_000, crash);
+    expect(words(answer)).toMatch(/job 11 was sent to worker 3, and never arrived/i);
+  });
+});
+
+test('explanations never use later events', () => {
+  const early = ask('one-slow-worker', job(15), 9_500);
+  expect(early.question).toBe('Why does job 15 wait?');
+});

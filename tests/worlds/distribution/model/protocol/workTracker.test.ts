@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { workTracker } from '../../../../../src/worlds/distribution/model/protocol/workTracker.ts';
+import type { AnyEntry, View } from '../../../../../src/worlds/distribution/model/types.ts';
+
+/** The client waits for job 1, and may request it twice. */
+const view = {
+  parameters: { maxAttempts: 2, clientTimeoutMs: 1_000 },
+  process: () => ({ kind: 'clients', data: { waiting: new Map([[1, {}]]) } }),
+} as unknown as View;
+
+/** How many jobs are lost after these entries. */
+const lostAfter = (entries: readonly (readonly [kind: string, address: string, data: object])[]): number =>
+  entries.reduce(
+    (tracker, [kind, address, data], n) =>
+      workTracker.step(tracker, { id: n + 1, atMicros: n, causeId: 0, kind, address, data } as AnyEntry, view),
+    workTracker.start,
+  ).lostCount;
+
+test('a job whose result never arrived is lost with the reply, unless another result is in flight', () => {
+  const first = [
+    ['itemCreated', 'clients', { itemId: 1 }],
+    ['workStarted', 'worker-1', { itemId: 1 }],
+    ['workFinished', 'worker-1', { itemId: 1 }],
+    ['messageDropped', 'album', { message: { kind: 'result', itemId: 1 } }],
+  ] as const;
+  const second = [
+    ['jobRetried', 'clients', { itemId: 1, attempt: 2 }],
+    ['workStarted', 'worker-2', { itemId: 1, attempt: 2 }],
+    ['workFinished', 'worker-2', { itemId: 1, attempt: 2 }],
+  ] as const;
+  const answered = ['clientAnswered', 'clients', { itemId: 1, isDone: true }] as const;
+  expect(lostAfter([...first, answered])).toBe(1);
+  expect(lostAfter([...first, ...second, answered])).toBe(0);
+});

@@ -1,0 +1,13 @@
+import { accept } from '../../../../../src/worlds/leader-election/teaching/exercises/accept/index.ts';
+import { world as leaderElection } from '../../../../../src/worlds/leader-election/world.ts';
+import { catalogue } from '../../../../../src/worlds/registry/library.ts';
+import { testExercise } from '../../../../support/exercises.ts';
+
+testExercise(accept, leaderElection, catalogue.presets, {
+  starter: ['no-late-write'],
+  solution: [],
+  'by-time': ['no-late-write'],
+  'only-higher': ['leader-can-work'],
+  'only-equal': ['leader-can-work'],
+  'same-writer': ['leader-can-work'],
+});

@@ -1,0 +1,14 @@
+import { mayStillAct } from '../../../../../src/worlds/leader-election/teaching/exercises/mayStillAct/index.ts';
+import { world as leaderElection } from '../../../../../src/worlds/leader-election/world.ts';
+import { catalogue } from '../../../../../src/worlds/registry/library.ts';
+import { testExercise } from '../../../../support/exercises.ts';
+
+testExercise(mayStillAct, leaderElection, catalogue.presets, {
+  starter: ['link-down', 'late-answers', 'wrong-clock'],
+  solution: [],
+  'from-answer': ['late-answers', 'wrong-clock'],
+  'margin-from-answer': ['late-answers'],
+  'no-margin': ['wrong-clock'],
+  'other-clock': ['wrong-clock'],
+  'too-careful': ['calm'],
+});

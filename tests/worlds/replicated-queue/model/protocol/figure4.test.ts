@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { createStatechart } from '../../../../../src/simulation/machines/statechart.ts';
+import { getDefaultParameters } from '../../../../../src/simulation/scenarios/parameters.ts';
+import { serverMachine } from '../../../../../src/worlds/replicated-queue/model/protocol/index.ts';
+import { world } from '../../../../../src/worlds/replicated-queue/world.ts';
+
+function getArrows(preVote: boolean) {
+  const { arrows } = createStatechart(serverMachine, { ...getDefaultParameters(world), preVote });
+  return Object.fromEntries(arrows.map(({ from, to, causes }) => [`${from} → ${to}`, causes.toSorted()]));
+}
+
+test('without pre-vote, the server’s chart is Figure 4 of the Raft paper', () => {
+  expect(getArrows(false)).toEqual({
+    'off → follower': ['starts up'],
+    'follower → candidate': ['times out, starts election'],
+    'candidate → candidate': ['times out, tries again'],
+    'candidate → leader': ['wins a majority'],
+    'candidate → follower': ['hears from a leader', 'sees a newer term'],
+    'leader → follower': ['sees a newer term'],
+  });
+});
+
+test('with pre-vote, every election goes through pre-candidate', () => {
+  expect(getArrows(true)).toEqual({
+    'off → follower': ['starts up'],
+    'follower → preCandidate': ['times out, starts pre-vote'],
+    'preCandidate → preCandidate': ['times out, asks again'],
+    'preCandidate → candidate': ['wins the pre-vote'],
+    'preCandidate → follower': ['hears from a leader', 'sees a newer term'],
+    'candidate → preCandidate': ['times out, starts pre-vote'],
+    'candidate → leader': ['wins a majority'],
+    'candidate → follower': ['hears from a leader', 'sees a newer term'],
+    'leader → follower': ['sees a newer term'],
+  });
+});

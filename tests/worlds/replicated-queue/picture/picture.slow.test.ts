@@ -1,0 +1,74 @@
+import { describe, expect, it } from 'vitest';
+import { narrate } from '../../../../src/analysis/narrate.ts';
+import { findMentions } from '../../../../src/scene/mentions.ts';
+import type { Mark } from '../../../../src/scene/scene.ts';
+import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
+import { catalogue } from '../../../../src/worlds/registry/library.ts';
+import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import { getPreset, getTexts, LAPTOP, PHONE, runTo } from '../../../scene/support.ts';
+
+const withCrash = (scenario: Scenario, atMs: number): Scenario => ({
+  ...scenario,
+  script: [...scenario.script, { atMs, do: 'crash', target: 'leader' }],
+});
+
+const library = catalogue.presets.filter(({ world }) => world === 'replicated-queue');
+
+const runs = [
+  ...library.map((scenario) => [scenario.preset!, scenario] as const),
+  // Presets that wait for the user to kill the leader. The times vary what is in flight.
+  ...library
+    .filter(({ offers }) => offers?.some((offer) => offer.do === 'crash'))
+    .flatMap((scenario) =>
+      [610, 625, 640, 655].map(
+        (atMs) => [`${scenario.preset}, killed at ${atMs} ms`, withCrash(scenario, atMs)] as const,
+      ),
+    ),
+];
+
+/** "servers 1 and 5" gives "server 1" and "server 5". */
+const listMentions = (text: string): string[] =>
+  [...text.matchAll(/\b(server|client|worker|job|entry|entrie)s? (\d+(?:(?:, | and | or )\d+)*)/gi)].flatMap(
+    ([, noun, numbers]) => numbers!.match(/\d+/g)!.map((n) => `${noun!.toLowerCase().replace('entrie', 'entry')} ${n}`),
+  );
+
+describe('captions', () => {
+  it.each(runs)('mention only processes and entries that are drawn: %s', (_, scenario) => {
+    const { run, draw } = runTo(scenario, 0);
+    const undrawn = narrate(scenario, getWorld(scenario.world)!).captions.flatMap(({ text, atMs }) => {
+      // An entry is drawn until it is truncated, so the moment before the caption counts too.
+      const drawn = [atMs - 0.001, atMs].flatMap((ms) => {
+        run.runUntil(Math.max(run.view.nowMicros, Math.round(ms * 1_000)));
+        // The grid scrolls to an entry that the sentence on screen names.
+        const mentions = findMentions(text, getWorld(scenario.world)!);
+        const { nodes, staticObjects } = draw(LAPTOP, false, { mentions }).scene;
+        const entries = staticObjects.flatMap(({ marks }) => marks.map(({ key }) => key));
+        return [...nodes.map(({ name }) => name.toLowerCase()), ...entries];
+      });
+      return listMentions(text).flatMap((mention) => (drawn.includes(mention) ? [] : `${mention}: ${text}`));
+    });
+    expect(undrawn).toEqual([]);
+  });
+});
+
+describe('on a phone, where the log grid doesn’t fit', () => {
+  const getMarks = (preset: string, atMs: number, address: string, viewport = PHONE): readonly Mark[] =>
+    runTo(getPreset(preset), atMs)
+      .draw(viewport)
+      .scene.nodes.find((node) => node.address === address)!.marks;
+  const getCells = (marks: readonly Mark[]) =>
+    marks
+      .filter(({ tag }) => tag === 'rect')
+      .map(({ attributes }) => (attributes.strokeDasharray ? 'dashed' : 'filled'));
+
+  it('each server shows the end of its log', () => {
+    expect(getCells(getMarks('minority-writes', 1_200, 'server-1'))).toEqual(['filled', 'dashed']);
+    expect(getCells(getMarks('minority-writes', 1_200, 'server-2'))).toEqual(['filled', 'filled', 'filled']);
+    expect(getCells(getMarks('minority-writes', 1_200, 'server-1', LAPTOP))).toEqual([]);
+  });
+
+  it('clients and workers keep a name', () => {
+    expect(getTexts(getMarks('at-least-once', 700, 'client-1'))).toEqual(['C1', 'client']);
+    expect(getTexts(getMarks('at-least-once', 700, 'worker-2'))).toEqual(['W2', 'worker']);
+  });
+});

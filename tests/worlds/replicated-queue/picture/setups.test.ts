@@ -1,0 +1,42 @@
+import { expect, it } from 'vitest';
+import { openLink } from '../../../forks/support.ts';
+import { openPlayground } from '../../../support/playground/driver.ts';
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+it('names and explains stale reads in a set-up that is not about reads', () => {
+  const player = openLink('#/play?s=sandbox-raft&set=workload:readsAndWrites,readMode:stale&t=1500&e=5');
+  expect(player.status).toMatch(/stale read/);
+  expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/which was stale.*had been confirmed/);
+});
+
+it('names refused requests, and traces them to the partition', () => {
+  const player = openPlayground('sandbox-reads').slide('cut-client-1', 2).wait(20);
+  expect(player.status).toMatch(/refused/);
+  expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/too few servers.*network split/);
+});
+
+it('raises no alarm on a slow, healthy network', () => {
+  const player = openPlayground('sandbox-raft').slide('delay', 60);
+  expect(player.waitFor(() => player.status !== '')).toBe(NEVER);
+});
+
+it.each(['sandbox-raft', 'sandbox-exactly-once'])('%s takes single jobs without load, and resumes calmly', (preset) => {
+  const player = openPlayground(preset).slide('raft-load', 0).wait(5);
+  expect(player.perform({ do: 'submit' }).measureRise('operationsOk', 20)).toBe(1);
+  expect(player.slide('raft-load', 6).waitFor(() => player.status !== '', 10)).toBe(NEVER);
+  expect(player.measureRise('operationsOk', 10)).toBeGreaterThan(1);
+});
+
+it.each([1, 2, 3, 4])('keeps answering the client with %i of 5 servers cut off', (count) => {
+  const player = openPlayground('sandbox-raft').slide('cut-leader', count);
+  expect(player.measureRise('operationsOk', 30)).toBeGreaterThanOrEqual(10);
+});
+
+it('changes the election timeout in every direction', () => {
+  const player = openPlayground('sandbox-raft');
+  const ids = ['short', 'normal', 'long', 'longest'];
+  for (const id of ids.flatMap((from) => ids.flatMap((to) => (from === to ? [] : [from, to]))))
+    expect(player.choose('timeouts', id).wait(1).readOption('timeouts')).toBe(id);
+  expect(player.metric('highestTerm')).toBe(1);
+});

@@ -1,0 +1,14 @@
+import { catalogue } from '../../../../../src/worlds/registry/library.ts';
+import { grantVote } from '../../../../../src/worlds/replicated-queue/teaching/exercises/grantVote/index.ts';
+import { world as replicatedQueue } from '../../../../../src/worlds/replicated-queue/world.ts';
+import { testExercise } from '../../../../support/exercises.ts';
+
+testExercise(grantVote, replicatedQueue, catalogue.presets, {
+  starter: ['one-leader', 'survives-a-return', 'survives-a-long-old-log'],
+  solution: [],
+  'any-log': ['survives-a-return', 'survives-a-long-old-log'],
+  'forgets-its-vote': ['one-leader'],
+  'longer-log': ['survives-a-long-old-log'],
+  'length-first': ['survives-a-long-old-log'],
+  'newer-log-only': ['survives-a-return'],
+});

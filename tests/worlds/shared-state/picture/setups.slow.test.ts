@@ -1,0 +1,75 @@
+import { expect, it } from 'vitest';
+import { toPlayground } from '../../../../src/playback/playground.ts';
+import { createSession } from '../../../../src/playback/session.ts';
+import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import { askWhatHelps, readTwin } from '../../../forks/support.ts';
+import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../../../support/playground/driver.ts';
+import { checkStatus } from '../../../support/playground/statusOracle.ts';
+
+const world = getWorld('shared-state')!;
+
+/** They cover the time between two uploads. */
+const MOMENTS = [1, 1.6, 2.2, 2.8, 3.4, 4];
+
+it.each(MOMENTS)('a kill right after the choice of the outbox at %d s harms only the twin', (moment) => {
+  const player = openPlayground('sandbox-outbox', moment).choose('send', 'outbox').pressAndWait('kill-web-app').wait(3);
+  expect(readTwin(player)!.gain).toMatchObject({ tally: { id: 'forgotten' }, amount: 0, other: 1 });
+});
+
+it('offers the outbox first after a dual write', () => {
+  const player = openPlayground('sandbox-outbox').pressAndWait('kill-web-app').wait(1);
+  expect(askWhatHelps(player).offers[0]).toMatchObject({
+    isInPast: true,
+    moves: [{ setting: { option: { id: 'outbox' } } }],
+  });
+});
+
+it('names a stopped relay, and counts its duplicate as the price of the outbox', () => {
+  const player = openPlayground('sandbox-outbox').choose('send', 'outbox').pressAndWait('kill-web-app').wait(1);
+  player.press('kill-web-app').wait(5).pressAndWait('kill-relay').wait(1);
+  expect(checkStatus(player)!.source).toContain('relay');
+  expect(readTwin(player.press('kill-relay').wait(15))).toMatchObject({
+    end: undefined,
+    price: { tally: { id: 'duplicates' }, amount: 1, other: 0 },
+  });
+});
+
+it('reads a scenario’s outbox as such, and keeps its relay when the user leaves it', () => {
+  const scenario = getPlaygroundPreset('outbox');
+  const player = new PlaygroundDriver(toPlayground(scenario, world, 1_000_000, scenario.parameters), 1_000_001);
+  expect(player.readOption('send')).toBe('outbox');
+  expect(player.choose('send', 'after').wait(10).view.process('relay')?.status).toBe('up');
+});
+
+it('starts no relay for a change between the two dual writes', () => {
+  expect(openPlayground('sandbox-outbox').choose('send', 'before').wait(1).view.process('relay')).toBeUndefined();
+});
+
+it('explains a dual write by the program that ran, although the outbox has been chosen since', () => {
+  const player = openPlayground('sandbox-outbox').pressAndWait('kill-web-app').wait(1);
+  const { steps } = player.askWhy()!;
+  expect(player.choose('send', 'outbox').wait(1).askWhy()!.steps).toEqual(steps);
+});
+
+it('names an app that a paused one blocks', () => {
+  const player = openPlayground('sandbox-counter').choose('update', 'atomic').wait(3).slide('apps', 2).wait(3);
+  expect(checkStatus(player.pressAndWait('freeze-holder').wait(3))!.source).toContain('waits for a lock');
+});
+
+it.each([
+  ['lose-a-like-scripted', false, 'atomic'],
+  ['sandbox-counter', true, 'readThenWrite'],
+])(
+  'a new program in the settings of %s applies from the start only outside a playground',
+  (preset, isPlayground, opening) => {
+    const session = createSession({
+      world,
+      scenario: getPlaygroundPreset(preset),
+      isPlayground,
+      viewMicros: 4_000_000,
+      now: () => 0,
+    });
+    session.getState().setParameter('counting', 'atomic');
+    expect(session.getState().scenario.parameters.counting).toBe(opening);
+  },
+);

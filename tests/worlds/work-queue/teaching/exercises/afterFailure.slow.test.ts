@@ -1,0 +1,144 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it, test } from 'vitest';
+import { runScenario } from '../../../../../src/analysis/run.ts';
+import { gradeTestCase } from '../../../../../src/grader/grade.ts';
+import { draw } from '../../../../../src/simulation/kernel/random.ts';
+import type { Json, Parameters } from '../../../../../src/simulation/kernel/types.ts';
+import { catalogue } from '../../../../../src/worlds/registry/library.ts';
+import { createTestCaseScenario } from '../../../../../src/worlds/shared/exercises/exercise.ts';
+import type { Params } from '../../../../../src/worlds/work-queue/model/parameters.ts';
+import { getRetryStrategy } from '../../../../../src/worlds/work-queue/model/protocol/retries/index.ts';
+import type { AfterFailure } from '../../../../../src/worlds/work-queue/model/protocol/retryStrategy.ts';
+import { AFTER_FAILURE } from '../../../../../src/worlds/work-queue/model/protocol/rules.ts';
+import { generateRule } from '../../../../../src/worlds/work-queue/teaching/exercises/afterFailure/fromSettings.ts';
+import { afterFailure } from '../../../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
+import {
+  giveUp,
+  retryAfter,
+  retryNow,
+} from '../../../../../src/worlds/work-queue/teaching/exercises/afterFailure/versions.ts';
+import { world as workQueue } from '../../../../../src/worlds/work-queue/world.ts';
+import { compileToFunction, testExercise } from '../../../../support/exercises.ts';
+
+const words = { retryNow, retryAfter, giveUp };
+
+testExercise(
+  afterFailure,
+  workQueue,
+  catalogue.presets,
+  {
+    starter: ['survives-the-outage', 'does-not-come-back-together'],
+    solution: [],
+    'without-end': ['sets-the-broken-file-aside'],
+    'without-random': ['does-not-come-back-together'],
+    'short-waits': ['survives-the-outage', 'does-not-come-back-together'],
+    'too-few-attempts': [],
+    'fifty-at-once': ['sets-the-broken-file-aside', 'does-not-come-back-together'],
+  },
+  { words, looksRight: ['too-few-attempts'] },
+);
+
+/** The checks that fail in the visible runs with this function body. */
+async function failsWith(lines: string): Promise<readonly string[]> {
+  const decide = await compileToFunction(
+    `export function afterFailure(failed: Failed): Decision {\n${lines}\n}`,
+    words,
+  );
+  return afterFailure.testCases.flatMap((testCase) =>
+    gradeTestCase(afterFailure, testCase, decide, { world: workQueue, library: catalogue.presets }).checks.flatMap(
+      ({ check, fault }) => (fault ? [check.id] : []),
+    ),
+  );
+}
+
+it('passes more checks with each step', async () => {
+  const steps: readonly (readonly [attempts: number, decision: string, fails: readonly string[]])[] = [
+    [5, 'retryNow()', ['survives-the-outage', 'does-not-come-back-together']],
+    [5, 'retryAfter(2000)', ['does-not-come-back-together']],
+    [5, 'retryAfter(2000 * failed.random)', ['does-not-come-back-together']],
+    [10, 'retryAfter(2000 * failed.random)', []],
+  ];
+  for (const [attempts, decision, fails] of steps)
+    expect(await failsWith(`if (failed.attempt >= ${attempts}) return giveUp();\nreturn ${decision};`)).toEqual(fails);
+});
+
+it('the starter matches the outage scenario’s settings', () => {
+  const { parameters } = catalogue.presets.find(({ preset }) => preset === 'retry-at-once')!;
+  const { code, csharp } = generateRule(parameters as Params);
+  expect(code).toBe(afterFailure.starter.code);
+  const program = readFileSync('docs/csharp/after-failure/Program.cs', 'utf8');
+  expect(program).toContain(csharp.map((line) => `        ${line}\n`).join(''));
+});
+
+const choicesOf = (name: string) => {
+  const parameter = workQueue.parameters.find((one) => one.name === name);
+  if (parameter?.kind !== 'choice') throw new Error(`${name} is no choice`);
+  return parameter.choices.map(({ value }) => value);
+};
+
+const BACKOFF = { jitter: 'none', backoffBaseMs: 500, backoffFactor: 2, backoffCapMs: 4_000, backoffMaxDoublings: 0 };
+
+/** Every strategy, and every jitter of the backoff strategy, so that a new choice is covered automatically. */
+const SETTINGS: readonly Parameters[] = choicesOf('retryStrategy').flatMap((retryStrategy): Parameters[] =>
+  retryStrategy === 'exponential'
+    ? choicesOf('jitter').flatMap((jitter) =>
+        [0, 2].map((backoffMaxDoublings) => ({ retryStrategy, jitter, backoffMaxDoublings })),
+      )
+    : [{ retryStrategy }],
+);
+
+const named = (settings: readonly Parameters[]) =>
+  settings.map((some): [string, Parameters] => [Object.values(some).join(', '), { ...BACKOFF, ...some }]);
+
+describe('the code generated from the settings', () => {
+  test.each(named(SETTINGS))('makes the same decisions: %s', async (_, some) => {
+    const parameters = { ...some, maxAttempts: 9 } as Params;
+    const strategy = getRetryStrategy(parameters.retryStrategy);
+    const decide = await compileToFunction(generateRule(parameters).code, words);
+    for (let job = 1; job <= 50; job++) {
+      let waited = 0;
+      for (let attempt = 1; attempt <= 10; attempt++) {
+        const random = draw(job, 'chance', attempt);
+        const env = { parameters, random: () => random };
+        const failure = { itemId: job, attempt, receiveCount: attempt, reason: '', previousDelayMs: waited, env };
+        const after = strategy.afterFailure(failure);
+        expect(decide({ failed: { job, attempt, random, waited } })).toEqual(toRuleAnswer(after));
+        waited = after.do === 'release' ? after.delayMs : 0;
+      }
+    }
+  });
+
+  // A strategy that deletes a job before processing does more than decide after a failure.
+  const deciding = SETTINGS.filter(
+    ({ retryStrategy }) => getRetryStrategy(retryStrategy as Params['retryStrategy']).deletes === 'afterWork',
+  );
+  test.each(named(deciding))('gives the same run: %s', async (_, some) => {
+    const settings = { ...some, maxAttempts: 5 } as Params;
+    const decider = { rule: afterFailure.rule, decide: await compileToFunction(generateRule(settings).code, words) };
+    let givenUp = 0;
+    for (const testCase of afterFailure.testCases) {
+      for (let seed = 1; seed <= 5; seed++) {
+        const plain = createTestCaseScenario(testCase, catalogue.presets, seed);
+        const scenario = { ...plain, parameters: { ...plain.parameters, ...settings } };
+        const byCode = runScenario(scenario, workQueue, { hash: true, decider });
+        expect(byCode.hash).toBe(runScenario(scenario, workQueue, { hash: true }).hash);
+        givenUp += byCode.measures.deadLettered as number;
+      }
+    }
+    // Also after a job was given up.
+    expect(givenUp).toBeGreaterThan(0);
+  });
+});
+
+/** A strategy's decision as a learner's rule would return it. A job that nobody keeps is given up. */
+function toRuleAnswer(after: AfterFailure): Json {
+  if (after.do === 'again') return retryNow();
+  return after.do === 'release' ? retryAfter(after.delayMs) : giveUp();
+}
+
+it('an invalid return value is reported with the allowed values', () => {
+  const refused: readonly Json[] = [null, 1_000, 'giveUp', {}, { do: 'retryAfter' }, { do: 'retryAfter', ms: -1 }];
+  for (const decision of refused) expect(AFTER_FAILURE.validate(decision)).toContain('retryAfter(ms)');
+  for (const decision of [retryNow(), retryAfter(0), giveUp()])
+    expect(AFTER_FAILURE.validate(decision)).toBeUndefined();
+});

@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest';
+import { narrate } from '../../../../src/analysis/narrate.ts';
+import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
+import { getPreset } from '../../../scene/support.ts';
+
+it('the result of naive stays in the caption when new jobs start to arrive', () => {
+  const scenario = getPreset('naive');
+  const { atMs: verdictMs } = scenario.script.at(-1)!;
+  const { captions } = narrate(scenario, getWorld('work-queue')!);
+  const caption = captions.find(({ atMs, untilMs }) => atMs <= verdictMs && verdictMs < untilMs);
+  expect(caption?.text).toContain('14 done, 6 lost');
+});

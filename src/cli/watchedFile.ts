@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { importLog } from '../log-parser/index.ts';
 import { describeOversizedLog, hasLogName, isLog, MAX_LOG_BYTES } from '../log-parser/isLog.ts';
-import { formatLogAccount, formatLogRefusal } from './logAccount.ts';
+import { formatLogOverview, formatLogRefusal } from './logOverview.ts';
 
 /** The result of reading a file in a watched folder. */
 export type LogFileResult = {
@@ -28,7 +28,7 @@ export function readWatchedFile(path: string): LogFileResult {
   if (!isLog(path, bytes)) return hasLogName(path) ? { sentence: 'This is no log of a queue.' } : {};
   const result = importLog(bytes);
   const log = { name: basename(path), bytes };
-  if (result.ok) return { log, sentence: result.account.summary, details: formatLogAccount(result) };
+  if (result.ok) return { log, sentence: result.overview.summary, details: formatLogOverview(result) };
   // Source code and notes mention times too, so a file that isn't named like a log must come close to being one.
   const isNearlyLog = result.question !== undefined || result.columns.filter(({ meaning }) => meaning).length > 1;
   if (!hasLogName(path) && !path.endsWith('.json') && !isNearlyLog) return {};

@@ -33,7 +33,7 @@ export type TimeLimit<S extends Settings> = {
   readonly limit: string;
   /** "A full batch takes 500 × 1 s = 8 min 20 s" */
   describeWork(jobs: JobTimes): string;
-  /** Opens the margin if there is no job time. */
+  /** "A poll returns up to 500 records". It replaces `describeWork` if the user gave no job time. */
   readonly rule: string;
   readonly problem: ConfigProblem<S>;
   /** For a batch that fits until the longest job is in it. */

@@ -15,6 +15,6 @@ export const createPlaygroundStep = ({ preset }: Setup): ReadStep => ({
   say: 'Break it, and solve the dares.',
   notes:
     'Each phone plays by itself, and checks its own dares. In a live room, the screen counts the phones that have solved each one. After eight minutes, ask how they did it. *Play on the screen* lets you show one, and the phones then follow the screen.',
-  slack: 'Leave the dares as homework.',
+  ifRunningLate: 'Leave the dares as homework.',
   sections: [],
 });

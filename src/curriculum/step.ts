@@ -40,7 +40,7 @@ type StepBase = StepRun & {
   /** For the facilitator only. */
   readonly notes?: string;
   /** For the facilitator: how to save time here. */
-  readonly slack?: string;
+  readonly ifRunningLate?: string;
   /** For a workshop's first step. */
   readonly preview?: Preview;
   readonly more?: readonly Detour[];

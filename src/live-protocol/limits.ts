@@ -11,8 +11,7 @@ export const LIVE_LIMITS = {
   /** Token bucket per participant: its capacity and refill rate. */
   rateLimitBurst: 20,
   rateLimitPerSecond: 2,
-  /** Maximum length of a name. */
-  name: 24,
+  maxNameLength: 24,
   maxTextAnswerLength: 500,
   /** Maximum number of text answers per participant. */
   maxTextAnswers: 40,

@@ -473,7 +473,7 @@ const ANIMALS =
 /** Appends a number, truncating the name so that the result stays within the length limit. */
 function withSuffix(name: string, round: number): string {
   const number = ` (${round})`;
-  return `${[...name].slice(0, LIVE_LIMITS.name - number.length).join('')}${number}`;
+  return `${[...name].slice(0, LIVE_LIMITS.maxNameLength - number.length).join('')}${number}`;
 }
 
 /** Returns an unused name: the preferred one, numbered if it is taken, or an animal if there is no preference. */

@@ -83,7 +83,7 @@ const view = v.strictObject({
  * server being asked, the question's number in the run, and the question, which is opaque to this server.
  */
 const votes = v.strictObject({
-  servers: v.record(v.string(), v.array(sanitizedText(LIVE_LIMITS.name))),
+  servers: v.record(v.string(), v.array(sanitizedText(LIVE_LIMITS.maxNameLength))),
   asked: v.optional(v.strictObject({ voter: v.string(), number: nonNegativeInteger, question: v.looseObject({}) })),
 });
 
@@ -166,7 +166,7 @@ export const submissionsSchema = v.record(v.pipe(v.string(), v.maxLength(40)), s
 
 /** A participant's update. */
 const participantUpdate = v.strictObject({
-  name: v.optional(sanitizedText(LIVE_LIMITS.name)),
+  name: v.optional(sanitizedText(LIVE_LIMITS.maxNameLength)),
   /** The question, and the index of the chosen answer. */
   bet: v.optional(v.strictObject({ ask: betQuestion, place: answerIndex })),
   ...v.partial(submission).entries,

@@ -1,7 +1,7 @@
-import { createAccount, type LogAccount } from './account.ts';
 import type { ImportChoices } from './cells.ts';
 import type { Column } from './columns.ts';
 import type { QueueLog } from './log.ts';
+import { createOverview, type LogOverview } from './overview.ts';
 import type { OnProgress } from './progress.ts';
 import { type LogParseFailure, readLog } from './readLog.ts';
 import { type InferredQueue, inferQueue } from './settings.ts';
@@ -13,7 +13,7 @@ export type ImportedLog = InferredQueue & {
   readonly columns: readonly Column[];
   /** The whole log, or the excerpt that fits into a run. */
   readonly played: QueueLog;
-  readonly account: LogAccount;
+  readonly overview: LogOverview;
 };
 
 export type ImportResult = ImportedLog | LogParseFailure;
@@ -34,6 +34,6 @@ export function importLog(
     columns: parsed.columns,
     played,
     ...inferQueue(played),
-    account: createAccount(parsed, excerpt),
+    overview: createOverview(parsed, excerpt),
   };
 }

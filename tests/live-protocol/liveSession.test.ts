@@ -294,7 +294,7 @@ test('sanitises a name to one short line', () => {
   const nameOf = (name: string) => parseParticipantUpdate(JSON.stringify({ name }))?.name;
   expect(nameOf('  Pair\n 3\u0000\u202e ')).toBe('Pair 3');
   expect(nameOf('<b>Jörg</b> 👩‍💻')).toBe('<b>Jörg</b> 👩‍💻');
-  expect(nameOf('x'.repeat(99))).toHaveLength(LIVE_LIMITS.name);
+  expect(nameOf('x'.repeat(99))).toHaveLength(LIVE_LIMITS.maxNameLength);
 });
 
 test('parses valid updates unchanged', () => {

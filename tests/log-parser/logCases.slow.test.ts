@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { createAccount } from '../../src/log-parser/account.ts';
+import { createOverview } from '../../src/log-parser/overview.ts';
 import { readLog } from '../../src/log-parser/readLog.ts';
 import { countFailedJobs } from '../../src/log-parser/summary.ts';
 import { findExcerpt } from '../../src/log-parser/worstHour.ts';
@@ -12,7 +12,7 @@ type Counts = 'jobs' | 'attempts' | 'done' | 'failedAttempts' | 'crashes' | 'wor
 type Case = Partial<Record<Counts | 'minAttemptMs' | 'maxWaitMs', number>> & {
   /** Text in the refusal. */
   refused?: string;
-  /** Text in the account. */
+  /** Text in the overview. */
   says?: string;
   note?: string;
 };
@@ -39,7 +39,7 @@ test.each(CASES.filter(([, { refused }]) => refused === undefined))(
       maxWaitMs: Math.max(...log.jobs.map((job) => (job.attempts[0]?.startMs ?? 0) - job.arrivedMs)),
     }).toMatchObject({ crashes: 0, ...counts });
     expect(Math.min(...attempts.map(({ workMs }) => workMs))).toBeGreaterThanOrEqual(minAttemptMs);
-    expect(JSON.stringify(createAccount(result, undefined))).toContain(says);
+    expect(JSON.stringify(createOverview(result, undefined))).toContain(says);
     expect(result.report).toMatchObject({ unusedFailures: undefined });
     expectReplayMatchesLog(findExcerpt(log)?.log ?? log);
   },

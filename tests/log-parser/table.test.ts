@@ -20,7 +20,7 @@ test('a burst of more jobs than a run holds is cut to the limit, and the progres
   const result = importLog(['job_id,enqueued_at,started_at,finished_at', ...rows].join('\n'), {}, (share) =>
     shares.push(share),
   );
-  expect(result.ok && result.account.cut).toMatch(/cut to 20,000 jobs.*5 jobs and 0 failed attempts are outside it/);
+  expect(result.ok && result.overview.cut).toMatch(/cut to 20,000 jobs.*5 jobs and 0 failed attempts are outside it/);
   // The run lasts until its jobs are done, although all of them arrive at its start.
   expect(result.ok && result.played.lengthMs).toBeGreaterThanOrEqual(199_995);
   expect(shares.length).toBeGreaterThan(1);

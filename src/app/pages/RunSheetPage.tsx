@@ -161,7 +161,7 @@ function StepRow({ lesson, row }: { readonly lesson: Lesson; readonly row: Sched
       <td data-head="On the screen">
         <StepLink lesson={lesson} placed={row} />
       </td>
-      <td data-head={key || step.notes || step.slack ? 'Notes' : undefined}>
+      <td data-head={key || step.notes || step.ifRunningLate ? 'Notes' : undefined}>
         {step.kind === 'run' && step.goal && <StepMarkup step={step}>{step.say}</StepMarkup>}
         {key && (
           <p>
@@ -175,7 +175,7 @@ function StepRow({ lesson, row }: { readonly lesson: Lesson; readonly row: Sched
           </div>
         )}
         <StepMarkup step={step}>{step.notes}</StepMarkup>
-        <StepMarkup step={step}>{step.slack && `**If you are late:** ${step.slack}`}</StepMarkup>
+        <StepMarkup step={step}>{step.ifRunningLate && `**If you are late:** ${step.ifRunningLate}`}</StepMarkup>
       </td>
     </tr>
   );

@@ -15,8 +15,8 @@ const getStepDownMs = ({ renewDeadlineMs, retryPeriodMs }: Lease): number => ren
 
 /** The worst of a standby's random waits: one that makes it look just as the lease expires. */
 function getUnluckyWaitMs({ leaseDurationMs, retryPeriodMs }: Lease): number {
-  const looks = Math.max(1, Math.floor(leaseDurationMs / retryPeriodMs));
-  return Math.max(retryPeriodMs, Math.ceil(leaseDurationMs / looks)) - 2 * LINK_MS;
+  const pollsPerLease = Math.max(1, Math.floor(leaseDurationMs / retryPeriodMs));
+  return Math.max(retryPeriodMs, Math.ceil(leaseDurationMs / pollsPerLease)) - 2 * LINK_MS;
 }
 
 const timerOrder = {

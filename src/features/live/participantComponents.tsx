@@ -73,7 +73,7 @@ function NameForm() {
         Your name, if you like
         <input
           value={draft ?? name}
-          maxLength={LIVE_LIMITS.name}
+          maxLength={LIVE_LIMITS.maxNameLength}
           autoComplete="off"
           onChange={({ currentTarget }) => setDraft(currentTarget.value)}
         />

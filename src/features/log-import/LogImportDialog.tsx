@@ -23,9 +23,9 @@ import type { LogFile } from '../../state/logFile.ts';
 import { Button, Dialog, PlayIcon, Select, Switch } from '../../ui/index.ts';
 import { retryWithBackoff } from '../../ui/retryWithBackoff.ts';
 import { capitalize } from '../../utils/text.ts';
-import { AccountView } from './AccountView.tsx';
 import { ExportQueries } from './ExportQueries.tsx';
 import { fixRequest } from './fixRequest.ts';
+import { ImportOverview } from './ImportOverview.tsx';
 import styles from './LogImportDialog.module.css';
 import { isGoodFit, type ModelFit, measureModelAccuracy } from './modelAccuracy.ts';
 import { PolicyLine } from './PolicyLine.tsx';
@@ -102,10 +102,10 @@ export default function LogImportDialog({ logFile: given, onClose, onOpened }: L
       }
     >
       {result.ok ? (
-        <AccountView account={result.account}>
+        <ImportOverview overview={result.overview}>
           <PolicyLine imported={result} edits={edits} onChange={setEdits} />
           {fit && <AccuracyNote {...fit} />}
-        </AccountView>
+        </ImportOverview>
       ) : (
         <div className={styles.problem} role="alert">
           <p>{asSentence(result.problem.sentence)}</p>

@@ -21,7 +21,7 @@ type PolicyLineProps = {
 
 /** The settings that were inferred from a log, as a line of fields that the user can correct. */
 export function PolicyLine({ imported, edits, onChange }: PolicyLineProps) {
-  const { settings, assumed, maxDelayMs, account } = imported;
+  const { settings, assumed, maxDelayMs, overview } = imported;
   const id = useId();
   const policy = { ...getPolicy(settings), ...edits };
   const { workers, maxAttempts, delayMs } = policy;
@@ -52,7 +52,7 @@ export function PolicyLine({ imported, edits, onChange }: PolicyLineProps) {
         {maxAttempts !== 1 && renderField('delayMs', `between them${jitter}`)}
         {maxAttempts !== 1 && maxAttempts !== 2 && delayMs > 0 && renderField('factor', growth)}
       </fieldset>
-      {account.workersCaveat && <p className={styles.caution}>{account.workersCaveat}</p>}
+      {overview.workersCaveat && <p className={styles.caution}>{overview.workersCaveat}</p>}
     </>
   );
 }

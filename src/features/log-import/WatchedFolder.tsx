@@ -34,7 +34,7 @@ export function WatchedFolder({ keepNames }: { readonly keepNames: boolean }) {
 
 async function tryPlayLog({ name, bytes }: LogFile, keepNames: boolean, signal: AbortSignal): Promise<boolean> {
   const result = await importInWorker({ bytes, choices: {} }, { signal });
-  if (!result.ok || result.account.cut !== undefined || result.account.hasUnusedFailures) return false;
+  if (!result.ok || result.overview.cut !== undefined || result.overview.hasUnusedFailures) return false;
   const run = await loadLogScenario(result, { title: keepNames ? name : undefined, keepNames });
   if (run.ok) playScenario(run.value, result);
   return run.ok;

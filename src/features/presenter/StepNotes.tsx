@@ -59,7 +59,7 @@ export function StepNotes({ step, phase, verdicts, run, liveStatus, sendCommand 
         {concept && <Note name="Concept">{concept}</Note>}
         {isPlayed(step) && step.after && <Note name="Afterwards">{text(step.after)}</Note>}
         {step.kind === 'ask' && step.misconception && <Note name="Misconception">{text(step.misconception)}</Note>}
-        {step.slack && <Note name="If you are late">{text(step.slack)}</Note>}
+        {step.ifRunningLate && <Note name="If you are late">{text(step.ifRunningLate)}</Note>}
       </dl>
     </>
   );

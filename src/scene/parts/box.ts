@@ -10,13 +10,13 @@ export function getCentre(box: Box): Point {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-/** Whether two boxes overlap by more than `slack` pixels. */
-export function overlap(a: Box, b: Box, slack = 0.01): boolean {
+/** Whether two boxes overlap by more than `tolerancePx` pixels. */
+export function overlap(a: Box, b: Box, tolerancePx = 0.01): boolean {
   return (
-    a.x + a.width - slack > b.x &&
-    b.x + b.width - slack > a.x &&
-    a.y + a.height - slack > b.y &&
-    b.y + b.height - slack > a.y
+    a.x + a.width - tolerancePx > b.x &&
+    b.x + b.width - tolerancePx > a.x &&
+    a.y + a.height - tolerancePx > b.y &&
+    b.y + b.height - tolerancePx > a.y
   );
 }
 
@@ -26,13 +26,13 @@ export function overlapArea(a: Box, b: Box): number {
   return Math.max(0, width) * Math.max(0, height);
 }
 
-/** Whether `inner` lies in `outer`; it may stick out by `slack` pixels. */
-export function contains(outer: Box, inner: Box, slack = 0.01): boolean {
+/** Whether `inner` lies in `outer`; it may stick out by `tolerancePx` pixels. */
+export function contains(outer: Box, inner: Box, tolerancePx = 0.01): boolean {
   return (
-    inner.x >= outer.x - slack &&
-    inner.y >= outer.y - slack &&
-    inner.x + inner.width <= outer.x + outer.width + slack &&
-    inner.y + inner.height <= outer.y + outer.height + slack
+    inner.x >= outer.x - tolerancePx &&
+    inner.y >= outer.y - tolerancePx &&
+    inner.x + inner.width <= outer.x + outer.width + tolerancePx &&
+    inner.y + inner.height <= outer.y + outer.height + tolerancePx
   );
 }
 

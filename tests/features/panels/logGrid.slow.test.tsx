@@ -9,7 +9,7 @@ const MS = 1_000;
 const row = (name: string) => screen.getByText(name).closest<HTMLElement>('[role="row"]')!;
 /** Queries by data attribute: computing the roles and names of 200 cells takes jsdom a second. */
 const getCells = (server: number) => [...document.querySelectorAll<HTMLElement>(`[data-row="${server - 1}"]`)];
-const getEntries = (server: number) => getCells(server).filter(({ dataset }) => dataset.standing !== undefined);
+const getEntries = (server: number) => getCells(server).filter(({ dataset }) => dataset.entryStatus !== undefined);
 const getServerNumber = (address: string) => Number(address.replace('server-', ''));
 
 describe('the log grid of Figure 7', () => {
@@ -36,7 +36,7 @@ describe('the log grid of Figure 7', () => {
       for (const address of ['server-1', 'server-4', 'server-7']) {
         const { commitIndex } = session.getState().frame.view.process(address)!.data as Server;
         const committed = getEntries(getServerNumber(address)).filter(({ dataset }) =>
-          ['applied', 'committed'].includes(dataset.standing!),
+          ['applied', 'committed'].includes(dataset.entryStatus!),
         );
         expect(committed).toHaveLength(commitIndex);
       }

@@ -322,7 +322,7 @@ describe('a learner alone', () => {
     await expectStep(id);
     await userEvent.click(within(steps()).getByRole('button'));
     await screen.findByRole('menu');
-    const secrets = [step.notes!, step.slack, 'misconception' in step ? step.misconception : undefined];
+    const secrets = [step.notes!, step.ifRunningLate, 'misconception' in step ? step.misconception : undefined];
     for (const text of secrets.filter((one) => one !== undefined))
       expect(document.body).not.toHaveTextContent(text.replaceAll('*', '').slice(0, 30));
     expect(document.body).not.toHaveTextContent(/\d\smin|Lesson editor|QR code|Run sheet|Notes/);

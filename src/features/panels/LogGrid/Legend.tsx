@@ -7,9 +7,9 @@ const HUE = { '--hue': 250 } as CSSProperties;
 export function LogLegend() {
   return (
     <Legend>
-      <LegendItem mark={<Swatch standing="applied" />}>committed and applied, as far as this server knows</LegendItem>
-      <LegendItem mark={<Swatch standing="uncommitted" />}>not committed yet, as far as this server knows</LegendItem>
-      <LegendItem mark={<Swatch standing="uncommitted" isOnDisk={false} />}>in memory, not on disk yet</LegendItem>
+      <LegendItem mark={<Swatch status="applied" />}>committed and applied, as far as this server knows</LegendItem>
+      <LegendItem mark={<Swatch status="uncommitted" />}>not committed yet, as far as this server knows</LegendItem>
+      <LegendItem mark={<Swatch status="uncommitted" isOnDisk={false} />}>in memory, not on disk yet</LegendItem>
       <LegendItem
         mark={
           <span className={styles.swatch} style={HUE}>
@@ -39,9 +39,9 @@ export function LogLegend() {
   );
 }
 
-function Swatch({ standing, isOnDisk = true }: { readonly standing: string; readonly isOnDisk?: boolean }) {
+function Swatch({ status, isOnDisk = true }: { readonly status: string; readonly isOnDisk?: boolean }) {
   return (
-    <span className={styles.swatch} data-standing={standing} data-disk={isOnDisk} style={HUE}>
+    <span className={styles.swatch} data-entry-status={status} data-disk={isOnDisk} style={HUE}>
       <span className={styles.entry}>x=1</span>
     </span>
   );

@@ -10,7 +10,7 @@ export function describeLogCell(row: LogRow, index: number, name: string): strin
       : ` Crossed out: ${struck.words}${struck.term === undefined ? '' : `, of term ${struck.term}`}.`;
   if (cell !== undefined) {
     const disk = cell.isOnDisk ? '' : ' It is not on disk yet.';
-    return `${name}, entry ${index}: ${cell.words}, of term ${cell.term}. ${STATUS_DESCRIPTIONS[cell.standing]}${disk}${discardNote}`;
+    return `${name}, entry ${index}: ${cell.words}, of term ${cell.term}. ${STATUS_DESCRIPTIONS[cell.status]}${disk}${discardNote}`;
   }
   if (row.snapshot !== undefined && index <= row.snapshot.lastIndex) {
     return `${name}: its snapshot replaces all entries up to ${row.snapshot.lastIndex}.`;
@@ -18,7 +18,7 @@ export function describeLogCell(row: LogRow, index: number, name: string): strin
   return `${name} has no entry ${index}.${discardNote}`;
 }
 
-const STATUS_DESCRIPTIONS: { readonly [standing in LogEntryStatus]: string } = {
+const STATUS_DESCRIPTIONS: { readonly [status in LogEntryStatus]: string } = {
   applied: 'The server knows that it is committed, and has applied it.',
   committed: 'The server knows that it is committed, but has not applied it yet.',
   uncommitted: 'The server does not know whether it is committed.',

@@ -29,7 +29,7 @@ export type LogCell = {
   readonly words: string;
   /** Its content in a cell: "x=4". */
   readonly label: string;
-  readonly standing: LogEntryStatus;
+  readonly status: LogEntryStatus;
   /** False if the entry is only in memory, so that a crash would lose it. */
   readonly isOnDisk: boolean;
 };
@@ -177,7 +177,7 @@ function getCells(log: Log, { server, durable }: ServerView, { from, to }: LogCo
     term: entry.term,
     words: contentInWords(entry),
     label: formatEntryLabel(entry),
-    standing: getEntryStatus(entry.index, server),
+    status: getEntryStatus(entry.index, server),
     isOnDisk: server === undefined || isPersisted(entry, durable),
   }));
 }

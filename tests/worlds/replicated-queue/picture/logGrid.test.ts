@@ -52,7 +52,7 @@ describe('the log grid of the paper’s Figure 7', () => {
     const terms = new Set(grid.rows.map(termsOf));
     expect(terms.size).toBe(1);
     for (const row of grid.rows) {
-      expect(new Set(row.cells.map(({ standing }) => standing))).toEqual(new Set(['applied']));
+      expect(new Set(row.cells.map(({ status }) => status))).toEqual(new Set(['applied']));
       if (row.address !== grid.leader) expect(row.marks?.matchIndex).toBe(grid.lastIndex);
     }
   });
@@ -68,9 +68,9 @@ describe('entry statuses', () => {
         const server = run.view.process(address)!.data as Server;
         const { log } = run.view.process(address)!.disk as RaftDisk;
         expect(cells).toHaveLength(server.disk.log.lastIndex);
-        for (const { index, standing, isOnDisk } of cells) {
-          met.add(`${standing} ${isOnDisk}`);
-          expect(standing === 'uncommitted').toBe(index > server.commitIndex);
+        for (const { index, status, isOnDisk } of cells) {
+          met.add(`${status} ${isOnDisk}`);
+          expect(status === 'uncommitted').toBe(index > server.commitIndex);
           expect(isOnDisk).toBe(index <= log.lastIndex);
         }
       }
@@ -94,7 +94,7 @@ describe('entry statuses', () => {
     });
     const struck: DiscardWindow = { discards: [], atMicros: run.nowMicros, forMicros: 1 };
     const { rows } = buildLogGrid(planLogGrid(lagging, struck), { from: 1, to: 5 }, struck);
-    expect(rows[0]!.cells.map(({ standing }) => standing)).toEqual([
+    expect(rows[0]!.cells.map(({ status }) => status)).toEqual([
       'applied',
       'applied',
       'committed',
@@ -111,7 +111,7 @@ describe('a crashed server', () => {
     const { log } = run.view.process('server-1')!.disk as RaftDisk;
     expect(row.status).toBe('crashed');
     expect(row.cells).toHaveLength(log.lastIndex);
-    expect(new Set(row.cells.map(({ standing }) => standing))).toEqual(new Set(['kept']));
+    expect(new Set(row.cells.map(({ status }) => status))).toEqual(new Set(['kept']));
     expect(row.commitIndex).toBeUndefined();
   });
 });

@@ -99,7 +99,7 @@ export const autoscalingLag: DistributionFailure = {
       fixes: [addWorkers(run)],
       adviceWithFixes: `${procedures['scale-sooner'].name}. You then need fewer idle workers.`,
       // The first workers keep the jobs that they are given until the others are ready.
-      explainsMs: (lagMs * peak.load) / Math.max(1, fewest) + run.longestJobMs,
+      expectedDelayMs: (lagMs * peak.load) / Math.max(1, fewest) + run.longestJobMs,
     };
   },
 };

@@ -193,7 +193,7 @@ export const deadBackend: DistributionFailure = {
         ? 'Health checks protect only the jobs that come after the detection. Work that must survive its worker belongs in a durable queue.'
         : 'With jobs this long, health checks must be answered outside the work queue. Work that must survive its worker belongs in a durable queue.',
       // Unanswered jobs can hold the limit after the fault is over, until their connections time out.
-      explainsMs: fault.durationMs + run.longestJobMs + (fillsLimit ? KEEPALIVE_TIMEOUT_MS : 0),
+      expectedDelayMs: fault.durationMs + run.longestJobMs + (fillsLimit ? KEEPALIVE_TIMEOUT_MS : 0),
     };
   },
 };

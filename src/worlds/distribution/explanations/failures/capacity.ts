@@ -148,7 +148,7 @@ function detectBlockedPool(run: DistributionEvidence, peak: Phase, harmId: strin
     cause: `Job ${jobId} began ${timeLink(start)}, and needs ${formatMs(longestMs)}, where a usual job takes ${formatMs(run.usualJobMs)}. Later jobs waited behind it. ${compareLoad(peak)}.`,
     advice:
       'A few slow requests are no overload, so plan capacity from the load that lasts. Give requests a deadline, or move slow work to a queue of its own.',
-    explainsMs: longestMs + (spike === undefined ? 0 : spike.toMs - spike.fromMs),
+    expectedDelayMs: longestMs + (spike === undefined ? 0 : spike.toMs - spike.fromMs),
   };
 }
 
@@ -217,7 +217,7 @@ export const burst: DistributionFailure = {
       cause: sentences.filter(Boolean).join(' '),
       advice:
         'On average there are enough workers. Spread the senders’ start times with jitter, or put the work in a queue.',
-      explainsMs: drainMs,
+      expectedDelayMs: drainMs,
     };
   },
 };
@@ -251,7 +251,7 @@ export const queueing: DistributionFailure = {
         ? undefined
         : `Some waiting is normal. It grows fast above ${formatShare(TARGET_UTILISATION)} utilisation.`,
       // The mean response time of one M/M/1 queue, after the longest job.
-      explainsMs: getLongestRequestMs(run) + peak.jobMs / (1 - utilisation),
+      expectedDelayMs: getLongestRequestMs(run) + peak.jobMs / (1 - utilisation),
     };
   },
 };

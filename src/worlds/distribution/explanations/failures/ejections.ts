@@ -285,7 +285,7 @@ function detectBlip(run: DistributionEvidence) {
   return {
     cause: describeBlip(blip, run),
     fixes: getBlipFixes(blip),
-    explainsMs: blip.faultMs + blip.needlessMs + run.longestJobMs,
+    expectedDelayMs: blip.faultMs + blip.needlessMs + run.longestJobMs,
   };
 }
 

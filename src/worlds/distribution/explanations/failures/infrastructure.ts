@@ -30,7 +30,7 @@ export const balancerUnreachable: DistributionFailure = {
       fault,
       advice:
         'Run load balancers in more than one zone; this model has only one. Let clients retry idempotent requests, with backoff and a retry budget.',
-      explainsMs: fault.durationMs * Math.max(1, getUtilisation(peak)) + run.longestJobMs,
+      expectedDelayMs: fault.durationMs * Math.max(1, getUtilisation(peak)) + run.longestJobMs,
     };
   },
 };
@@ -50,7 +50,7 @@ export const noWorkers: DistributionFailure = {
       cause: `${pool} After ${fault.text}, nobody could take new jobs for ${formatMs(toMs - fromMs)}${toMs < run.endMs ? '' : NOT_ENDED}.`,
       fault,
       advice: formatProcedure(procedures['several-zones']),
-      explainsMs: toMs - fromMs + run.longestJobMs,
+      expectedDelayMs: toMs - fromMs + run.longestJobMs,
     };
   },
 };

@@ -47,7 +47,7 @@ export const pendingPod: DistributionFailure = {
         !isSpread && { id: 'more-workers', changes: { workers: workers + 1 } },
       ],
       advice: formatProcedure(procedures['node-pool']),
-      explainsMs: waitMs,
+      expectedDelayMs: waitMs,
     };
   },
 };

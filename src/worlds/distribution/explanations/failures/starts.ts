@@ -55,7 +55,7 @@ export const coldStart: DistributionFailure = {
     return {
       cause: `The minimum is 0 workers, so none was running ${timeLink(blamed.scaleOut)}. ${delay}`,
       fixes: [{ id: 'minimum-instance', changes: { minWorkers: 1, workers: Math.max(1, run.parameters.workers) } }],
-      explainsMs: scaleEveryMs + workerStartMs + getTravelMs(blamed.parameters),
+      expectedDelayMs: scaleEveryMs + workerStartMs + getTravelMs(blamed.parameters),
       overAtMs: starts.at(-1)!.toMs,
     };
   },

@@ -31,7 +31,7 @@ export const context: readonly Step[] = [
     removedFields: { 'what-you-knew': 'What did you know that a load balancer doesn’t?' },
     notes:
       'Show the QR code. Everyone joins and plays on their own phone, before you explain anything: “Don’t read. Play.” Phones up: who is under 80, under 60, under 50? Then play round two, in which all jobs look alike. Is the score as good? Ask: *what did you know that a load balancer doesn’t, and could your own system tell it?*',
-    slack: 'Leave out round two.',
+    ifRunningLate: 'Leave out round two.',
   },
   {
     kind: 'read',

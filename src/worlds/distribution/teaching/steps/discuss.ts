@@ -23,6 +23,6 @@ export const discuss: readonly Step[] = [
     misconception: 'The longer the queue, the safer.',
     notes:
       'Round robin without a limit assumes equal requests, equal servers and clients that wait for ever. In the first 20 seconds of the overload, a limit of 9 serves 36 in time, and 12 only 16. Three people read their answers aloud.',
-    slack: 'Never leave this out.',
+    ifRunningLate: 'Never leave this out.',
   },
 ];

@@ -29,7 +29,7 @@ In our C# programs, \`ChooseWorker\` and \`Admit\` make these two choices.
 Quick pairs run the stress test, or go on to the second exercise. Or ask them: among equally busy workers, our policy takes the next in turn. *What if fifty load balancers all took the first?*
 
 Over 100 seeds, no slider setting meets every goal. A fifth worker helps more than any setting.`,
-    slack: 'After 10 minutes of work, read the first hint aloud.',
+    ifRunningLate: 'After 10 minutes of work, read the first hint aloud.',
     more: [
       {
         label: 'A tip for the sliders',

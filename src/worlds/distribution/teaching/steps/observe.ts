@@ -109,7 +109,7 @@ const policies: readonly Step[] = [
     goal: makeAJobWait,
     notes:
       'Everyone tries it on their own phone. The obvious choice is 3, the most videos. Run that on the screen, and ask why hardly any job waits. Then ask: *which requests come in a fixed rhythm at your work?*',
-    slack: 'Show the solution after two attempts.',
+    ifRunningLate: 'Show the solution after two attempts.',
   },
   {
     kind: 'run',
@@ -152,7 +152,7 @@ const policies: readonly Step[] = [
     minutes: 3,
     notes:
       'Spreading is Kubernetes’ default. The scheduler counts requests, not what the pods really use. Ask: *what does one crash cost on each side?*',
-    slack: 'Skip it, and say: free CPUs on different nodes don’t add up.',
+    ifRunningLate: 'Skip it, and say: free CPUs on different nodes don’t add up.',
   },
 ];
 
@@ -233,7 +233,7 @@ const failures: readonly Step[] = [
     goal: tuneTheChecks,
     notes:
       'Everyone tries it on their own phone. The grey dots are the checks and their answers. Run the lowest values on the screen: each busy worker that is taken out overloads the rest, which is a cascading failure.\n\nSuch checks missed the worker that failed every job, and a breaker misses one that is silent. That is why you need both. An Application Load Balancer checks every 30 seconds by default, and 2 failures count.',
-    slack: 'Show the solution after two attempts.',
+    ifRunningLate: 'Show the solution after two attempts.',
     replaces: [healthChecks, strictChecks],
     more: [
       {

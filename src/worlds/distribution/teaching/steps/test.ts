@@ -57,6 +57,6 @@ export const test: readonly Step[] = [
     },
     notes:
       'Everyone tries it on their own phone. Ask who added workers first: six can’t keep up with the retries. With four workers, a limit of 16 keeps the queues too long, and a limit of 1 leaves workers idle. Blocking all new jobs for ten seconds also works, if you do it early.',
-    slack: 'Play it only on the screen.',
+    ifRunningLate: 'Play it only on the screen.',
   },
 ];

@@ -128,7 +128,7 @@ export const leaseNotReleased: LeaderElectionFailure = {
       cause: `Release on shutdown is off, so after ${fault.text}, its ${getLeaseNoun(parameters)} stayed in place. ${describeWait(parameters)}`,
       fault,
       fixes: [{ id: 'release-on-stop', changes: { releasesOnStop: true } }],
-      explainsMs: Math.min(getTotalMs(shutdowns), shutdowns.length * getFailoverMs(parameters)),
+      expectedDelayMs: Math.min(getTotalMs(shutdowns), shutdowns.length * getFailoverMs(parameters)),
     };
   },
 };
@@ -179,7 +179,9 @@ export const failoverTime: LeaderElectionFailure = {
       advice: isReleased
         ? 'This gap is normal: even after a release, a standby has to find out and ask for the lead.'
         : advice,
-      explainsMs: sumBy(failovers, (gap) => Math.min(gap.durationMs, getFailoverMs(gap.parameters, gap.isReleased))),
+      expectedDelayMs: sumBy(failovers, (gap) =>
+        Math.min(gap.durationMs, getFailoverMs(gap.parameters, gap.isReleased)),
+      ),
     };
   },
 };

@@ -66,7 +66,7 @@ export const timersOutOfOrder: LeaderElectionFailure = {
           trades: ['leaderlessMs'],
         },
       ],
-      explainsMs: isAboutGaps ? getTotalMs(stepDowns) : undefined,
+      expectedDelayMs: isAboutGaps ? getTotalMs(stepDowns) : undefined,
     };
   },
 };
@@ -124,7 +124,7 @@ function detectEarlyDeadline(run: Evidence) {
       cause: `Because of ${gap.fault.text}, its deadline of ${formatMs(gap.deadlineMs)} passed in ${formatMs(gap.realMs)}, before a renewal was answered. It stepped down ${timeLink(gap.began)}.`,
       fault: gap.fault,
       advice: CLOCK_ADVICE,
-      explainsMs: getTotalMs(gaps),
+      expectedDelayMs: getTotalMs(gaps),
     }
   );
 }
@@ -181,7 +181,7 @@ export const lockStateLost: LeaderElectionFailure = {
         `It gave ${run.name(after.data.holder)} token ${after.data.token} ${timeLink(after)}.`,
       fault,
       advice: formatProcedure(procedures['durable-locks']),
-      explainsMs: getTotalMs(refusals) + run.metric('splitBrainMs'),
+      expectedDelayMs: getTotalMs(refusals) + run.metric('splitBrainMs'),
     };
   },
 };

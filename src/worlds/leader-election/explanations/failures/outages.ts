@@ -47,7 +47,7 @@ export const noStandby: LeaderElectionFailure = {
         fault.durationMs < 2 * failoverMs
           ? `A standby would gain little in this run: the coordinator was gone for ${formatMs(fault.durationMs)}, and a failover takes up to ${formatMs(failoverMs)}. You need one for longer outages.`
           : undefined,
-      explainsMs: getTotalMs(parts),
+      expectedDelayMs: getTotalMs(parts),
     };
   },
 };
@@ -65,7 +65,7 @@ export const allCoordinatorsDown: LeaderElectionFailure = {
         fault,
         advice:
           'No election helps without a candidate. Restart failed coordinators automatically, spread them over zones, and deploy them one at a time.',
-        explainsMs: getTotalMs(parts),
+        expectedDelayMs: getTotalMs(parts),
       }
     );
   },
@@ -88,7 +88,7 @@ export const lockServiceUnreachable: LeaderElectionFailure = {
       advice: `Stopping is the safe outcome. ${
         isDown ? `Repair the lock service. ${REPLICATE_LOCK_SERVICE}` : `Repair the network. ${ADD_SECOND_ROUTE}`
       }`,
-      explainsMs: getTotalMs(parts),
+      expectedDelayMs: getTotalMs(parts),
     };
   },
 };
@@ -118,7 +118,7 @@ export const oneWayLink: LeaderElectionFailure = {
       cause: `After ${fault.text}, the requests of a coordinator still arrived, but the answers didn’t. So it couldn’t lead, yet it kept the ${getLeaseNoun(run.parameters)} from the standbys.`,
       fault,
       advice: `${EXIT_WITHOUT_ANSWERS} Alert when the holder of the lease does no work.`,
-      explainsMs: getTotalMs(parts),
+      expectedDelayMs: getTotalMs(parts),
     };
   },
 };

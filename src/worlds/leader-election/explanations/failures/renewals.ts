@@ -153,7 +153,7 @@ export const renewalTooSlow: LeaderElectionFailure = {
       advice: fix
         ? repair
         : `${repair} Longer timers could outlast this, but after every crash of a leader, nobody would lead for that long.`,
-      explainsMs: getTotalMs(stalls),
+      expectedDelayMs: getTotalMs(stalls),
     };
   },
 };

@@ -29,7 +29,7 @@ export const discuss: readonly Step[] = [
       'They are the safety margin. The old leader must stop before a new one starts, and each counts by its own clock. 15 to 10 tolerates clock speeds that differ by a factor of 1.5.',
     notes:
       'Let them talk in pairs, then hear two or three answers without judging them. If they disagree, press *Tools* and open “When a link fails one way”: the gap without a leader is there on purpose. If nobody makes the common mistake, move on. For experts: client-go starts the deadline one retry period after the last renewal, so its real margin is 3 seconds. The work in progress must stop within that time too.',
-    slack: 'Hear only one answer.',
+    ifRunningLate: 'Hear only one answer.',
     removedFields: {
       'lease-margin':
         'In Kubernetes, a lease lasts 15 seconds and the renew deadline is 10. What are the other 5 seconds for?',

@@ -25,7 +25,7 @@ With the sliders, these settings work: a lease of 5 s, a renew deadline of 2.5 s
 What people often try first. *A short lease, to fail over fast*: a deadline of one second leaves time for only one renewal, so lost messages cost the lease again and again. *A deadline close to the lease*: passes everything but the slow clock. *A lease of ten seconds*: stable, but the crash takes too long. *No fencing, because there were never two leaders*: the stale write gets through every time.
 
 Quick pairs run the stress test, or make the time without a leader as short as they can while all goals are still met.`,
-    slack: 'After ten minutes, read the first hint aloud.',
+    ifRunningLate: 'After ten minutes, read the first hint aloud.',
     replaces: ['leaders-half', 'stress-test', 'hundred'],
     say: 'A leader must stop before its lease ends, and it has only its own clock to go by.',
     more: [

@@ -38,7 +38,7 @@ export const observe: readonly Step[] = [
     say: 'That was [leader election](leader-election). In production, the lock service is often **etcd**, **Consul** or **ZooKeeper**.\n\nNow you crash the leader, whose lease is {leaseDurationMs}. Two standbys are ready. Watch their rings: each runs on its owner’s clock.',
     notes:
       'Let the room call out the moment. Many bet on “less than a second”, because a standby is ready. Ask: “What would the standbys have to know to be faster?” They would have to tell *crashed* from *silent*, and they can’t. No job is lost, because every coordinator had them all on its list. After the verdict, switch on “Everyone may break it” for two minutes.',
-    slack: 'Leave out “Everyone may break it”.',
+    ifRunningLate: 'Leave out “Everyone may break it”.',
     more: [{ label: 'Why wait for a crashed leader?', steps: [whyWait] }],
   },
   {
@@ -91,7 +91,7 @@ Compare its ring with the lease’s bar.`,
     preset: 'drift-long-lease',
     minutes: 4,
     sections: ['drift'],
-    slack: 'Leave it out: the question in Discuss covers it.',
+    ifRunningLate: 'Leave it out: the question in Discuss covers it.',
     choice: tolerateASlowClock,
     more: [
       {

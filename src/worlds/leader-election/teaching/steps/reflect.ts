@@ -48,7 +48,7 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
       'Which of your processes must never run twice at the same time? An old copy of it is paused, continues a minute later, and writes. Who would refuse that write?',
     notes:
       'Go back to the three processes on the board. Everyone writes before anyone talks, and three people read theirs aloud. “Nobody” is the finding of the day: they should start with the write that would hurt most, and make its receiver check a fencing token or an idempotency key.',
-    slack: 'Never leave this out.',
+    ifRunningLate: 'Never leave this out.',
     more: [{ label: 'What fencing needs', steps: [usefulToken] }, storageExercise],
   },
   {

@@ -129,7 +129,7 @@ export const slowCommits: RaftFailure = {
         getSlowestWriteMs(parameters) > FAST_DISK_MS && { id: 'dedicated-disk', changes: withFastDisk(parameters) },
       ],
       advice: DISK_ADVICE,
-      explainsMs: getRequestMs(parameters) + HEADROOM * durationMs,
+      expectedDelayMs: getRequestMs(parameters) + HEADROOM * durationMs,
     };
   },
 };

@@ -110,7 +110,7 @@ export const pauseElections: RaftFailure = {
     return {
       cause: `The leader was paused ${formatTimes(paused.length)}, for up to ${formatMs(longestMs)}. A paused leader sends no heartbeats, and the shortest election timeout is ${formatExactMs(electionTimeoutMinMs)}.`,
       advice: formatProcedure(procedures['find-pauses']),
-      explainsMs: sumBy(paused, ({ gapMs }) => gapMs) + getRediscoveryMs(run),
+      expectedDelayMs: sumBy(paused, ({ gapMs }) => gapMs) + getRediscoveryMs(run),
     };
   },
 };
@@ -190,7 +190,7 @@ export const noQuorum: RaftFailure = {
           ? 'Remove each crashed member before you add its replacement. A membership change needs a quorum too, so first bring a failed server back.'
           : `Raft stops rather than risk losing data, and continues once a majority is back. ${getSizeAdvice(getVoters(period).length)}`,
       overAtMs: maxOf(losses.map(({ toMs }) => toMs)),
-      explainsMs:
+      expectedDelayMs:
         totalMs +
         (losses.length + getEndedTenures(run).length) * getWorstMs(run, getFailoverMs) +
         getRediscoveryMs(run),
@@ -274,7 +274,7 @@ export const electionGap: RaftFailure = {
       advice: isPlanned
         ? 'Every change of leader leaves a short gap. Let clients retry with an idempotency key.'
         : `This gap is how Raft recovers. ${procedures['transfer-leadership'].name}.`,
-      explainsMs: totalMs + getRediscoveryMs(run),
+      expectedDelayMs: totalMs + getRediscoveryMs(run),
     };
   },
 };

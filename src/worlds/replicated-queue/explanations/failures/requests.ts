@@ -174,7 +174,7 @@ export const clientCutOff: RaftFailure = {
         fault,
         advice:
           'Only the leader can commit a write, and no setting of the cluster changes that. Give the client a deadline, and decide what it does without the cluster.',
-        explainsMs: durationMs + getWorstMs(run, (period) => getFailoverMs(period) + period.clientTimeoutMs),
+        expectedDelayMs: durationMs + getWorstMs(run, (period) => getFailoverMs(period) + period.clientTimeoutMs),
       };
     }
     return undefined;
@@ -199,7 +199,7 @@ export const lostMessage: RaftFailure = {
     return {
       cause: `The network lost ${formatCounted(lost.length, 'request or reply', 'requests or replies')}. A client notices that only when its timeout of ${formatExactMs(clientTimeoutMs)} runs out, and then retries.`,
       advice: 'The retry did its job, and the delay is its price. If messages get lost often, repair the network.',
-      explainsMs: tries * (clientTimeoutMs + getRequestMs(parameters)),
+      expectedDelayMs: tries * (clientTimeoutMs + getRequestMs(parameters)),
     };
   },
 };
@@ -222,7 +222,7 @@ export const quorumLatency: RaftFailure = {
       cause: `${reason} round trip takes up to ${formatMs(roundTripMs)}. A write needs one from the client to the leader, and one from the leader to a majority.${change}`,
       fault,
       advice: formatProcedure(procedures['keep-close']),
-      explainsMs: (2 + extraTrips) * roundTripMs,
+      expectedDelayMs: (2 + extraTrips) * roundTripMs,
     };
   },
 };

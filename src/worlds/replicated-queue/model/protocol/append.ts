@@ -16,12 +16,11 @@ type Content =
  * §10.2.1). A new configuration is valid at once: the leader uses it from now on when it counts copies and votes
  * (dissertation §4.1).
  */
-export function appendEntry(before: Server, content: Content, env: RaftEnv, out: Output): Server {
-  const { currentTerm, log } = before.disk;
+export function appendEntry(server: Draft, content: Content, env: RaftEnv, out: Output): Server {
+  const { currentTerm, log } = server.disk;
   const index = log.lastIndex + 1;
   const entry: Entry = { index, term: currentTerm, ...content };
   note(out, { kind: 'entryAppended', index, term: currentTerm, what: content.kind });
-  const server: Draft = before;
   editDisk(server).log = append(log, entry);
   if (content.kind === 'configuration') {
     server.configuration = content.configuration;

@@ -12,10 +12,9 @@ type CommandEntry = Extract<Entry, { kind: 'command' }>;
 /**
  * Moves the commit index and applies the committed entries in order (dissertation, Figure 3.1: all servers, rule 1).
  */
-export function commitTo(before: Server, index: LogIndex, env: RaftEnv, out: Output): Server {
-  if (index <= before.commitIndex) return before;
-  note(out, { kind: 'committed', from: before.commitIndex + 1, to: index, term: before.disk.currentTerm });
-  const server: Draft = before;
+export function commitTo(server: Draft, index: LogIndex, env: RaftEnv, out: Output): Server {
+  if (index <= server.commitIndex) return server;
+  note(out, { kind: 'committed', from: server.commitIndex + 1, to: index, term: server.disk.currentTerm });
   server.commitIndex = index;
   applyCommitted(server, env, out);
   return maybeCompact(server, env, out);

@@ -13,8 +13,7 @@ import { createInstallSnapshot } from './snapshotTransfer.ts';
  */
 
 /** Sends a follower the entries that it lacks, as far as the window allows. A heartbeat sends a message in any case. */
-export function sendAppend(before: Server, peer: Address, isHeartbeat: boolean, env: RaftEnv, out: Output): Server {
-  const server: Draft = before;
+export function sendAppend(server: Draft, peer: Address, isHeartbeat: boolean, env: RaftEnv, out: Output): Server {
   const leadership = server.leadership!;
   const progress = leadership.progress.get(peer);
   if (progress === undefined) return server;

@@ -136,7 +136,7 @@ export function receivePreVote(
 
 /** A vote counts once, and only in the current election. Late votes of older terms don't count (dissertation §3.4). */
 export function receiveVote(
-  server: Server,
+  server: Draft,
   reply: RaftMessageOf<'requestVoteReply' | 'preVoteReply'>,
   from: Address,
 ): Server {
@@ -144,11 +144,10 @@ export function receiveVote(
   if (candidacy === undefined || candidacy.term !== reply.forTerm) return server;
   const { granted, refused } = candidacy;
   if (granted.includes(from) || refused.includes(from)) return server;
-  const counted: Draft = server;
-  counted.candidacy = reply.granted
+  server.candidacy = reply.granted
     ? { ...candidacy, granted: [...granted, from] }
     : { ...candidacy, refused: [...refused, from] };
-  return counted;
+  return server;
 }
 
 export function getElectionOutcome(server: Server): VoteOutcome {

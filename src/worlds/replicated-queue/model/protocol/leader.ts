@@ -19,16 +19,16 @@ import { maybeSendTimeoutNow } from './transfer.ts';
 const LEADER_TIMERS = ['heartbeat', 'quorum', 'transfer'] as const;
 
 /** Assumes nothing about the others, starts the term with a no-op, and sends it to all (dissertation §3.4, §6.4). */
-export function becomeLeader(before: Server, env: RaftEnv, out: Output): Server {
-  const { currentTerm, log } = before.disk;
-  const votes = before.candidacy?.granted.length ?? 0;
+export function becomeLeader(server: Draft, env: RaftEnv, out: Output): Server {
+  const { currentTerm, log } = server.disk;
+  const votes = server.candidacy?.granted.length ?? 0;
   note(out, { kind: 'leaderElected', term: currentTerm, votes });
   out.now.push({ kind: 'cancelTimer', name: 'election' });
   const empty: Leadership = {
     progress: emptySmallMap(),
     round: 1,
     // Entries that are still being written to the disk don't count yet.
-    durableIndex: before.writes.length === 0 ? log.lastIndex : 0,
+    durableIndex: server.writes.length === 0 ? log.lastIndex : 0,
     waiting: [],
     reads: [],
     transfer: undefined,
@@ -38,7 +38,6 @@ export function becomeLeader(before: Server, env: RaftEnv, out: Output): Server 
     ownSessions: NO_SESSIONS,
     stepsDown: undefined,
   };
-  const server: Draft = before;
   server.leaderId = env.address;
   server.candidacy = undefined;
   server.incoming = undefined;

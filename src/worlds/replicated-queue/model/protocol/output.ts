@@ -15,7 +15,7 @@ export function createOutput(): Output {
 }
 
 /** Builds an action's result. If the disk has changed or is still writing, the effects in `durably` wait for it. */
-export function toResult(before: Server, after: Server, env: RaftEnv, out: Output): ResultOf<ServerSpec> {
+export function toResult(before: Server, after: Draft, env: RaftEnv, out: Output): ResultOf<ServerSpec> {
   const { now, durably } = isBlockedOnDisk(before, env) ? deferMessages(out) : out;
   const hasChanged = after.disk !== before.disk;
   if (!hasChanged && (durably.length === 0 || after.writes.length === 0)) {
@@ -23,14 +23,13 @@ export function toResult(before: Server, after: Server, env: RaftEnv, out: Outpu
     return { next: after, effects: now };
   }
   const { log } = after.disk;
-  const next: Draft = after;
-  next.writes = [...after.writes, { lastIndex: log.lastIndex, lastTerm: log.lastTerm }];
+  after.writes = [...after.writes, { lastIndex: log.lastIndex, lastTerm: log.lastTerm }];
   const isSafe = env.parameters.answersAfterSync;
   const write: ServerEffect = { kind: 'persist', disk: after.disk, then: isSafe ? durably : [] };
   if (!isSafe) now.push(...durably);
   if (after.heldWrites === undefined) now.push(write);
-  else next.heldWrites = [...after.heldWrites, write];
-  return { next, effects: now };
+  else after.heldWrites = [...after.heldWrites, write];
+  return { next: after, effects: now };
 }
 
 /** Whether the server sends nothing until its disk has finished writing, as etcd does. */

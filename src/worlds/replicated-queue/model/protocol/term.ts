@@ -13,9 +13,8 @@ export function restartElectionTimer(env: RaftEnv, out: Output): void {
 }
 
 /** Changes to a higher term (dissertation §3.3). In it, the server has not voted yet and knows no leader yet. */
-export function adoptTerm(before: Server, term: number): Server {
-  if (term <= before.disk.currentTerm) return before;
-  const server: Draft = before;
+export function adoptTerm(server: Draft, term: number): Server {
+  if (term <= server.disk.currentTerm) return server;
   const disk = editDisk(server);
   disk.currentTerm = term;
   disk.votedFor = undefined;

@@ -109,7 +109,7 @@ export const context: readonly Step[] = [
     say: 'Client 1 keeps submitting jobs. Choose a moment and kill the leader.\n\nEach election starts a new **term**. Watch the rings, and the term at each server.',
     notes:
       'Everyone bets; press “Show the bets”. The room calls out the moment. Pause before the vote, and ask who will win, and why. Two things decide it: whose timeout ends first, and whether its log is up to date. A server refuses a candidate if its own last entry has a newer term, or the same term and a higher index ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)).\n\nAfter the verdict, press *Tools*, right-click the old leader and restart it: it follows the new one and copies what it has missed. No acknowledged job is lost. With two minutes to spare, open “The same run as a state machine” and kill the leader again in the State machine view.',
-    slack: 'Leave out the State machine view.',
+    ifRunningLate: 'Leave out the State machine view.',
     more: [{ label: 'The same run as a state machine', steps: [serverStates] }],
     sections: ['kill-the-leader'],
   },
@@ -123,7 +123,7 @@ export const context: readonly Step[] = [
     goal: failOverInOneElection,
     notes:
       'Everyone tries it on their own phone. Most lower *Longest* first, which makes all timeouts equal. Run that on the screen, and count the elections of the split vote aloud. Raft’s authors tried ranking the candidates, and chance worked better ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). It is the jitter of Workshop 1.\n\nA round trip must be much shorter than the election timeout (section 5.6). etcd sends a heartbeat every 100 ms and waits at least a second. [Tune both](https://etcd.io/docs/latest/tuning) to your network’s round-trip time. Ask who knows the values in their own cluster, and who chose them.',
-    slack: 'Show the solution after two attempts.',
+    ifRunningLate: 'Show the solution after two attempts.',
     replaces: [splitVote, shortTimeouts, 'your-timeouts'],
     more: [{ label: 'Terms, and needless elections', steps: [whatIsATerm, ...preVoteSteps] }],
   },

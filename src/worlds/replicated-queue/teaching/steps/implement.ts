@@ -30,7 +30,7 @@ export const implement: readonly Step[] = [
     goal: electTheShortestLog,
     notes:
       'Say that each cell shows the term in which its entry was written. Let everyone name a server before they press. Then let S2 stand on the screen, and read each voter’s reason aloud: the longest log loses. Ask why that is safe: entry 3 of term 3 is on a majority, so it may be committed, and S2 lacks it ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)). With five minutes to spare, open “You are the servers”: the phones cast the votes.',
-    slack: 'Play it only on the screen.',
+    ifRunningLate: 'Play it only on the screen.',
     more: [{ label: 'You are the servers: cast the votes', steps: [youAreTheServers] }],
   },
   {
@@ -61,7 +61,7 @@ What people often try first. *A timeout of a second or more*: stable, but the fa
 Quick pairs run the stress test, write the second rule, or make the time without a leader as short as they can while all goals are still met.
 
 Over 100 seeds, *liveness* (a new leader soon) depends on luck. *Safety* (no acknowledged job lost) must hold in every run.`,
-    slack: 'After ten minutes of work, read the first hint aloud.',
+    ifRunningLate: 'After ten minutes of work, read the first hint aloud.',
     more: [secondExercise, sliderTips],
     replaces: ['stress-test', 'stress-test-settings'],
     sections: ['rule', 'attack', 'stress-test-settings'],

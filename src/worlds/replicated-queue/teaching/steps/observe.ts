@@ -34,7 +34,7 @@ export const observe: readonly Step[] = [
     goal: stopTheCluster,
     notes:
       'Everyone tries it on their own phone. Then show a solution, and count the copies aloud as an entry fills: three of five. Without a quorum a leader still appends, but no client gets an OK. Ask: no answer, or a wrong one, which would you rather have? Let the solution play on: one server returns, and the waiting entries commit. However the network splits, at most one side has a quorum. Then press *Tools* and *Keep playing*, and switch on “Everyone may break it” for two minutes.',
-    slack: 'Leave out “Everyone may break it”.',
+    ifRunningLate: 'Leave out “Everyone may break it”.',
     sections: ['two-copies', 'kill-two-kill-three'],
     more: [
       {
@@ -76,7 +76,7 @@ export const observe: readonly Step[] = [
     say: 'The leader and one follower are cut off. Client 1 writes `x = 1` to the old leader, and client 2 writes `x = 2` on the other side.\n\nWatch the last entry of S1 and S5.',
     notes:
       'Ask: was client 1 ever told “done”? No, so nothing that was promised is lost. All that the client knows is that the outcome is unknown. The optional steps on Figures 7 and 8 are the hardest of the day.',
-    slack: 'Leave it out.',
+    ifRunningLate: 'Leave it out.',
     more: [logRepair],
     sections: ['minority-writes'],
   },

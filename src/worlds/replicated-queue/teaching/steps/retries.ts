@@ -93,7 +93,7 @@ export const retrySteps: readonly Step[] = [
     misconception: 'A timeout means no.',
     notes:
       'etcd says plainly in its “API guarantees” that the outcome can be unknown. Ask what their HTTP client does today, and whether anybody decided that. If they disagree, let “One lost reply” decide.',
-    slack: 'Hear only one answer.',
+    ifRunningLate: 'Hear only one answer.',
     more: [
       {
         label: 'One lost reply',

@@ -76,7 +76,7 @@ export const test: readonly Step[] = [
     minutes: 4,
     say: '[CAP](cap) stands for consistency, availability and partition tolerance. ReadIndex chose consistency, so client 1 got no answer.\n\nNow any server may answer from its own copy. Each client reads and writes once during the partition.',
     notes: capNotes,
-    slack: 'Leave out the choice of read modes.',
+    ifRunningLate: 'Leave out the choice of read modes.',
     replaces: [cap],
     more: [
       {

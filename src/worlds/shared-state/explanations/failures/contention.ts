@@ -72,7 +72,7 @@ export const hotRow: SharedStateFailure = {
         (check ? ` With “${check}”, the app that waited is then refused, and has to try again.` : ''),
       fixes: [ATOMIC_UPDATE],
       advice: `Writes to one row always take turns, so more apps don’t help. ${formatProcedure(procedures['spread-updates'])}`,
-      explainsMs: waits.length * LINE_MS,
+      expectedDelayMs: waits.length * LINE_MS,
     };
   },
 };

@@ -14,7 +14,7 @@ import {
   findOpenJobs,
   findOpenLikes,
   formatInterruption,
-  getInstantExposure,
+  getFaultWindowAt,
   STOP_FAULTS,
   STOP_KINDS,
 } from './jobs.ts';
@@ -48,7 +48,7 @@ export const interruptedRequest: SharedStateFailure = {
     const slots = findOpenJobs(run).filter(({ kind, data }) => kind === 'slotDue' && !savedIds.has(data.itemId));
     const interrupted = [...findOpenLikes(run), ...slots].flatMap((start) => {
       const stop = run.first(STOP_KINDS, ({ id, address }) => id > start.id && address === start.address);
-      return stop ? { ...getInstantExposure(stop), start, stop } : [];
+      return stop ? { ...getFaultWindowAt(stop), start, stop } : [];
     });
     const found = blame(interrupted, STOP_FAULTS, run);
     if (found === undefined) return undefined;
@@ -76,7 +76,7 @@ function detectFailoverOutage(run: SharedStateEvidence, sinceMs: number) {
   return {
     cause: `Work has been held up since the failover ${timeLink(failover)}. During a failover, the database answers nothing for ${formatExactMs(failoverMs)}.`,
     advice: 'Give each request a deadline, and retry it after the failover, with an idempotency key.',
-    explainsMs: failoverMs + getCycleMs(run.parameters),
+    expectedDelayMs: failoverMs + getCycleMs(run.parameters),
   };
 }
 
@@ -106,7 +106,7 @@ export const outage: SharedStateFailure = {
       advice: fault.hasEnded
         ? 'Only spare capacity clears a backlog. Keep some, and alert on the age of the oldest unfinished work.'
         : 'Bring the process or its connection back. To shorten the next outage, restart or fail over automatically.',
-      explainsMs: fault.durationMs + cycleMs,
+      expectedDelayMs: fault.durationMs + cycleMs,
     };
   },
 };
@@ -143,16 +143,17 @@ export const longJob: SharedStateFailure = {
   detect(run) {
     const [oldest] = findOpenJobs(run);
     const processingMs = maxOf(run.periods.map((period) => period.processingMs));
-    const explainsMs = getCycleMs({ ...run.parameters, processingMs });
-    if (oldest === undefined || run.parameters.byHand || explainsMs < OVERDUE_SECONDS * SECOND_MS) return undefined;
-    if (run.endMs - getEntryMs(oldest) > HEADROOM * explainsMs) return undefined;
+    const expectedDelayMs = getCycleMs({ ...run.parameters, processingMs });
+    if (oldest === undefined || run.parameters.byHand || expectedDelayMs < OVERDUE_SECONDS * SECOND_MS)
+      return undefined;
+    if (run.endMs - getEntryMs(oldest) > HEADROOM * expectedDelayMs) return undefined;
     const start = run.last('workStarted', ({ data }) => data.itemId === oldest.data.itemId);
     const isStopped = start && run.first(STOP_KINDS, ({ id, address }) => id > start.id && address === start.address);
     if (start === undefined || isStopped) return undefined;
     return {
       cause: `The work on one job takes ${formatExactMs(processingMs)}, and a job counts as overdue after ${OVERDUE_SECONDS} s.`,
       advice: 'More apps don’t make one job faster. If users wait for it, split it into parts, or show its progress.',
-      explainsMs,
+      expectedDelayMs,
     };
   },
 };

@@ -8,16 +8,16 @@ import { maxOf } from '../../../../utils/math.ts';
 import type { Params } from '../../model/parameters.ts';
 import { LINK_MS, WEB_APP } from '../../model/protocol/constants.ts';
 import { ATOMIC_UPDATE, CONDITIONAL_CLAIM, EXPIRING_CLAIM_ADVICE, idleTimeoutFor } from './fixes.ts';
-import { blame, isExposedTo } from './jobs.ts';
+import { blame, isInWindow } from './jobs.ts';
 import { procedures } from './procedures.ts';
 import {
   findSilences,
   getCycleMs,
+  getFaultWindow,
   getLongestUsualSilenceMs,
   getUsualSilenceMs,
   isTimedOut,
   type Silence,
-  toExposure,
 } from './transactions.ts';
 import type { SharedStateEvidence, SharedStateFailure, SharedStateFix } from './types.ts';
 
@@ -33,10 +33,10 @@ function toEarlyTimeout(silence: Silence, run: SharedStateEvidence) {
   const timeoutMs = toMs - fromMs;
   const usualMs = getUsualSilenceMs(app, parameters);
   const isSilencedUntil = (untilMs: number) =>
-    run.findFaults(SILENCING_FAULTS).some((fault) => isExposedTo(fault, { ...toExposure(silence), toMs: untilMs }));
+    run.findFaults(SILENCING_FAULTS).some((fault) => isInWindow(fault, { ...getFaultWindow(silence), toMs: untilMs }));
   if (isSilencedUntil(toMs)) return undefined;
   if (usualMs >= timeoutMs) return { app, parameters, timeoutMs, neededMs: usualMs, fault: undefined };
-  const fault = run.findFaults(['slow', 'slowLink']).find((slowdown) => isExposedTo(slowdown, toExposure(silence)));
+  const fault = run.findFaults(['slow', 'slowLink']).find((slowdown) => isInWindow(slowdown, getFaultWindow(silence)));
   // The error answers the statement that came too late.
   const error = fault && run.first('programRestarted', (entry) => entry.address === app && getEntryMs(entry) >= toMs);
   if (error === undefined || isSilencedUntil(getEntryMs(error))) return undefined;
@@ -100,7 +100,7 @@ function findSilentHolder(run: SharedStateEvidence) {
     const isProlonged = heldMs > getUsualSilenceMs(app, parameters);
     const isAbandoned = toMs === run.endMs && run.recorded.end.process(app)?.status === 'crashed';
     if (!holdsLock || !(isProlonged || isAbandoned)) return [];
-    return { ...toExposure(silence), addresses: [app], app, itemId, parameters, heldMs, isProlonged };
+    return { ...getFaultWindow(silence), addresses: [app], app, itemId, parameters, heldMs, isProlonged };
   });
   const longestFirst = holds.toSorted((a, b) => b.heldMs - a.heldMs);
   const hold = blame(longestFirst, SILENCING_FAULTS, run);
@@ -160,7 +160,7 @@ export const waitingForRollback: SharedStateFailure = {
       cause: `${account} The idle timeout limits that to ${formatExactMs(parameters.idleTimeoutMs)}.`,
       fault,
       advice: `The database can’t tell a failed app from a slow one, so a much shorter timeout would roll back healthy transactions too. ${remedy}`,
-      explainsMs: harmId === 'overdue' ? heldMs + getCycleMs(parameters) : heldMs * others,
+      expectedDelayMs: harmId === 'overdue' ? heldMs + getCycleMs(parameters) : heldMs * others,
     };
   },
 };

@@ -68,11 +68,11 @@ export function formatInterruption(entry: Interruption): string {
   return `${isCrash ? 'crashed' : 'was stopped'} ${timeLink(entry)}`;
 }
 
-/** A period in which faults of some processes can have caused a harm. */
-export type Exposure = { readonly addresses: readonly Address[]; readonly fromMs: number; readonly toMs: number };
+/** Where and when to look for the fault behind a harm: at these processes, during this period. */
+export type FaultWindow = { readonly addresses: readonly Address[]; readonly fromMs: number; readonly toMs: number };
 
-/** The exposure of an entry's process at the moment of that entry. */
-export const getInstantExposure = (entry: AnyEntry): Exposure => ({
+/** Only the entry's process, and only at the moment of that entry. */
+export const getFaultWindowAt = (entry: AnyEntry): FaultWindow => ({
   addresses: [entry.address],
   fromMs: getEntryMs(entry),
   toMs: getEntryMs(entry),
@@ -81,19 +81,19 @@ export const getInstantExposure = (entry: AnyEntry): Exposure => ({
 /** These faults are recorded without the process that they hit. */
 const UNTARGETED_FAULTS: readonly string[] = ['deploy', 'drop', 'delay'];
 
-export const isExposedTo = (fault: Fault<SharedState>, { addresses, fromMs, toMs }: Exposure): boolean =>
+export const isInWindow = (fault: Fault<SharedState>, { addresses, fromMs, toMs }: FaultWindow): boolean =>
   fault.fromMs <= toMs &&
   fault.toMs >= fromMs &&
   (UNTARGETED_FAULTS.includes(fault.command.do) || fault.addresses.some((address) => addresses.includes(address)));
 
 /** The case that the most likely fault has hit, with that fault. If there is none, the first case without a fault. */
-export function blame<Case extends Exposure>(
+export function blame<Case extends FaultWindow>(
   cases: readonly Case[],
   kinds: readonly FaultCommandName<SharedState>[],
   run: SharedStateEvidence,
 ): (Case & { readonly fault?: Fault<SharedState> }) | undefined {
   for (const fault of run.findFaults(kinds)) {
-    const hit = cases.find((candidate) => isExposedTo(fault, candidate));
+    const hit = cases.find((candidate) => isInWindow(fault, candidate));
     if (hit !== undefined) return { ...hit, fault };
   }
   return cases[0];

@@ -10,7 +10,7 @@ import {
   blame,
   findDroppedJobs,
   formatInterruption,
-  getInstantExposure,
+  getFaultWindowAt,
   isDataDisk,
   STOP_FAULTS,
   STOP_KINDS,
@@ -32,7 +32,7 @@ function findAbandonedClaim(run: SharedStateEvidence, isClaim: (commit: Entry<'r
     // An app loses its connection outside a transaction only if the database has crashed.
     const crash = run.last('crashed', ({ id, address }) => address === DATABASE && id < interruption.id);
     const origin = (interruption.kind === 'programRestarted' && crash) || interruption;
-    return { ...getInstantExposure(origin), itemId, claim, interruption };
+    return { ...getFaultWindowAt(origin), itemId, claim, interruption };
   });
   return blame(abandoned, STOP_FAULTS, run);
 }

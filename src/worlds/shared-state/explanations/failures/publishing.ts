@@ -1,7 +1,7 @@
 import { timeLink } from '../../../../narration/wording.ts';
 import { WEB_APP, WORKER } from '../../model/protocol/constants.ts';
 import type { Entry } from '../../model/types.ts';
-import { blame, findDroppedJobs, findRepeats, findSave, formatInterruption, getInstantExposure } from './jobs.ts';
+import { blame, findDroppedJobs, findRepeats, findSave, formatInterruption, getFaultWindowAt } from './jobs.ts';
 import type { SharedStateEvidence, SharedStateFailure, SharedStateFix } from './types.ts';
 
 /* No transaction covers both the web app's commit and its send. */
@@ -71,7 +71,7 @@ export const dualWrite: SharedStateFailure = {
     const sentIds = new Set(run.all('jobQueued').map(({ data }) => data.itemId));
     const losses = findDroppedJobs(run).flatMap(({ atMicros, data: { itemId } }) => {
       const crash = run.last('crashed', (entry) => entry.address === WEB_APP && entry.atMicros <= atMicros);
-      return crash && !sentIds.has(itemId) ? { ...getInstantExposure(crash), crash, itemId } : [];
+      return crash && !sentIds.has(itemId) ? { ...getFaultWindowAt(crash), crash, itemId } : [];
     });
     const loss = blame(losses, ['crash'], run);
     if (loss === undefined) return undefined;

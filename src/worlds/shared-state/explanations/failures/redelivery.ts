@@ -10,29 +10,29 @@ import type { Entry } from '../../model/types.ts';
 import { fitsIntoTransaction } from './fixes.ts';
 import {
   blame,
-  type Exposure,
+  type FaultWindow,
   findRepeatedResults,
   findRepeats,
   findSave,
-  getInstantExposure,
+  getFaultWindowAt,
   STOP_FAULTS,
   STOP_KINDS,
 } from './jobs.ts';
-import { findSilences, isTimedOut, type Silence, toExposure } from './transactions.ts';
+import { findSilences, getFaultWindow, isTimedOut, type Silence } from './transactions.ts';
 import type { SharedStateEvidence, SharedStateFailure } from './types.ts';
 
 /* A step was done, but a fault kept it from being recorded as done. */
 
-/** `account` says how a job came to be done again, in sentences whose first is not capitalised. */
-type Repeat = Exposure & { readonly account: string; readonly isResent?: true };
+/** `explanation` says how a job came to be done again, in sentences whose first is not capitalised. */
+type Repeat = FaultWindow & { readonly explanation: string; readonly isResent?: true };
 
 function toRolledBackLock(silence: Silence, run: SharedStateEvidence): Repeat | undefined {
   const { app, itemId, rollback, fromMs, toMs } = silence;
   if (rollback === undefined) return undefined;
   const when = isTimedOut(silence) ? ` after the idle timeout of ${formatMs(toMs - fromMs)}` : '';
-  const account = `the transaction in which ${run.name(app)} had locked job ${itemId} was rolled back${when}. That freed the job, but couldn’t undo its work.`;
-  if (rollback.kind === 'crashed') return { ...getInstantExposure(rollback), account };
-  return { ...toExposure(silence), ...(!isTimedOut(silence) && { addresses: [app] }), account };
+  const explanation = `the transaction in which ${run.name(app)} had locked job ${itemId} was rolled back${when}. That freed the job, but couldn’t undo its work.`;
+  if (rollback.kind === 'crashed') return { ...getFaultWindowAt(rollback), explanation };
+  return { ...getFaultWindow(silence), ...(!isTimedOut(silence) && { addresses: [app] }), explanation };
 }
 
 function toRepeatedDelivery(
@@ -52,7 +52,7 @@ function toRepeatedDelivery(
       addresses: [WORKER, BROKER, DATABASE, RESULT_STORE],
       fromMs: getEntryMs(first),
       toMs: getEntryMs(second),
-      account: `the worker did job ${itemId} without deleting it from the queue. So the queue delivered it again.`,
+      explanation: `the worker did job ${itemId} without deleting it from the queue. So the queue delivered it again.`,
     };
   const [, resent] = run.all('jobQueued', ({ data }) => data.itemId === itemId && data.by === RELAY);
   return (
@@ -60,7 +60,7 @@ function toRepeatedDelivery(
       addresses: [RELAY, BROKER, DATABASE],
       fromMs: getEntryMs(findSave(itemId, run)!),
       toMs: getEntryMs(resent),
-      account: `job ${itemId} stayed in the outbox after the relay had sent it. So the relay sent it again ${timeLink(resent)}.`,
+      explanation: `job ${itemId} stayed in the outbox after the relay had sent it. So the relay sent it again ${timeLink(resent)}.`,
       isResent: true,
     }
   );
@@ -72,8 +72,8 @@ function findRestartedJobs(run: SharedStateEvidence): readonly Repeat[] {
     const { by, itemId } = second.data;
     const stop = run.last(STOP_KINDS, ({ id, address }) => address === by && id < second.id);
     if (stop === undefined) return [];
-    const account = `${run.name(by)} started again, with no memory of having done job ${itemId}.`;
-    return { ...getInstantExposure(stop), account };
+    const explanation = `${run.name(by)} started again, with no memory of having done job ${itemId}.`;
+    return { ...getFaultWindowAt(stop), explanation };
   });
 }
 
@@ -99,18 +99,18 @@ export const redelivery: SharedStateFailure = {
     const repeat = blame(findRepeatedJobs(run), INTERRUPTING_FAULTS, run);
     if (repeat === undefined) return undefined;
     const { fault, isResent } = repeat;
-    const account = fault ? `Because of ${fault.text}, ${repeat.account}` : capitalize(repeat.account);
+    const explanation = fault ? `Because of ${fault.text}, ${repeat.explanation}` : capitalize(repeat.explanation);
     // The inbox stops a second copy of a job, but not work that a failed worker has left uncommitted.
     const inbox = isResent && fitsIntoTransaction(run) && ({ id: 'inbox', changes: { inbox: true } } as const);
     if (harmId === 'duplicatesIgnored')
       return {
-        cause: `${account} The album ignored the second result.`,
+        cause: `${explanation} The album ignored the second result.`,
         fault,
         fixes: [inbox],
         advice: 'That is the normal price of never losing a job, and it costs only the repeated work.',
       };
     return {
-      cause: `${account} “Idempotent album” was off, so both results counted.`,
+      cause: `${explanation} “Idempotent album” was off, so both results counted.`,
       fault,
       fixes: [inbox, { id: 'idempotent', changes: { idempotent: true } }],
     };

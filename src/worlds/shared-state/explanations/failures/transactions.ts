@@ -5,7 +5,7 @@ import type { Params } from '../../model/parameters.ts';
 import { DATABASE, LINK_MS, REST_MS, WEB_APP } from '../../model/protocol/constants.ts';
 import { INBOX_REST } from '../../model/protocol/programs.ts';
 import type { Entry } from '../../model/types.ts';
-import type { Exposure } from './jobs.ts';
+import type { FaultWindow } from './jobs.ts';
 import type { SharedStateEvidence } from './types.ts';
 
 /* How long the programs take, and how long their transactions were silent. */
@@ -55,7 +55,7 @@ export const isTimedOut = ({ rollback }: Silence): boolean =>
   rollback?.kind === 'sessionClosed' && rollback.data.reason === 'idleTimeout';
 
 /** An app also falls silent while it waits for the queue or the album, or if the latest reply didn't reach it. */
-export const toExposure = ({ app, fromMs, toMs }: Silence): Exposure => ({
+export const getFaultWindow = ({ app, fromMs, toMs }: Silence): FaultWindow => ({
   addresses: [app, DATABASE, app === WEB_APP ? BROKER : RESULT_STORE],
   fromMs: fromMs - LINK_MS,
   toMs,

@@ -58,14 +58,14 @@ function findRepeatedCommits(trace: readonly AnyEntry[]): ReadonlySet<Commit> {
 }
 
 function findDroppedCommits(trace: readonly AnyEntry[]): ReadonlyMap<Commit, DroppedCommit> {
-  const standing: Commit[] = [];
+  const survivingCommits: Commit[] = [];
   const dropped = new Map<Commit, DroppedCommit>();
   for (const entry of trace) {
-    if (entry.kind === 'rowCommitted' && isLikeCommit(entry)) standing.push(entry);
+    if (entry.kind === 'rowCommitted' && isLikeCommit(entry)) survivingCommits.push(entry);
     if (entry.kind !== 'failedOver') continue;
     // A replica lacks the latest commits.
     for (const drop of entry.data.dropped.toReversed()) {
-      const commit = standing.pop();
+      const commit = survivingCommits.pop();
       if (commit) dropped.set(commit, drop);
     }
   }

@@ -10,7 +10,7 @@ const twoLikes: RunStep = {
   minutes: 3,
   sections: ['two-likes'],
   notes: 'Pause while app 2 waits, and ask: *there is a lock, so why doesn’t it help?* The read came before it.',
-  slack: 'Take the bet by a show of hands.',
+  ifRunningLate: 'Take the bet by a show of hands.',
 };
 
 const isolation: Step = {
@@ -78,6 +78,6 @@ export const context: readonly Step[] = [
     say: 'When the order of steps decides the result, you have a [race condition](race-conditions). Here is another fix: the apps don’t read the count at all. An update **locks** its row until the commit. Watch the second update.',
     notes:
       'Ask: *the first run had that lock too, so why didn’t it help?* The read came before it. Prefer this for counters and stock. Use a version when your code or a person decides the new value, as in an edit form.',
-    slack: 'Take the bet by a show of hands.',
+    ifRunningLate: 'Take the bet by a show of hands.',
   },
 ];

@@ -28,6 +28,6 @@ A condition on the old number of likes is right too. Ask quick pairs: *when woul
 With the sliders, choose the atomic update, SKIP LOCKED and the unique key.
 
 Then open the code below the exercise. Without a concurrency token, \`photo.Likes++\` and \`SaveChanges()\` in EF Core are the starter.`,
-    slack: 'After 5 minutes of work, read the first hint aloud.',
+    ifRunningLate: 'After 5 minutes of work, read the first hint aloud.',
   },
 ];

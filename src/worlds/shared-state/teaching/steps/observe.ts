@@ -75,7 +75,7 @@ export const observe: readonly Step[] = [
     sections: ['claim'],
     notes:
       'This is also called compare-and-set: the status does what the version did. After the verdict, press *Tools* and *Keep playing*, and kill an app while it works. Its row stays taken.',
-    slack: 'Leave out the kill after the verdict.',
+    ifRunningLate: 'Leave out the kill after the verdict.',
     more: [{ label: 'What if an app crashes with a claim?', steps: [stuckClaim] }],
   },
   {
@@ -130,6 +130,6 @@ export const observe: readonly Step[] = [
     choice: runEachSlotOnce,
     notes:
       'Before the vote, say that a cron job makes one collage for each time slot: an app looks for the slot’s row, and inserts it if it is missing. Ask: *where else do you check, then insert?* User names, orders, and every “get or create”.\n\nThe key is the planned slot, not the time at which an app starts. Ask: *what do the fixes so far have in common?* No other write can come between the check and the write.',
-    slack: 'This step goes first if time is short.',
+    ifRunningLate: 'This step goes first if time is short.',
   },
 ];

@@ -64,7 +64,7 @@ export const test: readonly Step[] = [
     sections: ['inbox'],
     notes:
       'After the verdict, press *Tools* and *Keep playing*, and switch on “Everyone may break it”. Let the room crash and restart the web app, the relay and the worker. For a duplicate, the worker must crash between saving its thumbnail and its commit.',
-    slack: 'Go on right after the verdict.',
+    ifRunningLate: 'Go on right after the verdict.',
     more: [{ label: 'What if the work is a payment?', steps: [cardPayment] }],
   },
 ];

@@ -105,7 +105,7 @@ function findOverload(run: StreamsEvidence) {
   const phases = getPhases(run).filter(({ busiestLoad }) => busiestLoad >= 1);
   const worst = maxBy(phases, ({ backlogMs }) => backlogMs);
   // A record that arrives last can wait for the whole backlog. A batch also takes its partitions one after the other.
-  return worst && { ...worst, explainsMs: sumBy(phases, ({ backlogMs }) => backlogMs) + getLongestBatchMs(run) };
+  return worst && { ...worst, expectedDelayMs: sumBy(phases, ({ backlogMs }) => backlogMs) + getLongestBatchMs(run) };
 }
 
 const formatLoad = (load: number): string => (round1(load) === 1 ? '1 consumer' : `${round1(load)} consumers`);
@@ -136,7 +136,7 @@ export const hotPartition: StreamsFailure = {
   detect(run) {
     const overload = findOverload(run);
     if (overload === undefined) return undefined;
-    const { parameters, load, memberCount, hottest, hottestShare, explainsMs } = overload;
+    const { parameters, load, memberCount, hottest, hottestShare, expectedDelayMs } = overload;
     const { key, partitions } = parameters;
     const hasRoom = load < Math.min(partitions, memberCount);
     const hotLoad = hottestShare * load;
@@ -159,7 +159,7 @@ export const hotPartition: StreamsFailure = {
               trades,
             },
       ],
-      explainsMs,
+      expectedDelayMs,
     };
   },
 };
@@ -170,7 +170,7 @@ export const batchTooSmall: StreamsFailure = {
   detect(run) {
     const overload = findOverload(run);
     if (overload === undefined) return undefined;
-    const { parameters, busiestLoad, explainsMs } = overload;
+    const { parameters, busiestLoad, expectedDelayMs } = overload;
     const recordMs = getRecordMs(parameters);
     const limitMs = Math.min(parameters.maxPollIntervalMs, parameters.sessionTimeoutMs);
     const maxPollRecords = Math.min(KAFKA_DEFAULTS.maxPollRecords, batchSizeFor(limitMs, recordMs));
@@ -182,7 +182,7 @@ export const batchTooSmall: StreamsFailure = {
       cause: `A poll returns at most ${formatCounted(parameters.maxPollRecords, 'record')}, and a record takes ${formatMs(recordMs)}. Each batch also costs ${formatMs(tripsMs)} of round trips, and with those the consumers can’t keep up.`,
       fixes: [{ id: 'larger-batch', changes: { maxPollRecords } }],
       adviceWithFixes: formatProcedure(procedures['commit-less-often']),
-      explainsMs,
+      expectedDelayMs,
     };
   },
 };
@@ -203,7 +203,7 @@ export const burst: StreamsFailure = {
       cause: `${formatCounted(itemCount, 'record')} arrived within ${formatMs(spanMs)}. With ${formatCounted(readers, 'consumer')} reading, they take at least ${formatMs(workMs)}.`,
       advice:
         'Absorbing a burst is what a log is for. If it must be done sooner, add partitions and consumers before it comes.',
-      explainsMs: workMs,
+      expectedDelayMs: workMs,
     };
   },
 };
@@ -215,14 +215,14 @@ export const tooFewPartitions: StreamsFailure = {
   detect(run) {
     const overload = findOverload(run);
     if (overload === undefined || overload.memberCount <= overload.parameters.partitions) return undefined;
-    const { parameters, memberCount, explainsMs } = overload;
+    const { parameters, memberCount, expectedDelayMs } = overload;
     const plan = planCapacity(run, parameters);
     const consumers = Math.max(memberCount, plan.consumers);
     return {
       cause: `${describeLoad(parameters)} But the topic has ${formatCounted(parameters.partitions, 'partition')}, so ${memberCount - parameters.partitions} of the ${memberCount} consumers got none.`,
       fixes: [{ id: 'more-partitions', changes: { consumers, partitions: Math.max(consumers, plan.partitions ?? 0) } }],
       advice: FASTER_HANDLER,
-      explainsMs,
+      expectedDelayMs,
     };
   },
 };
@@ -240,7 +240,7 @@ export const consumerLag: StreamsFailure = {
   detect(run) {
     const overload = findOverload(run);
     if (overload === undefined || overload.memberCount > overload.parameters.partitions) return undefined;
-    const { parameters, memberCount, load, busiest, explainsMs } = overload;
+    const { parameters, memberCount, load, busiest, expectedDelayMs } = overload;
     const missing = Math.max(0, parameters.consumers - memberCount);
     const plan = planCapacity(run, parameters);
     // The members that were down are replaced by spare ones.
@@ -262,7 +262,7 @@ export const consumerLag: StreamsFailure = {
       cause: `${describeLoad(parameters)} ${group}${imbalance}.`,
       fixes: [fix],
       advice: plan.consumers >= MAX_CONSUMERS ? FASTER_HANDLER : undefined,
-      explainsMs,
+      expectedDelayMs,
     };
   },
 };

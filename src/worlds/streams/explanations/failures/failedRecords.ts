@@ -51,7 +51,7 @@ export const poisonBlocksPartition: StreamsFailure = {
         isTransient(run) && !wait.isOpen
           ? 'The failure passed. Waiting for that is the price of keeping the order.'
           : undefined,
-      explainsMs: blocks.length * (BACKOFF_MS + getLongestBatchMs(run)),
+      expectedDelayMs: blocks.length * (BACKOFF_MS + getLongestBatchMs(run)),
     };
   },
 };
@@ -97,7 +97,7 @@ export const retryDelay: StreamsFailure = {
     return {
       cause: `Record ${itemId} went to the retry topic ${formatTimes(retries)}, where a record waits ${formatMs(RETRY_DELAY_MS)} for its next attempt.`,
       advice: 'The delay gives the failure time to pass. The other records don’t wait for it.',
-      explainsMs: retries * (RETRY_DELAY_MS + getLongestBatchMs(run)),
+      expectedDelayMs: retries * (RETRY_DELAY_MS + getLongestBatchMs(run)),
     };
   },
 };

@@ -32,13 +32,13 @@ import {
 import { getWorstWaitMs } from './timing.ts';
 import type { StreamsFailure } from './types.ts';
 
-/** The lag is a count, so the engine can't hold it against `explainsMs`. The age of its oldest record stands in for it. */
+/** The lag is a count, so the engine can't hold it against `expectedDelayMs`. The age of its oldest record stands in for it. */
 const withBoundedLag = (failure: StreamsFailure): StreamsFailure => ({
   ...failure,
   detect(run, harmId) {
     const detection = failure.detect(run, harmId);
-    if (harmId !== 'lag' || detection?.explainsMs === undefined) return detection;
-    return getWorstWaitMs(run, harmId) <= HEADROOM * detection.explainsMs ? detection : undefined;
+    if (harmId !== 'lag' || detection?.expectedDelayMs === undefined) return detection;
+    return getWorstWaitMs(run, harmId) <= HEADROOM * detection.expectedDelayMs ? detection : undefined;
   },
 });
 

@@ -130,7 +130,7 @@ export const leaseTakeover: StreamsFailure = {
         (sessionTimeoutMs > SHORTEST_USUAL.sessionTimeoutMs || heartbeatMs > SHORTEST_USUAL.heartbeatMs) && shorter,
       ],
       advice: 'That is how leases recover. With a shorter expiry, brief pauses would move them too.',
-      explainsMs:
+      expectedDelayMs:
         maxOf(run.periods.map((period) => (isClean ? 0 : period.sessionTimeoutMs) + period.heartbeatMs)) +
         getLongestBatchMs(run),
     };

@@ -112,7 +112,7 @@ export const restartRebalances: StreamsFailure = {
           ? 'Static members would avoid the rebalances, but their partitions would wait for the whole restart. Make the restarts quicker first.'
           : undefined,
       adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
-      explainsMs: getStandstillMs(rebalances, run),
+      expectedDelayMs: getStandstillMs(rebalances, run),
     };
   },
 };
@@ -174,7 +174,7 @@ export const slowRebalance: StreamsFailure = {
       advice:
         'Static members or the cooperative assignor keep the other members working, but the busy one’s own records wait in any case. Give the handler a timeout, or move long work out of the poll loop.',
       adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
-      explainsMs: durationMs,
+      expectedDelayMs: durationMs,
     };
   },
 };
@@ -192,7 +192,7 @@ export const rareHeartbeats: StreamsFailure = {
     return {
       cause: `Members hear of a rebalance only in the answer to a heartbeat, and send one every ${formatExactMs(heartbeatMs)}. So the rebalance that began ${timeLink(rebalance.start)} took ${formatMs(durationMs)}.`,
       fixes: [{ id: 'shorter-heartbeat', changes: { heartbeatMs: KAFKA_DEFAULTS.heartbeatMs } }],
-      explainsMs: durationMs + getLongestBatchMs(run),
+      expectedDelayMs: durationMs + getLongestBatchMs(run),
     };
   },
 };
@@ -211,7 +211,7 @@ export const eagerRebalance: StreamsFailure = {
       fixes: [COOPERATIVE],
       advice: harmId === 'revocations' ? 'In this run, most of them had to move anyway.' : undefined,
       adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
-      explainsMs: getStandstillMs(getRebalances(run), run),
+      expectedDelayMs: getStandstillMs(getRebalances(run), run),
     };
   },
 };

@@ -76,7 +76,7 @@ export const blockedHandler: StreamsFailure = {
       fixes: harmId === 'duplicates' ? [IDEMPOTENT, OFFSET_WITH_RESULT] : [],
       advice: SINK_ADVICE,
       adviceWithFixes: `Making the repeats harmless doesn’t end the hang. ${SINK_ADVICE}`,
-      explainsMs: fault.durationMs + getRecoveryMs(run),
+      expectedDelayMs: fault.durationMs + getRecoveryMs(run),
     };
   },
 };
@@ -97,7 +97,7 @@ export const brokerUnreachable: StreamsFailure = {
       fault,
       cause: `${capitalize(fault.text)} ${formatLength(fault)}. ${need}`,
       advice: `${formatProcedure(procedures['repair-broker'])} Lockstep has only one broker.`,
-      explainsMs: fault.durationMs + getRecoveryMs(run),
+      expectedDelayMs: fault.durationMs + getRecoveryMs(run),
     };
   },
 };
@@ -132,7 +132,7 @@ function detectSilentSoleConsumer(run: StreamsEvidence) {
       fault,
       cause: `${capitalize(fault.text)} ${formatLength(fault)}, and the group has no other consumer.`,
       advice: `Run a second consumer. It takes over ${usesLeases(run.parameters) ? 'once the leases have expired' : 'after the session timeout'}.`,
-      explainsMs: fault.durationMs + getRecoveryMs(run),
+      expectedDelayMs: fault.durationMs + getRecoveryMs(run),
     }
   );
 }
@@ -157,7 +157,7 @@ export const consumersStopped: StreamsFailure = {
       cause: `After ${fault?.text ?? `the last one stopped ${timeLink(exit)}`}, no consumer ${toMs < run.endMs ? 'was' : 'has been'} running for ${formatMs(durationMs)}.${limit}`,
       advice:
         'The log keeps the records until the retention deletes them. Restart consumers automatically, and alert on the lag.',
-      explainsMs: durationMs + getRecordMs(run.parameters),
+      expectedDelayMs: durationMs + getRecordMs(run.parameters),
     };
   },
 };
@@ -186,7 +186,7 @@ export const consumerAway: StreamsFailure = {
       cause: `${absence}. Within the session timeout of ${formatExactMs(sessionTimeoutMs)}, an absent member keeps its partitions, and nobody else reads them.`,
       fixes: [!fault.hasEnded && getShorterSession(run, fault.fromMs)],
       advice: 'That is the price of not rebalancing at every pause or restart.',
-      explainsMs: Math.min(fault.durationMs, sessionTimeoutMs) + getRecoveryMs(run),
+      expectedDelayMs: Math.min(fault.durationMs, sessionTimeoutMs) + getRecoveryMs(run),
     };
   },
 };
@@ -207,7 +207,7 @@ export const slowConsumer: StreamsFailure = {
       fault,
       cause: `${capitalize(fault.text)} ${effect}. The group assigns partitions by their number, so a slow member keeps its share.`,
       advice: formatProcedure(procedures['replace-slow-consumer']),
-      explainsMs: fault.durationMs + run.longestJobMs,
+      expectedDelayMs: fault.durationMs + run.longestJobMs,
     };
   },
 };
@@ -223,7 +223,7 @@ export const slowHandler: StreamsFailure = {
     return {
       cause: `Even without a backlog, it takes ${formatMs(neededMs)} to fetch, process and save a record. The longest wait allowed is ${formatExactMs(parameters.maxWaitMs)}.`,
       advice: 'More consumers don’t make one record faster. Speed up the handler, or allow a longer wait.',
-      explainsMs: neededMs,
+      expectedDelayMs: neededMs,
     };
   },
 };

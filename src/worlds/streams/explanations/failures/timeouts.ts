@@ -152,7 +152,7 @@ export const staticMemberGone: StreamsFailure = {
       cause: `${run.capitalisedName(removal.consumer)} stopped cleanly, but a static member doesn’t leave the group. Its partitions waited for ${describeLimit(removal, run)}, until it was removed ${timeLink(removal.entry)}.`,
       fixes: [{ id: 'dynamic-members', changes: { staticMembers: false } }, getShorterSession(run, removal.atMs)],
       advice: 'If a static member is to stay away, remove it from the group with the admin client.',
-      explainsMs: getDetectionMs(run),
+      expectedDelayMs: getDetectionMs(run),
     };
   },
 };
@@ -174,7 +174,7 @@ export const crashDetection: StreamsFailure = {
       fixes: [harmId !== 'revocations' && getShorterSession(run, atMs)],
       advice:
         'This is how a group recovers from a silent member. With a shorter session, brief pauses would cause rebalances too.',
-      explainsMs: getDetectionMs(run),
+      expectedDelayMs: getDetectionMs(run),
     };
   },
 };

@@ -60,7 +60,7 @@ export const discuss: readonly Step[] = [
     sections: ['retry-topic'],
     notes:
       'This time the failure is transient, so that the record comes back. A poison message would end in the dead-letter topic. While a record fails, you can keep the order or keep going, but not both.',
-    slack: 'Take the bet by a show of hands.',
+    ifRunningLate: 'Take the bet by a show of hands.',
     more: [
       {
         label: 'Order, or progress?',

@@ -25,7 +25,7 @@ export const implement: readonly Step[] = [
 The starter commits the last processed offset. So each new owner repeats a record, because a commit names the **next** record to read. Many pairs then commit the end of the batch, and lose the record that failed. The sentence to hear from the room: “the first one that isn’t done, or else the last plus one”.
 
 With the sliders these settings work: commit in one transaction, dead letters or a retry topic, static members, and a session timeout of 3 or 4 s. With 2 s a restart takes too long, and with 5 s the records wait too long after the crash.`,
-    slack: 'After 8 minutes of work, read the first hint aloud.',
+    ifRunningLate: 'After 8 minutes of work, read the first hint aloud.',
     more: [
       {
         label: 'Why crashes still leave duplicates',
@@ -110,7 +110,7 @@ With the sliders these settings work: commit in one transaction, dead letters or
     sections: ['dotnet'],
     notes:
       'The crash comes just after the timer. At most other moments it leaves duplicates instead, so tests rarely show the loss. Ask the C# developers to look up `EnableAutoOffsetStore` in their code.',
-    slack: 'Skip it if everyone uses the Java client.',
+    ifRunningLate: 'Skip it if everyone uses the Java client.',
     more: [
       {
         label: 'Why .NET differs from Java',

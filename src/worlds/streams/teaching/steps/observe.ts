@@ -171,7 +171,7 @@ export const observe: readonly Step[] = [
     sections: ['hot-key'],
     notes:
       'Ask: *does an album need that order? Does a bank account?* If there is time, press *Tools* and *Keep playing*, and switch on “Everyone may break it” for a minute.',
-    slack: 'Run only the right option.',
+    ifRunningLate: 'Run only the right option.',
     choice: spreadAHotKey,
     more: [
       {

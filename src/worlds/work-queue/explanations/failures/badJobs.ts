@@ -222,7 +222,7 @@ export const deadLetteredPoison: WorkQueueFailure = {
         ? `${describeCrashLoop(loop, run)} The delivery limit is ${parameters.maxReceiveCount}.`
         : `${capitalize(formatJobs([...ids]))} ${ids.size === 1 ? 'is a poison message' : 'are poison messages'}: every attempt failed.${limit ? ` The limit is ${limit}.` : ''}`,
       advice: `That is what the dead-letter queue is for. ${formatProcedure(procedures.redrive)}`,
-      explainsMs: maxOf(poison.map((letter) => getEntryMs(letter) - firstMs(letter.data.itemId))),
+      expectedDelayMs: maxOf(poison.map((letter) => getEntryMs(letter) - firstMs(letter.data.itemId))),
     };
   },
 };

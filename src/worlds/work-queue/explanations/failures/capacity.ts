@@ -28,14 +28,14 @@ export const WAITS = ['open', 'quietWaitMs', 'timeInSystemP95Ms'] as const;
 const BURST_SHARE = 0.1;
 const MAX_LONG_POLL_MS = 20 * SECOND_MS;
 
-/** The engine bounds only delays by `explainsMs`. This also keeps advice from explaining much older unfinished jobs. */
+/** The engine bounds only delays by `expectedDelayMs`. This also keeps advice from explaining much older unfinished jobs. */
 export function ifOldestFits(
   run: WorkQueueEvidence,
   harmId: string,
-  detection: WorkQueueDetection & { readonly explainsMs: number },
+  detection: WorkQueueDetection & { readonly expectedDelayMs: number },
 ): WorkQueueDetection | undefined {
   const ageMs = run.metric('ageOfOldestMs');
-  const isTooOld = harmId === 'open' && ageMs > HEADROOM * detection.explainsMs;
+  const isTooOld = harmId === 'open' && ageMs > HEADROOM * detection.expectedDelayMs;
   return isTooOld ? undefined : detection;
 }
 
@@ -185,7 +185,7 @@ export const prefetchHoarding: WorkQueueFailure = {
     return {
       cause: `A worker fetches up to ${fetchCount} jobs at once. Job ${delivery.jobId} waited ${formatMs(waitMs)} in the buffer of ${run.name(delivery.worker)}, while other workers had nothing to do.`,
       fixes: [{ id: 'smaller-batch', changes: { fetchCount: 1 } }],
-      explainsMs: waitMs + getHoldMs(run),
+      expectedDelayMs: waitMs + getHoldMs(run),
     };
   },
 };
@@ -203,7 +203,7 @@ export const fifoBottleneck: WorkQueueFailure = {
     return {
       cause: `The FIFO queue has ${formatCounted(fifoGroups, 'group')}, and only one job of a group is in flight at a time. The jobs need ${round1(load)} at a time, so more workers alone don’t help.`,
       fixes: [{ id: 'more-groups', changes: { fifoGroups: HEADROOM * needed, workers: Math.max(workers, needed) } }],
-      explainsMs: getQueueingMs(run, fifoGroups) + getHoldMs(run),
+      expectedDelayMs: getQueueingMs(run, fifoGroups) + getHoldMs(run),
     };
   },
 };
@@ -219,7 +219,7 @@ export const burst: WorkQueueFailure = {
     return ifOldestFits(run, harmId, {
       cause: `${formatCounted(count, 'job')} arrived ${totalMs > 0 ? `within ${formatMs(totalMs)}` : 'at once'}. With ${formatCounted(workers, 'worker')}, they take about ${formatMs(drainMs)}.`,
       advice: `A queue is meant to absorb that. ${formatProcedure(procedures['bulk-queue'])}`,
-      explainsMs: drainMs,
+      expectedDelayMs: drainMs,
     });
   },
 };
@@ -234,7 +234,7 @@ export const backlog: WorkQueueFailure = {
       overload && {
         cause: overload.sentence,
         fixes: [addWorkers(run, getPeakLoad(run))],
-        explainsMs: getQueueingMs(run) + HEADROOM * Math.max(overload.busyMs, getHoldMs(run)),
+        expectedDelayMs: getQueueingMs(run) + HEADROOM * Math.max(overload.busyMs, getHoldMs(run)),
       }
     );
   },
@@ -265,7 +265,7 @@ export const slowPolling: WorkQueueFailure = {
     return {
       cause: `A worker that finds the queue empty waits ${formatExactMs(pollIntervalMs)} before it asks again. So job ${waiting.data.itemId} waited although a worker was idle.`,
       fixes: [{ id: 'long-polling', changes: { longPollMs: MAX_LONG_POLL_MS, pollIntervalMs: 0 } }],
-      explainsMs: pollIntervalMs + getQueueingMs(run) + getHoldMs(run),
+      expectedDelayMs: pollIntervalMs + getQueueingMs(run) + getHoldMs(run),
     };
   },
 };
@@ -282,7 +282,7 @@ export const queueing: WorkQueueFailure = {
       cause: `On average the jobs keep ${round1(getPeakLoad(run))} of ${formatCounted(workers, 'worker')} busy. But the work comes unevenly, so a job can wait about ${formatMs(waitMs)} for a free one.`,
       fixes: [addWorkers(run, getPeakLoad(run))],
       advice: 'The workers catch up after each peak. If that wait matters, run enough of them for the peaks.',
-      explainsMs: waitMs + getHoldMs(run),
+      expectedDelayMs: waitMs + getHoldMs(run),
     });
   },
 };
@@ -299,7 +299,7 @@ export const largeJobs: WorkQueueFailure = {
     return {
       cause: `The jobs differ in size. A usual one takes ${formatMs(run.usualJobMs)}, and the largest ${formatMs(longestMs)}.`,
       advice: 'No setting of the queue makes a job faster. Split the large jobs, or give them a queue of their own.',
-      explainsMs: getHoldMs(run),
+      expectedDelayMs: getHoldMs(run),
     };
   },
 };

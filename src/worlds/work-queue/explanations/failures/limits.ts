@@ -75,7 +75,7 @@ export const dispatchRateTooLow: WorkQueueFailure = {
       fixes: [wanted > rate && { id: 'higher-dispatch-rate', changes: { dispatchRatePerSecond: wanted } }],
       advice:
         'That is the price of a rate limit, and more workers don’t help. Ask for a higher quota, or give urgent jobs a queue of their own.',
-      explainsMs: waitMs + getHoldMs(run),
+      expectedDelayMs: waitMs + getHoldMs(run),
     };
   },
 };

@@ -127,7 +127,7 @@ export const noWorkers: WorkQueueFailure = {
       const start = changes.find(({ id, data }) => id > (stop?.id ?? -1) && data.value !== 0);
       const gapMs = (start ? getEntryMs(start) : run.endMs) - (stop ? getEntryMs(stop) : 0);
       const cause = `The number of workers was 0 ${stop ? timeLink(stop) : 'at the start'}, and stayed so for ${formatMs(gapMs)}.`;
-      const detection = ifOldestFits(run, harmId, { cause, advice, explainsMs: gapMs + getHoldMs(run) });
+      const detection = ifOldestFits(run, harmId, { cause, advice, expectedDelayMs: gapMs + getHoldMs(run) });
       if (detection && gapMs > getHoldMs(run)) return detection;
     }
     const { fault, workers } = findWorkerFaults(run).find(({ silent, workers }) => silent >= workers) ?? {};
@@ -136,7 +136,7 @@ export const noWorkers: WorkQueueFailure = {
         cause: `After ${fault.text}, ${workers === 1 ? 'the only worker could not' : `none of the ${workers} workers could`} take a job.`,
         fault,
         advice: workers === 1 ? `${advice} ${steps}` : advice,
-        explainsMs: fault.durationMs + getHoldMs(run),
+        expectedDelayMs: fault.durationMs + getHoldMs(run),
       }
     );
   },
@@ -161,7 +161,7 @@ export const brokerOutage: WorkQueueFailure = {
       fault,
       advice:
         'The queue keeps its jobs on disk, so they are only late. To shorten such an outage, replicate the queue.',
-      explainsMs: getRecoveryMs(run, fault),
+      expectedDelayMs: getRecoveryMs(run, fault),
     };
   },
 };
@@ -183,7 +183,7 @@ export const noSpareWorkers: WorkQueueFailure = {
       cause: `${capitalize(fault.text)} left ${workers - silent} of ${workers} workers, and the jobs keep ${round1(load)} busy.`,
       fault,
       fixes: [addWorkers(run, load, silent)],
-      explainsMs: getRecoveryMs(run, fault),
+      expectedDelayMs: getRecoveryMs(run, fault),
     };
   },
 };
@@ -224,7 +224,7 @@ export const slowRedelivery: WorkQueueFailure = {
       fault: silenced?.fault,
       fixes: [isLong && { id: 'shorter-visibility', changes }],
       advice: `That is how a queue recovers a job from a silent worker.${sooner}${isCrash ? ' Restart or replace the worker.' : ''}`,
-      explainsMs: visibilityTimeoutMs + HEADROOM * batchMs + (isCrash ? 0 : longPollMs),
+      expectedDelayMs: visibilityTimeoutMs + HEADROOM * batchMs + (isCrash ? 0 : longPollMs),
     };
   },
 };
@@ -249,7 +249,7 @@ export const stalledWorker: WorkQueueFailure = {
       cause: `${capitalize(fault.text)} held up ${formatJobs(held.map(({ jobId }) => jobId))}. The worker kept a job for up to ${formatMs(heldMs)}.`,
       fault,
       advice: 'The queue can’t tell a slow worker from a long job. Find out what holds the worker up, or replace it.',
-      explainsMs: heldMs + getHoldMs(run),
+      expectedDelayMs: heldMs + getHoldMs(run),
     };
   },
 };
@@ -282,7 +282,7 @@ export const waitingForRecovery: WorkQueueFailure = {
         cause: `${capitalize(outage.text)} ${formatOutageLength(outage)}, and made ${formatCounted(outage.failed.length, 'attempt')} fail.`,
         fault: outage.fault,
         advice: outage.hasEnded ? advice : 'No setting of the queue helps until the outage ends.',
-        explainsMs: Math.max(outage.durationMs + getHoldMs(run), getRetryDelayMs(run, outage.failed)),
+        expectedDelayMs: Math.max(outage.durationMs + getHoldMs(run), getRetryDelayMs(run, outage.failed)),
       };
     const worst = findMax(transient, ({ end }) => (end?.kind === 'workFailed' ? end.data.attempt : 0));
     if (worst === undefined) return undefined;
@@ -290,7 +290,7 @@ export const waitingForRecovery: WorkQueueFailure = {
     return ifOldestFits(run, harmId, {
       cause: `${formatShare(getTransientRate(run))} of the attempts fail, and are retried. Job ${worst.jobId} failed ${formatTimes(count)}.`,
       advice,
-      explainsMs: getRetryDelayMs(run, transient),
+      expectedDelayMs: getRetryDelayMs(run, transient),
     });
   },
 };

@@ -210,7 +210,7 @@ export const backoffTooLong: WorkQueueFailure = {
           changes: { ...shorter, ...raiseLimits(parameters, attempts) },
         },
       ],
-      explainsMs: longest.data.attempt * (waitMs + neededMs),
+      expectedDelayMs: longest.data.attempt * (waitMs + neededMs),
     };
   },
 };

@@ -92,7 +92,7 @@ What people often try first. *50 attempts at once*: survives nothing, and keeps 
 With the sliders these settings work: backoff from a base of about half a second, doubled each time, with a cap above the length of the outage; one or two attempts more than in the scenario *Retry with backoff*; full jitter; and as many deliveries as attempts.
 
 After the stress test, ask: *would you ship 97 of 100?*`,
-    slack: 'After ten minutes, read the first hint aloud.',
+    ifRunningLate: 'After ten minutes, read the first hint aloud.',
     sections: ['your-turn', 'rule', 'designed', 'attack'],
     replaces: ['your-turn', 'designed', 'stress-test', 'stress-test-sliders'],
     say: 'This worker retries at once, and loses jobs. One function, its **retry policy**, must handle the outage, the herd and the poison message.',

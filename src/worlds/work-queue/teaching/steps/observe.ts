@@ -22,7 +22,7 @@ export const observe: readonly Step[] = [
     say: 'Workers now fetch each photo from the **photo store**, next to the album. Each job gets {maxAttempts} attempts, one right after the other. That sounds safe.',
     notes:
       'This is nearly everyone’s first idea. Ask how long an outage it survives: less than two seconds. Collect better ideas: the next two steps try some.',
-    slack: 'Don’t collect ideas.',
+    ifRunningLate: 'Don’t collect ideas.',
     sections: ['retry-at-once'],
     goal: loseAJob,
     // The preset's verdict would name the fix, which the learner chooses two steps later.

@@ -147,7 +147,7 @@ export const reflect: readonly Step[] = [
     minutes: 3.5,
     say: 'You are on call. A bug has sent jobs {poisonItems} to the dead-letter queue. Sending dead letters back is called a **redrive**.',
     notes: 'Many press *Redrive* first, and see the jobs fail again. Ask who gets an alarm when a dead letter comes.',
-    slack: 'Leave out this run.',
+    ifRunningLate: 'Leave out this run.',
     sections: ['dead-letters'],
     goal: rescueDeadLetters,
     more: [

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { importLog } from '../../src/log-parser/importLog.ts';
 
 /** An old Sidekiq's log with one attempt a job. An attempt is the warnings after its failure, or `done`. */
-function getAccount(attempts: readonly (readonly string[] | 'done')[]) {
+function getOverview(attempts: readonly (readonly string[] | 'done')[]) {
   const lines = attempts.flatMap((attempt, index) => {
     const prefix = (second: number) =>
       `${new Date(Date.UTC(2025, 2, 3, 9, 0, 5 * index + second)).toISOString()} 311 TID-ox1`;
@@ -13,7 +13,7 @@ function getAccount(attempts: readonly (readonly string[] | 'done')[]) {
   });
   const imported = importLog(lines.join('\n'));
   if (!imported.ok) throw new Error(imported.problem.sentence);
-  return imported.account;
+  return imported.overview;
 }
 
 const JOB = '{"retry"=>true, "class"=>"MailJob", "error_message"=>"an earlier error"}';
@@ -26,11 +26,11 @@ test.each([
   [['reconnecting', JOB, MESSAGE], MESSAGE],
   [['reconnecting', 'IOError: closed'], 'IOError: closed'],
 ])('the error in the warnings %j is “%s”', (warnings, error) => {
-  expect(getAccount([warnings, 'done', warnings]).errors).toEqual([`2 × ${error}`]);
+  expect(getOverview([warnings, 'done', warnings]).errors).toEqual([`2 × ${error}`]);
 });
 
 test('a list of errors counts the failures that have no message', () => {
-  const { errors } = getAccount([[MESSAGE], [JOB, BACKTRACE], 'done', []]);
+  const { errors } = getOverview([[MESSAGE], [JOB, BACKTRACE], 'done', []]);
   expect(errors).toEqual([`1 × ${MESSAGE}`, '2 × no error message found']);
 });
 
@@ -40,6 +40,6 @@ test.each([
   [2, '51.3%'],
 ])('an outage in which one attempt in %i fails has the share %s', (step, share) => {
   const fails = (index: number) => index >= 50 && index < 90 && index % step === 0;
-  const { notes } = getAccount(Array.from({ length: 400 }, (_, index) => (fails(index) ? [] : 'done')));
+  const { notes } = getOverview(Array.from({ length: 400 }, (_, index) => (fails(index) ? [] : 'done')));
   expect(notes[0]).toContain(`${share} of the attempts failed`);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatLogAccount } from '../../src/cli/logAccount.ts';
+import { formatLogOverview } from '../../src/cli/logOverview.ts';
 import { importLog } from '../../src/log-parser/importLog.ts';
 
 test('groups the errors, and keeps their control characters from the terminal', () => {
@@ -11,7 +11,7 @@ test('groups the errors, and keeps their control characters from the terminal', 
     ];
   });
   const result = importLog(lines.join('\n'));
-  const text = result.ok ? formatLogAccount(result) : result.problem.sentence;
+  const text = result.ok ? formatLogOverview(result) : result.problem.sentence;
   expect(text).toContain('We read the file as Celery, and used all 4 lines.');
   expect(text).toMatch(/\n {2}Errors:\n {4}2 × .*bad\?\?\? size/);
 });

@@ -11,7 +11,7 @@ import { summarizeLog } from './summary.ts';
 import { countFailedAttempts, type Excerpt, MAX_JOBS } from './worstHour.ts';
 
 /** What the user is told about a log, alike on the page and in the terminal. It may quote the file. */
-export type LogAccount = {
+export type LogOverview = {
   /** Of the whole log, even if only a part plays. */
   readonly summary: string;
   /** When the log begins and ends, if it has clock times. */
@@ -59,7 +59,7 @@ const lacksArrivalTimes = (log: QueueLog): boolean =>
 const NO_ARRIVAL_TIMES =
   'The log has no arrival times apart from the starts, so no job seems to wait, and changing the number of workers can’t show anything about your queue.';
 
-export function createAccount({ log, report, warnings }: ParsedLog, excerpt: Excerpt | undefined): LogAccount {
+export function createOverview({ log, report, warnings }: ParsedLog, excerpt: Excerpt | undefined): LogOverview {
   const played = excerpt?.log ?? log;
   const outages = played.outages.map((outage) => describeOutage(played, outage));
   return {

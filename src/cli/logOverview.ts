@@ -6,8 +6,8 @@ const replaceControls = (text: string): string =>
   text.replaceAll('\t', ' ').replace(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, '?');
 
 /** The indented lines that follow a log's summary on standard error. */
-export function formatLogAccount({ account, settings, assumed, maxDelayMs }: ImportedLog): string {
-  const { period, cut, lines, notes, errors, workersCaveat } = account;
+export function formatLogOverview({ overview, settings, assumed, maxDelayMs }: ImportedLog): string {
+  const { period, cut, lines, notes, errors, workersCaveat } = overview;
   const policy = `Settings: ${describePolicy(settings, assumed, maxDelayMs)}`;
   const errorLines = errors.length === 0 ? [] : ['Errors:', ...errors.map((error) => `  ${error}`)];
   return [period, cut, policy, workersCaveat, ...lines, ...notes, ...errorLines]

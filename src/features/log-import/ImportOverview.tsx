@@ -1,11 +1,17 @@
 import type { ReactNode } from 'react';
-import type { LogAccount } from '../../log-parser/index.ts';
+import type { LogOverview } from '../../log-parser/index.ts';
 import { cx } from '../../ui/index.ts';
 import styles from './LogImportDialog.module.css';
 
 /** What is in a log, which part of it plays, and what was left out. `children` come before the details. */
-export function AccountView({ account, children }: { readonly account: LogAccount; readonly children: ReactNode }) {
-  const { summary, period, cut, errors, notes, lines, hasUnusedFailures } = account;
+export function ImportOverview({
+  overview,
+  children,
+}: {
+  readonly overview: LogOverview;
+  readonly children: ReactNode;
+}) {
+  const { summary, period, cut, errors, notes, lines, hasUnusedFailures } = overview;
   return (
     <>
       <p className={styles.summary} role="status">

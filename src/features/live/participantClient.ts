@@ -50,7 +50,7 @@ import { getOtherActors } from './actors.ts';
 import { createArmRequest, unpackArmed } from './armedButtons.ts';
 import { browserStorage } from './browserStorage.ts';
 import { getServerId, openLiveConnection } from './connection.ts';
-import { getRefusal, isRefusalOutdated, PAUSED_NOTICE } from './followerNotices.ts';
+import { isRefusalCurrent, REFUSAL_NOTICES, type RefusalReason } from './followerNotices.ts';
 import { getOpenPoll } from './openPoll.ts';
 import { findOfferedGesture } from './participantActions.ts';
 import { getQuestionKey } from './questionKey.ts';
@@ -152,6 +152,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   let requested: RemoteAction | undefined;
   /** The number of the last refusal that was received, whoever it was for. */
   let lastRefusal = 0;
+  let shownRefusal: RefusalReason | undefined;
   let clock: PresenterClock | undefined;
   let view: PresenterView | undefined;
   /** The presenter's view as last applied. Until the presenter changes it, the participant may look at another one. */
@@ -323,9 +324,23 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     );
   }
 
+  function showRefusal(session: Session, reason: RefusalReason): void {
+    shownRefusal = reason;
+    session.setState({ notice: REFUSAL_NOTICES[reason] });
+  }
+
+  function dismissOutdatedRefusal(): void {
+    if (attached === undefined || shownRefusal === undefined) return;
+    const { areActionsAllowed } = store.getState();
+    if (isRefusalCurrent(shownRefusal, { areActionsAllowed, isPlaying: !!clock?.speed })) return;
+    const wasReplaced = attached.session.getState().notice !== REFUSAL_NOTICES[shownRefusal];
+    if (!wasReplaced) attached.session.setState({ notice: undefined });
+    shownRefusal = undefined;
+  }
+
   /** Asks the presenter's page to perform an action. The result arrives with its next update. */
   async function requestAction(session: Session, action: RemoteAction): Promise<void> {
-    if (!clock?.speed) return session.setState({ notice: PAUSED_NOTICE });
+    if (!clock?.speed) return showRefusal(session, 'paused');
     if (store.getState().nextActionAtMs > Date.now()) return;
     store.setState({ nextActionAtMs: Date.now() + 1_000 });
     requested = action;
@@ -370,8 +385,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (update.deed !== undefined) store.setState({ lastAction: update.deed });
     if (update.votes !== undefined) store.setState({ votes: update.votes });
     if (update.isOpen !== undefined) store.setState({ areActionsAllowed: update.isOpen });
-    if (isRefusalOutdated(attached?.session.getState().notice, store.getState().areActionsAllowed, !!clock?.speed))
-      attached?.session.setState({ notice: undefined });
+    dismissOutdatedRefusal();
     if (update.place !== undefined)
       store.setState({
         openPoll: getOpenPoll(update.place),
@@ -441,7 +455,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   window.addEventListener('hashchange', ({ newURL }) => stopIfElsewhere(newURL));
 
   function createRemoteControl(session: Session): RemoteControl {
-    const explain = () => session.setState({ notice: getRefusal(store.getState().areActionsAllowed) });
+    const explain = () => showRefusal(session, store.getState().areActionsAllowed ? 'faultsOnly' : 'readOnly');
     function request(commands: readonly Command[]): void {
       if (commands.length === 0) return;
       // A request that the presenter refuses would still start the cooldown.

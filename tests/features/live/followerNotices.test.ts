@@ -1,21 +1,15 @@
 import { expect, test } from 'vitest';
-import { getRefusal, isRefusalOutdated, PAUSED_NOTICE } from '../../../src/features/live/followerNotices.ts';
-
-test('a refusal says that breaking is allowed only while it is', () => {
-  expect(getRefusal(true)).toContain('You may break');
-  expect(getRefusal(false)).toContain('The screen plays this run');
-});
+import { isRefusalCurrent } from '../../../src/features/live/followerNotices.ts';
 
 test.each([
-  { notice: getRefusal(false), areActionsAllowed: true, isPlaying: true, isOutdated: true },
-  { notice: getRefusal(false), areActionsAllowed: false, isPlaying: true, isOutdated: false },
-  { notice: getRefusal(true), areActionsAllowed: false, isPlaying: true, isOutdated: true },
-  { notice: PAUSED_NOTICE, areActionsAllowed: true, isPlaying: true, isOutdated: true },
-  { notice: PAUSED_NOTICE, areActionsAllowed: true, isPlaying: false, isOutdated: false },
-  { notice: 'Another notice.', areActionsAllowed: true, isPlaying: true, isOutdated: false },
+  { areActionsAllowed: false, isPlaying: false, expected: ['readOnly'] },
+  { areActionsAllowed: false, isPlaying: true, expected: ['readOnly'] },
+  { areActionsAllowed: true, isPlaying: false, expected: ['faultsOnly', 'paused'] },
+  { areActionsAllowed: true, isPlaying: true, expected: ['faultsOnly'] },
 ])(
-  '$notice (actions allowed: $areActionsAllowed, playing: $isPlaying) is outdated: $isOutdated',
-  ({ notice, areActionsAllowed, isPlaying, isOutdated }) => {
-    expect(isRefusalOutdated(notice, areActionsAllowed, isPlaying)).toBe(isOutdated);
+  'actions allowed: $areActionsAllowed, playing: $isPlaying keeps the refusals $expected',
+  ({ expected, ...state }) => {
+    const reasons = ['readOnly', 'faultsOnly', 'paused'] as const;
+    expect(reasons.filter((reason) => isRefusalCurrent(reason, state))).toEqual(expected);
   },
 );

@@ -9,7 +9,6 @@ import { useAfterPaint } from '../../ui/afterPaint.ts';
 import { lazyComponent, useIsPhone } from '../../ui/index.ts';
 import type { GameProps } from '../game/Game.tsx';
 import { useToolReset } from '../panels/toolStore.ts';
-import { useSession } from '../panels/useSession.ts';
 import { WallHost } from '../presenter/lazyWall.ts';
 import { FileDropHandler } from '../share/FileDropHandler.tsx';
 import { Announcer } from './Announcer.tsx';
@@ -51,9 +50,6 @@ export type PlayerProps = {
 export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerProps) {
   const root = useRef<HTMLDivElement>(null);
   const shareDialog = useRef<ShareDialogHandle>(null);
-  // The stage appears first. But a playground can be changed in its first frame, which needs the tools and the URL sync.
-  const isPlayground = useSession((state) => state.isPlayground);
-  const hasPainted = useAfterPaint() || isPlayground;
   const isProjected = useIsProjected();
   const isInLesson = usePlayedCustomLesson() !== undefined || lesson !== undefined;
   const details = useDetails(link);
@@ -68,6 +64,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
     isDetailsOpen: details !== undefined,
   });
   const parts = getPlayerParts(situation);
+  const hasPainted = useAfterPaint() || parts.isInteractiveAtOnce;
   const canInjectFaults = parts.tools !== 'none';
   const view = useStageView(parts.views);
 
@@ -84,6 +81,8 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
   );
 
   const { title, hasMenus, toolRow, tools, hasCaption, hasStatus, figure, time, panel } = parts;
+  const { hasScenarioList, hasNextWorkshop, hasPlaygroundWall } = parts;
+  const barParts = { title, hasMenus, hasScenarioList, hasNextWorkshop, hasPlaygroundWall };
   const isPlainWall = situation.role === 'wall';
   const game = round && <Game onOpen={navigate.openScenario} onShare={commands.showQrCode} onClose={dismiss} />;
   return (
@@ -97,7 +96,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
           'data-time': time,
           'data-wall': isPlainWall ? '' : undefined,
         }}
-        bar={hasPainted && <TopBar {...{ title, hasMenus, siteMenu, view, commands, round }} theme={link.view.theme} />}
+        bar={hasPainted && <TopBar {...barParts} {...{ siteMenu, view, commands, round }} theme={link.view.theme} />}
         tools={
           hasPainted &&
           !isGame && (

@@ -26,6 +26,14 @@ export type PlayerParts = {
   readonly title: 'tabs' | 'menu' | 'lesson' | 'none';
   /** The site's menu, the views, *Details*, *Share* and ⋯. */
   readonly hasMenus: boolean;
+  /** ⋯ lists the scenarios, because a lesson's title doesn't. */
+  readonly hasScenarioList: boolean;
+  /** The title has a button to the next workshop. */
+  readonly hasNextWorkshop: boolean;
+  /** On a projector, the bar has the presenter's controls for a playground. */
+  readonly hasPlaygroundWall: boolean;
+  /** The run can be changed in its first frame, so the tools and the URL sync don't wait for the stage's first paint. */
+  readonly isInteractiveAtOnce: boolean;
   /** With `onDemand`, the row takes no room until it has to lead back to the picture. */
   readonly toolRow: 'shown' | 'onDemand' | 'none';
   /** Without tools, the stage offers no fault menus either. */
@@ -45,6 +53,10 @@ type Changes = Partial<PlayerParts>;
 const SCENARIO: PlayerParts = {
   title: 'tabs',
   hasMenus: true,
+  hasScenarioList: false,
+  hasNextWorkshop: false,
+  hasPlaygroundWall: false,
+  isInteractiveAtOnce: false,
   toolRow: 'shown',
   tools: 'all',
   hasCaption: true,
@@ -63,7 +75,13 @@ const NO_ROWS: Changes = { ...NO_FAULTS, ...NO_READOUT, toolRow: 'none', hasCapt
 /** How each mode differs from a scenario. */
 const MODES: { readonly [mode in PlayerMode]: Changes } = {
   scenario: {},
-  playground: { figure: 'meters', panel: 'controls', actions: 'none' },
+  playground: {
+    figure: 'meters',
+    panel: 'controls',
+    actions: 'none',
+    hasPlaygroundWall: true,
+    isInteractiveAtOnce: true,
+  },
   comparison: { views: ['picture', 'result'], figure: 'none' },
   text: { ...NO_ROWS, views: [], panel: 'page' },
   goal: NO_FAULTS,
@@ -83,11 +101,13 @@ const byPhase: Restriction = ({ actions }, { mode, phase, isChoice }) => ({
 
 const byLesson: Restriction = ({ tools, actions }, { step, mode, role, hasRule }) => {
   if (step === undefined) return {};
-  if (mode === 'playground' || mode === 'onCall') return { title: 'lesson' };
+  if (mode === 'playground') return { title: 'lesson', hasNextWorkshop: true };
+  const lesson: Changes = { title: 'lesson', hasScenarioList: true };
+  if (mode === 'onCall') return lesson;
   const isUnlocked = role === 'facilitator' || role === 'follower';
-  if (step === 'decided' || isUnlocked) return { title: 'lesson', tools: fold(tools) };
+  if (step === 'decided' || isUnlocked) return { ...lesson, tools: fold(tools) };
   const offered = actions === 'all' ? 'offered' : 'none';
-  return { title: 'lesson', tools: 'none', actions: hasRule ? actions : offered };
+  return { ...lesson, tools: 'none', actions: hasRule ? actions : offered };
 };
 
 const byRole: Restriction = ({ title, tools, time, actions }, { role, mode, phase, isPaused, hasRule }) => {

@@ -37,6 +37,12 @@ test('a lesson step has only the offered actions until its verdict, unless a rul
   expect(getParts({ step: 'decided' })).toMatchObject({ tools: 'folded', actions: 'all' });
 });
 
+test('a lesson lists the scenarios in its menu, but its playground offers the next workshop instead', () => {
+  expect(getParts({ step: 'decided' })).toMatchObject({ hasScenarioList: true, hasNextWorkshop: false });
+  const playground = getParts({ step: 'decided', mode: 'playground' });
+  expect(playground).toMatchObject({ hasScenarioList: false, hasNextWorkshop: true });
+});
+
 test('a choice has no status line, whose Why? would name the right option', () => {
   const parts = getParts({ mode: 'comparison', step: 'decided', phase: 'verdict', isChoice: true });
   expect(parts).toMatchObject({ hasStatus: false, actions: 'none' });

@@ -2,7 +2,6 @@ import { memo, type ReactNode } from 'react';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { Button, cx, FullScreenIcon, IconButton, ShareIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { useOpenDetails } from '../../panels/detailsStore.ts';
-import { useSession } from '../../panels/useSession.ts';
 import { PlaygroundWall } from '../../presenter/lazyWall.ts';
 import { openDetails, useIsViolated } from '../details/useDetails.ts';
 import type { PlayerParts } from '../playerParts.ts';
@@ -18,7 +17,10 @@ import { TitleMenu, WorldTabs } from './WorldTabs.tsx';
 /** The width from which the bar has room for all four views: beside a title, and what tabs and a live badge add. */
 const MIN_WIDTH_REM = { title: 62, tabs: 14, badge: 9 };
 
-type TopBarProps = Pick<PlayerParts, 'title' | 'hasMenus'> &
+type TopBarProps = Pick<
+  PlayerParts,
+  'title' | 'hasMenus' | 'hasScenarioList' | 'hasNextWorkshop' | 'hasPlaygroundWall'
+> &
   Omit<MoreMenuProps, 'hasScenarios' | 'hasShare'> & {
     readonly siteMenu: ReactNode;
     /** The link's theme, which the tabs keep. */
@@ -26,17 +28,17 @@ type TopBarProps = Pick<PlayerParts, 'title' | 'hasMenus'> &
   };
 
 /** The playgrounds' tabs or a title, then the views, *Details*, *Share* and ⋯. A phone has the first two in ⋯. */
-export const TopBar = memo(function TopBar({ title, hasMenus, siteMenu, theme, ...menu }: TopBarProps) {
+export const TopBar = memo(function TopBar(props: TopBarProps) {
+  const { title, hasMenus, hasScenarioList, hasNextWorkshop, hasPlaygroundWall, siteMenu, theme, ...menu } = props;
   const { view, commands, round } = menu;
   const live = useLiveSession();
   const isPhone = useIsPhone();
   const isProjected = useIsProjected();
-  const isPlayground = useSession((state) => state.isPlayground);
   const isNarrow = useIsNarrowerThan(
     MIN_WIDTH_REM.title + (title === 'tabs' ? MIN_WIDTH_REM.tabs : 0) + (live ? MIN_WIDTH_REM.badge : 0),
   );
   // A live session's badge, or the button to the next workshop, takes the place of *Share* on a phone.
-  const isCrowded = isPhone && (live !== undefined || (title === 'lesson' && isPlayground));
+  const isCrowded = isPhone && (live !== undefined || hasNextWorkshop);
   return (
     <>
       {hasMenus && siteMenu}
@@ -46,7 +48,7 @@ export const TopBar = memo(function TopBar({ title, hasMenus, siteMenu, theme, .
         {title === 'menu' && <TitleMenu theme={theme} />}
         {title === 'lesson' && <div ref={setTitleSlot} className={styles.title} />}
       </div>
-      {isProjected && isPlayground && <PlaygroundWall />}
+      {isProjected && hasPlaygroundWall && <PlaygroundWall />}
       {live && <live.Badge />}
       {hasMenus && !isPhone && (
         <>
@@ -67,11 +69,7 @@ export const TopBar = memo(function TopBar({ title, hasMenus, siteMenu, theme, .
         </Button>
       )}
       {hasMenus ? (
-        <MoreMenu
-          {...menu}
-          hasShare={isCrowded}
-          hasScenarios={(title === 'lesson' && !isPlayground) || round === 'game'}
-        />
+        <MoreMenu {...menu} hasShare={isCrowded} hasScenarios={hasScenarioList || round === 'game'} />
       ) : (
         <IconButton label="Full screen" keys="F" icon={<FullScreenIcon />} onClick={commands.toggleFullscreen} />
       )}

@@ -61,6 +61,9 @@ export const getCapacity = (parameters: Params): number =>
 
 export const getUtilisation = ({ load, parameters }: Phase): number => load / getCapacity(parameters);
 
+/** How many times as long a job takes with the round trip between the load balancer and its worker. */
+export const getRoundTripFactor = ({ parameters, jobMs }: Phase): number => 1 + (2 * parameters.linkMs) / jobMs;
+
 /** Little's law holds for a steady load. A higher one that is over after a few jobs only leaves a queue behind. */
 function isSpike(phase: Phase, phases: readonly Phase[]): boolean {
   // Following such a load is what an autoscaler is for.

@@ -1,5 +1,5 @@
 import type { RunEvidence } from '../../../../failures/evidence.ts';
-import type { Failure, StandardFix } from '../../../../failures/failure.ts';
+import type { Detection, Failure, StandardFix } from '../../../../failures/failure.ts';
 import type { Fault } from '../../../../failures/faults.ts';
 import type { DistributionMetricId } from '../../model/metrics/index.ts';
 import type { Distribution } from '../../model/types.ts';
@@ -13,6 +13,7 @@ type Catalogue = {
 };
 
 export type DistributionFailure = Failure<Catalogue>;
+export type DistributionDetection = Detection<Catalogue>;
 export type DistributionFix = StandardFix<Catalogue>;
 export type DistributionEvidence = RunEvidence<Distribution, DistributionMetricId>;
 export type DistributionFault = Fault<Distribution>;

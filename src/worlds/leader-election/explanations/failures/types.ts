@@ -1,5 +1,5 @@
 import type { RunEvidence } from '../../../../failures/evidence.ts';
-import type { Failure, StandardFix } from '../../../../failures/failure.ts';
+import type { Detection, Failure, StandardFix } from '../../../../failures/failure.ts';
 import type { Fault } from '../../../../failures/faults.ts';
 import type { LeaderElectionMetricId } from '../../model/metrics/index.ts';
 import type { LeaderElection } from '../../model/types.ts';
@@ -13,6 +13,7 @@ type Catalogue = {
 };
 
 export type LeaderElectionFailure = Failure<Catalogue>;
+export type LeaderElectionDetection = Detection<Catalogue>;
 export type LeaderElectionFix = StandardFix<Catalogue>;
 export type LeaderElectionEvidence = RunEvidence<LeaderElection, LeaderElectionMetricId>;
 export type LeaderElectionHarmId = Catalogue['harm'];

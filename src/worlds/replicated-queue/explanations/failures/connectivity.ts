@@ -77,7 +77,7 @@ export const reachesQuorum = (period: ClusterPeriod, server: Address): boolean =
 const hasQuorum = (period: ClusterPeriod): boolean => getVoters(period).some((voter) => reachesQuorum(period, voter));
 
 /** A time in which no server reached a majority. `period` is its longest part. */
-type QuorumLoss = {
+export type QuorumLoss = {
   readonly fromMs: number;
   readonly toMs: number;
   readonly durationMs: number;

@@ -1,7 +1,8 @@
 import { diskStallElections, grayFailure, slowCommits } from './disks.ts';
 import { disruptiveServer, electionStorm, packetLossElections, splitVote } from './elections.ts';
+import { deafLeader, electionGap, pauseElections } from './failovers.ts';
 import { backlog, noWorkers, redelivery, slowPolling, tooFewAttempts, visibilityTooShort } from './jobs.ts';
-import { deafLeader, electionGap, noQuorum, pauseElections, shrunkenReplicaSet, unreachableJoiner } from './quorum.ts';
+import { noQuorum, shrunkenReplicaSet, unreachableJoiner } from './quorum.ts';
 import {
   clientCutOff,
   clientTimeoutTooShort,

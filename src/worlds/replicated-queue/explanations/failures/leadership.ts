@@ -11,7 +11,7 @@ import type { RaftEvidence, RaftFault } from './types.ts';
 /* When leaders lost their majority, and whether a fault made them. */
 
 /** A time in which a majority followed one leader, and the gap after it. */
-type Tenure = {
+export type Tenure = {
   readonly leader: Address;
   readonly term: number;
   readonly fromMs: number;

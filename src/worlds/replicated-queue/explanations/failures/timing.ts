@@ -47,6 +47,10 @@ export const getFailoverMs = (parameters: Params): number =>
 export const getWorstMs = (run: RaftEvidence, getMs: (parameters: Params) => number): number =>
   maxOf(run.periods.map(getMs));
 
+/** A client can spend one timeout on each server that doesn't answer. */
+export const getRediscoveryMs = (run: RaftEvidence): number =>
+  getWorstMs(run, ({ clientTimeoutMs, servers }) => clientTimeoutMs * Math.ceil(servers / 2));
+
 /** The shortest election timeout that etcd's guide allows on a network. */
 export const getSafeTimeoutMs = (roundTripMs: number): number =>
   Math.min(MAX_ELECTION_TIMEOUT_MS, roundUp(TIMEOUT_FACTOR * roundTripMs));

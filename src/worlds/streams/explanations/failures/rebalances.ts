@@ -3,11 +3,12 @@ import { formatExactMs, formatMs } from '../../../../format/duration.ts';
 import { formatCounted } from '../../../../format/format.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { timeLink } from '../../../../narration/wording.ts';
+import type { Address } from '../../../../simulation/kernel/types.ts';
 import { maxOf, sumBy } from '../../../../utils/math.ts';
 import { getRoundTripMs } from '../../model/parameters.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';
 import { getGroup } from '../../model/queries.ts';
-import type { AnyEntry } from '../../model/types.ts';
+import type { Entry } from '../../model/types.ts';
 import { isAt } from '../why/history.ts';
 import { findExitFault, getBatch } from './removals.ts';
 import {
@@ -21,174 +22,274 @@ import {
   SESSION_RANGE_MS,
   withSession,
 } from './timing.ts';
-import { type StreamsEvidence, type StreamsFailure, type StreamsFix, WAITS } from './types.ts';
+import { type HarmId, type StreamsEvidence, type StreamsFailure, type StreamsFix, WAITS } from './types.ts';
 
 /* Rebalances that are needless, slow, or stop more than they must. */
 
+/** After the heartbeat that tells it of a rebalance, an idle member commits and rejoins within this many round trips. */
+const ROUND_TRIPS_TO_REJOIN = 4;
+
 const COOPERATIVE: StreamsFix = { id: 'cooperative-assignor', changes: { assignor: 'cooperativeSticky' } };
 
-/** Without the one that forms the group. */
-function getRebalances(run: StreamsEvidence) {
-  const ends = new Map(run.all('rebalanceCompleted').map((end) => [end.data.generation, end]));
-  return run
-    .all('rebalanceStarted', ({ data }) => data.generation > 1)
-    .map((start) => {
-      const end = ends.get(start.data.generation);
-      return { start, endId: end?.id, fromMs: getEntryMs(start), toMs: end ? getEntryMs(end) : run.endMs };
-    });
+const CONSUMER_PROTOCOL_ADVICE = 'With Kafka 4’s `group.protocol=consumer`, a rebalance doesn’t stop the whole group.';
+
+/* Facts: the run's rebalances. */
+
+type Rebalance = PeriodMs & {
+  readonly start: Entry<'rebalanceStarted'>;
+  /** Undefined if the run ended first. */
+  readonly end: Entry<'rebalanceCompleted'> | undefined;
+};
+
+/** Every rebalance except the first, which only forms the group and so interrupts nobody. */
+function getRebalances(run: StreamsEvidence): readonly Rebalance[] {
+  const endsByGeneration = new Map(run.all('rebalanceCompleted').map((end) => [end.data.generation, end]));
+  const starts = run.all('rebalanceStarted', ({ data }) => data.generation > 1);
+  return starts.map((start) => {
+    const end = endsByGeneration.get(start.data.generation);
+    return { start, end, fromMs: getEntryMs(start), toMs: end ? getEntryMs(end) : run.endMs };
+  });
 }
-
-const findRevocation = (run: StreamsEvidence, reason: 'rebalance' | 'moved') =>
-  run.first('partitionsRevoked', (entry) => entry.data.reason === reason);
-
-/** The restarts that made the group rebalance, and that static members are meant to sit out. */
-function getRestarts(run: StreamsEvidence) {
-  return run
-    .all('restarted', ({ data }) => data.process === 'consumer')
-    .flatMap((restart) => {
-      const exit = run.last('crashed', isAt(restart.address, 0, restart.id));
-      const comeback = run.first(
-        ['memberJoined', 'memberReturned'],
-        ({ id, data }) => id > restart.id && data.consumer === restart.address,
-      );
-      if (exit === undefined || comeback?.kind !== 'memberJoined') return [];
-      const period = { fromMs: getEntryMs(exit), toMs: getEntryMs(restart) };
-      const { sessionTimeoutMs, staticMembers } = run.getParametersAt(period.fromMs);
-      const verb = findExitFault(exit, run)?.command.do;
-      const isPlanned = verb === 'deploy' || (verb === 'terminate' && staticMembers);
-      const isBrief = verb !== 'stopAll' && getDurationMs(period) < sessionTimeoutMs;
-      return isPlanned || isBrief ? { ...period, rejoinMs: getEntryMs(comeback) } : [];
-    });
-}
-
-function getStaticMembers(run: StreamsEvidence): StreamsFix | false {
-  const restarts = getRestarts(run);
-  const sessionMs = timeoutFor(maxOf(restarts.map(getDurationMs)));
-  return (
-    restarts.length > 0 &&
-    sessionMs <= SESSION_RANGE_MS.max && {
-      id: run.parameters.staticMembers ? 'longer-session' : 'static-members',
-      changes: { staticMembers: true, ...withSession(sessionMs, run.parameters) },
-    }
-  );
-}
-
-type Rebalance = ReturnType<typeof getRebalances>[number];
 
 /** Records wait during each rebalance, and behind the batch that follows it. */
 const getStandstillMs = (rebalances: readonly Rebalance[], run: StreamsEvidence): number =>
   sumBy(rebalances, getDurationMs) + getLongestBatchMs(run);
 
 /** Whether a member that stayed in the group gave up a partition for one of these rebalances. */
-const hasRevoked = (rebalances: readonly Rebalance[], run: StreamsEvidence): boolean =>
-  run
-    .all('partitionsRevoked', ({ data }) => data.reason === 'rebalance' || data.reason === 'moved')
-    .some(({ id }) => rebalances.some(({ start }) => start === run.last('rebalanceStarted', (other) => other.id < id)));
-
-const CONSUMER_PROTOCOL_ADVICE = 'With Kafka 4’s `group.protocol=consumer`, a rebalance doesn’t stop the whole group.';
-
-export const restartRebalances: StreamsFailure = {
-  id: 'restart-rebalances',
-  harms: ['revocations', ...WAITS],
-  detect(run, harmId) {
-    const restarts = getRestarts(run);
-    if (restarts[0] === undefined) return undefined;
-    const rebalances = getRebalances(run).filter((rebalance) =>
-      restarts.some(({ fromMs, rejoinMs }) => rebalance.toMs >= fromMs && rebalance.fromMs <= rejoinMs),
-    );
-    const { staticMembers, sessionTimeoutMs } = run.getParametersAt(restarts[0].fromMs);
-    const isWait = harmId !== 'revocations';
-    // A longer session saves static members their rebalances, but their partitions then wait even longer.
-    if (isWait ? staticMembers || findHeldUpRebalance(run) : !hasRevoked(rebalances, run)) return undefined;
-    const downtimeMs = maxOf(restarts.map(getDurationMs));
-    const reason = staticMembers
-      ? `The members are static, but their session lasts only ${formatExactMs(sessionTimeoutMs)}.`
-      : 'The members are not static, so a restarted consumer joins as a new member.';
-    return {
-      cause: `${reason} For ${describePeriods(restarts, 'restart')}, the group had ${describePeriods(rebalances, 'rebalance')}.`,
-      fixes: [getStaticMembers(run), COOPERATIVE],
-      advice:
-        isWait && getWorstWaitMs(run, harmId) < HEADROOM * downtimeMs
-          ? 'Static members would avoid the rebalances, but their partitions would wait for the whole restart. Make the restarts quicker first.'
-          : undefined,
-      adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
-      expectedDelayMs: getStandstillMs(rebalances, run),
-    };
-  },
-};
-
-/** "3 restarts of up to 2 s". */
-const describePeriods = (periods: readonly PeriodMs[], noun: string): string =>
-  `${formatCounted(periods.length, noun)} of ${periods.length > 1 ? 'up to ' : ''}${formatMs(maxOf(periods.map(getDurationMs)))}`;
-
-/** The longest rebalance, and the member that it waited for last. Undefined if that one had crashed or was cut off. */
-function findSlowestRebalance(run: StreamsEvidence) {
-  const rebalance = maxBy(getRebalances(run), getDurationMs);
-  if (rebalance === undefined) return undefined;
-  const { start, endId } = rebalance;
-  const isDuring = ({ id }: AnyEntry) => id > start.id && id < (endId ?? Infinity);
-  const last = run.last(['memberJoined', 'memberRemoved'], isDuring);
-  const missing = getGroup(run.recorded.end).members.find(({ hasJoined }) => !hasJoined);
-  const consumer = endId === undefined ? missing?.address : last?.data.consumer;
-  if (consumer === undefined || findSeparation(run, [consumer, COORDINATOR], rebalance)) return undefined;
-  const { heartbeatMs, linkMs } = run.getParametersAt(rebalance.fromMs);
-  // An idle member needs a heartbeat, a commit and a join.
-  const isLate = getDurationMs(rebalance) > heartbeatMs + 4 * getRoundTripMs(linkMs);
-  const moment = endId === undefined || last === undefined ? run.recorded.entries.at(-1)! : last;
-  return { ...rebalance, consumer, isLate, batch: getBatch(consumer, moment, run) };
+function causedRevocation(rebalances: readonly Rebalance[], run: StreamsEvidence): boolean {
+  const revocations = run.all(
+    'partitionsRevoked',
+    ({ data }) => data.reason === 'rebalance' || data.reason === 'moved',
+  );
+  return revocations.some((revocation) => {
+    const precedingStart = run.last('rebalanceStarted', ({ id }) => id < revocation.id);
+    return rebalances.some(({ start }) => start === precedingStart);
+  });
 }
 
-/** A rebalance that one member's batch held up for longer than a crash would have. */
-function findHeldUpRebalance(run: StreamsEvidence) {
-  const rebalance = findSlowestRebalance(run);
-  // Where restarts keep coming, they are the failure to name.
-  if (!rebalance?.isLate || getRestarts(run).length > 1) return undefined;
+/* Facts: the restarts that static membership is meant to hide from the group. */
+
+/** A consumer's downtime, after which it joined as a new member at `rejoinMs`. */
+type Restart = PeriodMs & { readonly rejoinMs: number };
+
+function suitsStaticMembership(exit: Entry<'crashed'>, downtime: PeriodMs, run: StreamsEvidence): boolean {
+  const { sessionTimeoutMs, staticMembers } = run.getParametersAt(downtime.fromMs);
+  const command = findExitFault(exit, run)?.command.do;
+  // If the whole group was stopped, a rebalance has nobody to interrupt.
+  if (command === 'stopAll') return false;
+  // The length of a planned restart is known, so the session can be made to outlast it.
+  const isPlanned = command === 'deploy' || (command === 'terminate' && staticMembers);
+  return isPlanned || getDurationMs(downtime) < sessionTimeoutMs;
+}
+
+function getRestarts(run: StreamsEvidence): readonly Restart[] {
+  const restarts: Restart[] = [];
+  for (const restart of run.all('restarted', ({ data }) => data.process === 'consumer')) {
+    const exit = run.last('crashed', isAt(restart.address, 0, restart.id));
+    const rejoin = run.first(
+      ['memberJoined', 'memberReturned'],
+      ({ id, data }) => id > restart.id && data.consumer === restart.address,
+    );
+    if (exit === undefined || rejoin === undefined) continue;
+    // A static member that returns within its session causes no rebalance.
+    if (rejoin.kind === 'memberReturned') continue;
+    const downtime = { fromMs: getEntryMs(exit), toMs: getEntryMs(restart) };
+    if (suitsStaticMembership(exit, downtime, run)) restarts.push({ ...downtime, rejoinMs: getEntryMs(rejoin) });
+  }
+  return restarts;
+}
+
+const getLongestMs = (periods: readonly PeriodMs[]): number => maxOf(periods.map(getDurationMs));
+
+/** Static members, with a session that outlasts the longest restart. */
+function findStaticMembershipFix(run: StreamsEvidence): StreamsFix | undefined {
+  const restarts = getRestarts(run);
+  if (restarts.length === 0) return undefined;
+  const sessionMs = timeoutFor(getLongestMs(restarts));
+  if (sessionMs > SESSION_RANGE_MS.max) return undefined;
+  return {
+    id: run.parameters.staticMembers ? 'longer-session' : 'static-members',
+    changes: { staticMembers: true, ...withSession(sessionMs, run.parameters) },
+  };
+}
+
+/* Facts: the longest rebalance, and the member that it waited for. */
+
+/** The member that a rebalance waited for last, and the batch that it had in hand. */
+type Straggler = { readonly consumer: Address; readonly batch: ReturnType<typeof getBatch> };
+
+type LongestRebalance = Rebalance &
+  Straggler & {
+    readonly durationMs: number;
+    /** Idle members could have taken this long, just to hear of the rebalance and to rejoin. */
+    readonly isExplainedByHeartbeats: boolean;
+  };
+
+function findStraggler({ start, end }: Rebalance, run: StreamsEvidence): Straggler | undefined {
+  if (end === undefined) {
+    const missing = getGroup(run.recorded.end).members.find(({ hasJoined }) => !hasJoined);
+    if (missing === undefined) return undefined;
+    return { consumer: missing.address, batch: getBatch(missing.address, run.recorded.entries.at(-1)!, run) };
+  }
+  const last = run.last(['memberJoined', 'memberRemoved'], ({ id }) => id > start.id && id < end.id);
+  if (last === undefined) return undefined;
+  return { consumer: last.data.consumer, batch: getBatch(last.data.consumer, last, run) };
+}
+
+function findLongestRebalance(run: StreamsEvidence): LongestRebalance | undefined {
+  const rebalance = maxBy(getRebalances(run), getDurationMs);
+  if (rebalance === undefined) return undefined;
+  const straggler = findStraggler(rebalance, run);
+  if (straggler === undefined) return undefined;
+  // The wait for a member that has crashed or is cut off is that fault's doing.
+  if (findSeparation(run, [straggler.consumer, COORDINATOR], rebalance)) return undefined;
+
+  const { heartbeatMs, linkMs } = run.getParametersAt(rebalance.fromMs);
   const durationMs = getDurationMs(rebalance);
-  const { sessionTimeoutMs } = run.getParametersAt(rebalance.fromMs);
-  const limitMs = Math.min(sessionTimeoutMs, run.parameters.maxWaitMs);
-  return durationMs >= limitMs && rebalance.batch.batchMs >= durationMs / HEADROOM ? rebalance : undefined;
+  const idleRejoinMs = heartbeatMs + ROUND_TRIPS_TO_REJOIN * getRoundTripMs(linkMs);
+  return { ...rebalance, ...straggler, durationMs, isExplainedByHeartbeats: durationMs <= idleRejoinMs };
+}
+
+/* A member is busy with a batch, and the whole group waits for it. */
+
+function findRebalanceBlockedByBatch(run: StreamsEvidence): LongestRebalance | undefined {
+  const rebalance = findLongestRebalance(run);
+  if (rebalance === undefined || rebalance.isExplainedByHeartbeats) return undefined;
+  // Where restarts keep coming, they are the failure to name.
+  if (getRestarts(run).length > 1) return undefined;
+
+  const { durationMs, batch, fromMs } = rebalance;
+  // A rebalance is tolerable while it costs less than a crash would, and less than a record may wait.
+  const tolerableMs = Math.min(run.getParametersAt(fromMs).sessionTimeoutMs, run.parameters.maxWaitMs);
+  if (durationMs < tolerableMs) return undefined;
+  const isMostlyBatch = batch.batchMs >= durationMs / HEADROOM;
+  return isMostlyBatch ? rebalance : undefined;
 }
 
 export const slowRebalance: StreamsFailure = {
   id: 'slow-rebalance',
   harms: WAITS,
   detect(run) {
-    const rebalance = findHeldUpRebalance(run);
+    const rebalance = findRebalanceBlockedByBatch(run);
     if (rebalance === undefined) return undefined;
-    const { start, endId, consumer, batch, fromMs } = rebalance;
-    const { maxPollIntervalMs, sessionTimeoutMs } = run.getParametersAt(fromMs);
-    const durationMs = getDurationMs(rebalance);
-    const length = `${endId === undefined ? 'has not ended after' : 'took'} ${formatMs(durationMs)}`;
-    const work = batch.size === 1 ? 'one record' : `a batch of ${formatCounted(batch.size, 'record')}`;
-    const maxPollRecords = batchSizeFor(sessionTimeoutMs, batch.recordMs);
-    const staticMembers = getStaticMembers(run);
-    // The longest wait may be the slow record's own, which hides that the other members keep working.
-    const measuredBy = 'revocations';
     return {
-      cause: `The rebalance that began ${timeLink(start)} ${length}, because ${run.name(consumer)} was busy with ${work}. A member rejoins only in a poll, and the group waits for that up to the max poll interval of ${formatExactMs(maxPollIntervalMs)}.`,
-      fixes: [
-        maxPollRecords < batch.size && { id: 'smaller-batch', changes: { maxPollRecords } },
-        staticMembers && { ...staticMembers, measuredBy },
-        { ...COOPERATIVE, measuredBy },
-      ],
+      cause: describeSlowRebalance(rebalance, run),
+      fixes: getSlowRebalanceFixes(rebalance, run),
       advice:
         'Static members or the cooperative assignor keep the other members working, but the busy one’s own records wait in any case. Give the handler a timeout, or move long work out of the poll loop.',
       adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
-      expectedDelayMs: durationMs,
+      expectedDelayMs: rebalance.durationMs,
     };
   },
 };
+
+function getSlowRebalanceFixes({ batch, fromMs }: LongestRebalance, run: StreamsEvidence): StreamsFix[] {
+  const maxPollRecords = batchSizeFor(run.getParametersAt(fromMs).sessionTimeoutMs, batch.recordMs);
+  const staticMembership = findStaticMembershipFix(run);
+  const fixes: StreamsFix[] = [];
+  if (maxPollRecords < batch.size) fixes.push({ id: 'smaller-batch', changes: { maxPollRecords } });
+  // The longest wait may be the slow record's own, which hides that these two keep the other members working.
+  if (staticMembership !== undefined) fixes.push({ ...staticMembership, measuredBy: 'revocations' });
+  fixes.push({ ...COOPERATIVE, measuredBy: 'revocations' });
+  return fixes;
+}
+
+function describeSlowRebalance(rebalance: LongestRebalance, run: StreamsEvidence): string {
+  const { start, end, consumer, batch, fromMs, durationMs } = rebalance;
+  const { maxPollIntervalMs } = run.getParametersAt(fromMs);
+  const took = end === undefined ? 'has not ended after' : 'took';
+  const work = batch.size === 1 ? 'one record' : `a batch of ${formatCounted(batch.size, 'record')}`;
+  return (
+    `The rebalance that began ${timeLink(start)} ${took} ${formatMs(durationMs)}, because ${run.name(consumer)} was busy with ${work}. ` +
+    `A member rejoins only in a poll, and the group waits for that up to the max poll interval of ${formatExactMs(maxPollIntervalMs)}.`
+  );
+}
+
+/* Each restart of a consumer makes the group rebalance. */
+
+type RestartRebalances = {
+  readonly restarts: readonly Restart[];
+  /** The rebalances between a restarting consumer's exit and its new join. */
+  readonly rebalances: readonly Rebalance[];
+  readonly hasStaticMembers: boolean;
+  readonly sessionTimeoutMs: number;
+};
+
+function findRestartRebalances(run: StreamsEvidence): RestartRebalances | undefined {
+  const restarts = getRestarts(run);
+  const [first] = restarts;
+  if (first === undefined) return undefined;
+  const rebalances = getRebalances(run).filter((rebalance) =>
+    restarts.some(({ fromMs, rejoinMs }) => rebalance.toMs >= fromMs && rebalance.fromMs <= rejoinMs),
+  );
+  const { staticMembers, sessionTimeoutMs } = run.getParametersAt(first.fromMs);
+  return { restarts, rebalances, hasStaticMembers: staticMembers, sessionTimeoutMs };
+}
+
+function restartsExplainHarm(facts: RestartRebalances, harmId: HarmId, run: StreamsEvidence): boolean {
+  if (harmId === 'revocations') return causedRevocation(facts.rebalances, run);
+  // A longer session saves static members their rebalances, but their partitions then wait even longer.
+  if (facts.hasStaticMembers) return false;
+  // If a batch held the rebalance up, the wait is that batch's doing.
+  return findRebalanceBlockedByBatch(run) === undefined;
+}
+
+export const restartRebalances: StreamsFailure = {
+  id: 'restart-rebalances',
+  harms: ['revocations', ...WAITS],
+  detect(run, harmId) {
+    const facts = findRestartRebalances(run);
+    if (facts === undefined || !restartsExplainHarm(facts, harmId, run)) return undefined;
+    return {
+      cause: describeRestartRebalances(facts),
+      fixes: [findStaticMembershipFix(run), COOPERATIVE],
+      advice: getRestartAdvice(facts, harmId, run),
+      adviceWithFixes: CONSUMER_PROTOCOL_ADVICE,
+      expectedDelayMs: getStandstillMs(facts.rebalances, run),
+    };
+  },
+};
+
+function describeRestartRebalances(facts: RestartRebalances): string {
+  const { restarts, rebalances, hasStaticMembers, sessionTimeoutMs } = facts;
+  const reason = hasStaticMembers
+    ? `The members are static, but their session lasts only ${formatExactMs(sessionTimeoutMs)}.`
+    : 'The members are not static, so a restarted consumer joins as a new member.';
+
+  return `${reason} For ${describePeriods(restarts, 'restart')}, the group had ${describePeriods(rebalances, 'rebalance')}.`;
+}
+
+/** "3 restarts of up to 2 s". */
+function describePeriods(periods: readonly PeriodMs[], noun: string): string {
+  const upTo = periods.length > 1 ? 'up to ' : '';
+  return `${formatCounted(periods.length, noun)} of ${upTo}${formatMs(getLongestMs(periods))}`;
+}
+
+function getRestartAdvice({ restarts }: RestartRebalances, harmId: HarmId, run: StreamsEvidence): string | undefined {
+  if (harmId === 'revocations') return undefined;
+  const areRestartsQuick = HEADROOM * getLongestMs(restarts) <= getWorstWaitMs(run, harmId);
+  if (areRestartsQuick) return undefined;
+  return 'Static members would avoid the rebalances, but their partitions would wait for the whole restart. Make the restarts quicker first.';
+}
+
+/* The members hear of a rebalance late. */
 
 export const rareHeartbeats: StreamsFailure = {
   id: 'rare-heartbeats',
   harms: WAITS,
   isGeneral: true,
   detect(run) {
-    const rebalance = findSlowestRebalance(run);
-    if (rebalance === undefined || rebalance.isLate) return undefined;
-    const { heartbeatMs } = run.getParametersAt(rebalance.fromMs);
-    const durationMs = getDurationMs(rebalance);
-    if (heartbeatMs <= KAFKA_DEFAULTS.heartbeatMs || durationMs < HEADROOM * rebalance.batch.batchMs) return undefined;
+    const rebalance = findLongestRebalance(run);
+    if (rebalance === undefined) return undefined;
+    const { durationMs, batch, fromMs, isExplainedByHeartbeats } = rebalance;
+    const { heartbeatMs } = run.getParametersAt(fromMs);
+
+    if (!isExplainedByHeartbeats) return undefined;
+    // No fix shortens a timer below Kafka's default.
+    if (heartbeatMs <= KAFKA_DEFAULTS.heartbeatMs) return undefined;
+    // Earlier news wouldn't help a member that was busy for most of the rebalance.
+    if (durationMs < HEADROOM * batch.batchMs) return undefined;
+
     return {
       cause: `Members hear of a rebalance only in the answer to a heartbeat, and send one every ${formatExactMs(heartbeatMs)}. So the rebalance that began ${timeLink(rebalance.start)} took ${formatMs(durationMs)}.`,
       fixes: [{ id: 'shorter-heartbeat', changes: { heartbeatMs: KAFKA_DEFAULTS.heartbeatMs } }],
@@ -197,12 +298,14 @@ export const rareHeartbeats: StreamsFailure = {
   },
 };
 
+/* An eager assignor revokes all partitions in a rebalance, and a cooperative one only those that move. */
+
 export const eagerRebalance: StreamsFailure = {
   id: 'eager-rebalance',
   harms: ['revocations', ...WAITS],
   isGeneral: true,
   detect(run, harmId) {
-    const revoked = findRevocation(run, 'rebalance');
+    const revoked = run.first('partitionsRevoked', ({ data }) => data.reason === 'rebalance');
     if (revoked === undefined) return undefined;
     const assignor = run.setting('assignor', revoked.id) === 'range' ? 'range' : 'round robin';
     const start = run.last('rebalanceStarted', ({ id }) => id < revoked.id)!;
@@ -221,13 +324,12 @@ export const partitionsMoved: StreamsFailure = {
   harms: ['revocations'],
   isGeneral: true,
   detect(run) {
-    const moved = findRevocation(run, 'moved');
-    return (
-      moved && {
-        cause: `The group’s members changed, so ${run.name(moved.address)} gave up ${formatCounted(moved.data.partitions.length, 'partition')} ${timeLink(moved)} to even out the work.`,
-        advice:
-          'That is the least that a rebalance costs: the cooperative assignor revokes only the partitions that move.',
-      }
-    );
+    const moved = run.first('partitionsRevoked', ({ data }) => data.reason === 'moved');
+    if (moved === undefined) return undefined;
+    return {
+      cause: `The group’s members changed, so ${run.name(moved.address)} gave up ${formatCounted(moved.data.partitions.length, 'partition')} ${timeLink(moved)} to even out the work.`,
+      advice:
+        'That is the least that a rebalance costs: the cooperative assignor revokes only the partitions that move.',
+    };
   },
 };

@@ -51,7 +51,7 @@ export const getPoisonIds = oncePerRun((run): ReadonlySet<number> => {
   return new Set([...withReason(run, POISON_REASON).map(({ jobId }) => jobId), ...hopeless.map(([jobId]) => jobId)]);
 });
 
-type Outage = {
+export type Outage = {
   readonly fromMs: number;
   readonly toMs: number;
   readonly durationMs: number;

@@ -2,15 +2,8 @@ import { deadLetteredPoison, hungJob, jobTimeoutTooShort, poisonMessage, wholeBa
 import { backlog, burst, fifoBottleneck, largeJobs, prefetchHoarding, queueing, slowPolling } from './capacity.ts';
 import { dispatchRateTooLow, noisyTenant, rateLimited } from './limits.ts';
 import { ackBeforeWork, deadLetterExpiry, queueDataLost, retentionExpiry, tooFewDeliveries } from './losses.ts';
-import {
-  brokerOutage,
-  noSpareWorkers,
-  noWorkers,
-  redelivery,
-  slowRedelivery,
-  stalledWorker,
-  waitingForRecovery,
-} from './recovery.ts';
+import { brokerOutage, noSpareWorkers, noWorkers, stalledWorker, waitingForRecovery } from './recovery.ts';
+import { redelivery, slowRedelivery } from './redelivery.ts';
 import { backoffTooLong, backoffTooShort, retryStorm, throttled, thunderingHerd, tooFewAttempts } from './retries.ts';
 import { killedMidJob, sigtermIgnored } from './stops.ts';
 import { duplicateSubmission, queueFull, queueUnreachable, submitTimeoutTooShort } from './submissions.ts';

@@ -17,9 +17,9 @@ import type { SessionState } from './types.ts';
 
 export const PLAYGROUND_RESTARTED = 'The playground has started again with the same settings.';
 
-const RESTART_AFTER_VIEWING_MS = 30 * 60_000;
+export const RESTART_AFTER_VIEWING_MS = 30 * 60_000;
 /** A busy run restarts earlier: at this share of the limits for captions, links and simulated time. */
-const RESTART_AT_SHARE = 0.9;
+export const RESTART_AT_SHARE = 0.9;
 
 type RunState = Pick<SessionState, 'world' | 'scenario' | 'frame' | 'viewMicros'>;
 

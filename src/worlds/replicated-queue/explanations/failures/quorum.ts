@@ -27,6 +27,12 @@ const MAX_NAMED_FAULTS = 3;
 /** A general failure must account for this share of the time without a leader. */
 const MIN_LEADERLESS_SHARE = 0.25;
 
+/** A loss that still lasts matters most, however young it is. Otherwise the longest does. */
+function findWorstLoss(run: RaftEvidence): QuorumLoss | undefined {
+  const longestFirst = getQuorumLosses(run);
+  return longestFirst.find(({ toMs }) => toMs === run.endMs) ?? longestFirst[0];
+}
+
 /** The most of these servers that one of them reaches, itself included. */
 const countCooperating = (period: ClusterPeriod, servers: readonly Address[]): number =>
   maxOf(servers.map((from) => servers.filter((to) => canReach(period, from, to)).length));
@@ -77,7 +83,7 @@ export const shrunkenReplicaSet: RaftFailure = {
   id: 'shrunken-replica-set',
   harms: AVAILABILITY_HARMS,
   detect(run) {
-    const loss = getQuorumLosses(run).at(-1);
+    const loss = findWorstLoss(run);
     if (loss === undefined) return undefined;
     const lastPeriod = getPeriodAt(run, loss.toMs - 1);
     const earlierRemovals = run.findFaults('removeServer', { toMs: loss.fromMs });
@@ -114,15 +120,10 @@ type QuorumOutage = QuorumLoss & {
 
 const getQuorumlessMs = (run: RaftEvidence): number => sumBy(getQuorumLosses(run), ({ durationMs }) => durationMs);
 
-function pickQuorumLoss(run: RaftEvidence): QuorumLoss | undefined {
-  const longestFirst = getQuorumLosses(run);
-  // A loss that still lasts matters most, however young it is.
-  const ongoing = longestFirst.find(({ toMs }) => toMs === run.endMs);
-  if (ongoing !== undefined) return ongoing;
+function explainsLeaderlessTime(run: RaftEvidence): boolean {
   const quorumlessMs = getQuorumlessMs(run);
   const leaderlessMs = quorumlessMs + sumBy(getEndedTenures(run), ({ gapMs }) => gapMs);
-  if (quorumlessMs < MIN_LEADERLESS_SHARE * leaderlessMs) return undefined;
-  return longestFirst[0];
+  return quorumlessMs >= MIN_LEADERLESS_SHARE * leaderlessMs;
 }
 
 /** Whether a voter had already failed when another one was added, and is still failed in this period. */
@@ -149,7 +150,7 @@ const SERVER_FAULTS = [...SILENCING_FAULTS, 'hangDisk'] as const;
 const SERVER_AND_MEMBERSHIP_FAULTS = [...SERVER_FAULTS, 'addServer', 'removeServer'] as const;
 
 function findQuorumOutage(run: RaftEvidence): QuorumOutage | undefined {
-  const loss = pickQuorumLoss(run);
+  const loss = findWorstLoss(run);
   if (loss === undefined) return undefined;
   const replacedVoters = findReplacedVoters(loss.period, run);
   // Adding a replacement is not to blame. The mistake is the missing removal, which has a sentence of its own.
@@ -172,6 +173,7 @@ export const noQuorum: RaftFailure = {
   detect(run) {
     const outage = findQuorumOutage(run);
     if (outage === undefined) return undefined;
+    if (!outage.isOngoing && !explainsLeaderlessTime(run)) return undefined;
     const losses = getQuorumLosses(run);
     // An election follows each loss of the quorum or of a leader.
     const electionsMs = (losses.length + getEndedTenures(run).length) * getWorstMs(run, getFailoverMs);

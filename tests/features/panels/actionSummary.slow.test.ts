@@ -192,6 +192,13 @@ describe('counting from the action', () => {
     expect(lines.at(-1)).toBe('Without the fix: 8 at 20 s, and 17 at 30.5 s');
   });
 
+  it('names settings as the playground’s controls do', async () => {
+    expect((await drawAfter('set:arrivalRatePerSecond=2@20000')).headline).toMatch(/^You set “Load” to 2 jobs/);
+    expect((await drawAfter('set:idempotent=true@20000')).lines).toContainEqual(
+      expect.stringMatching(/^Idempotent workers/),
+    );
+  });
+
   it('keeps earlier harm apart without a twin', async () => {
     expect((await drawAfter('set:maxAttempts=9@20000,set:workers=5@20000,crash:worker-1@20001')).headline).toBe(
       'You killed worker 1 at 20 s. Since then, no jobs were lost (8 before).',

@@ -166,6 +166,13 @@ describe('Transport', () => {
     ]);
   });
 
+  it('names a slider’s change as the slider is named', () => {
+    const player = openPlayground('sandbox-retries').slide('job-time', 2_000).wait(1);
+    renderWithSession(player.session, <Transport />);
+    screen.getByText('Job time: 2 s');
+    button(/Job time: 2 s/);
+  });
+
   it('starts with Auto, says when it slows down, and offers it again after another speed', async () => {
     const session = createTestSession('naive');
     renderWithSession(session, <Transport />);
@@ -188,6 +195,13 @@ describe('Transport', () => {
     expect(button(/^Time and speed/)).toHaveTextContent('only 40× faster');
     act(() => session.setState({ playing: false }));
     expect(button(/^Time and speed/)).not.toHaveTextContent('only');
+  });
+
+  it('blames the device if playback is slower than real time', () => {
+    const session = createTestSession('naive');
+    renderWithSession(session, <Transport />);
+    act(() => session.setState({ playing: true, speed: 1, effectiveSpeed: 0.5 }));
+    expect(button(/^Time and speed/)).toHaveTextContent('Device is slow');
   });
 
   it('marks each action on the timeline, and removes it from the mark’s menu', async () => {

@@ -25,6 +25,7 @@ import { getFaultEnd } from '../../../simulation/scenarios/recoveries.ts';
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { capitalize } from '../../../utils/text.ts';
 import type { MetricId } from '../../../worlds/registry/metricIds.ts';
+import { withControlLabels } from '../controlLabels.ts';
 import type { TwinReading } from '../twin/twinReading.ts';
 import { getTwinStore } from '../twin/twinStore.ts';
 import type { RunReading } from './factReader.ts';
@@ -97,7 +98,12 @@ export function createActionSummaryReader(
       const known = isOnCall(scenario) ? own[side]! : actions[side]!;
       // A chart replaces the lanes that would show the script's faults.
       const chosen = hasChart && latestAction === undefined ? known.filter(isFault) : own[side]!;
-      return getActionLanes(known, chosen, { world, getProcessName, entries, untilMicros });
+      return getActionLanes(known, chosen, {
+        world: withControlLabels(states[side]!),
+        getProcessName,
+        entries,
+        untilMicros,
+      });
     });
     const count = harm && {
       harm: { ...harm, summarize: (amount: number) => applyTerms(world, harm.summarize(amount)) },
@@ -121,17 +127,15 @@ function findTwin(session: Session, actionMicros: Micros, withinMs: number): Twi
 }
 
 /** A role can mean another process on each side. Then the words keep the role. */
-function describeLatest(
-  sides: readonly (readonly Action[])[],
-  { world, otherActors }: SessionState,
-): ActionSummary['latestAction'] {
+function describeLatest(sides: readonly (readonly Action[])[], state: SessionState): ActionSummary['latestAction'] {
   const lastActions = sides.flatMap((actions) => actions.slice(-1));
   const latest = lastActions.toSorted((a, b) => b.atMicros - a.atMicros)[0];
   if (latest === undefined) return undefined;
   const { command, atMicros } = latest;
   const targets = new Set(lastActions.filter((action) => action.atMicros === atMicros).map(getActionTarget));
-  const words = describeAction(command, targets.size === 1 ? getActionTarget(latest) : undefined, world);
-  return { actor: otherActors?.get(atMicros) ?? 'You', words, atMicros };
+  const target = targets.size === 1 ? getActionTarget(latest) : undefined;
+  const words = describeAction(command, target, withControlLabels(state));
+  return { actor: state.otherActors?.get(atMicros) ?? 'You', words, atMicros };
 }
 
 /** The period's start, and then multiples of a power of two, so that most samples are reused as the period grows. */

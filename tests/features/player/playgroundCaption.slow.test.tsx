@@ -155,6 +155,16 @@ it('has no caption for a slider, no hint, and no slowdowns', async () => {
   expect(new Set(requests.map(({ kind }) => kind))).toEqual(new Set(['narrateWindow']));
 });
 
+it('does not compare with a run that Undo has discarded', async () => {
+  const session = await openPlayground();
+  const { seek, undo } = session.getState();
+  await kill(session);
+  act(() => seek(30_000_000));
+  act(() => void undo());
+  act(() => seek(30_000_000));
+  expect(getText()).not.toMatch(/other run|both runs/);
+});
+
 it('computes no captions where none are shown', async () => {
   const session = await openPlayground(<Caption isHidden />);
   await kill(session);

@@ -44,6 +44,12 @@ describe('one worker is slow', () => {
   });
 });
 
+test.each([43, 50])('names the stall whose backlog made job %i time out, which arrived after it', (id) => {
+  const script = [{ atMs: 10_000, do: 'pause', target: 'dispatcher', forMs: 4_000 }];
+  const answer = ask('sandbox-overload', job(id), 25_000, { script });
+  expect(words(answer)).toMatch(/no answer after 3 s.* load balancer was paused at 10 s/);
+});
+
 test('a photo behind a video: the dispatcher counts jobs', () => {
   const answer = ask('one-queue-or-four', job(15), 13_000);
   expect(words(answer)).toMatch(/job 12 first, a video/);

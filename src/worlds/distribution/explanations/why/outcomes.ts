@@ -4,6 +4,7 @@ import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import type { Reason } from '../../../../narration/why.ts';
 import { timeLink } from '../../../../narration/wording.ts';
+import type { Address } from '../../../../simulation/kernel/types.ts';
 import {
   explainDowntime,
   explainDrop,
@@ -103,14 +104,25 @@ export function explainTimeout(entry: Entry<'clientGaveUp'>, run: DistributionHi
     return { kind: 'trouble', question, sentences: withFaults([timedOut, pause, place, slowdown], faults, run) };
   const ejections = explainBusyEjections(run, uploaded.id, dispatched.id);
   const missing = ejections || slowdown ? [] : explainMissingWorkers(run, uploaded.id);
+  const stall = explainStall(trace.holder, run, dispatched.id);
   const wait = {
     entry: uploaded,
     holder: trace.dispatched?.data.to,
     lead: [timedOut, ejections],
-    otherwise: [place, slowdown, explainStaleCount(run, uploaded.id), ...missing],
+    otherwise: [place, slowdown, explainStaleCount(run, uploaded.id), ...missing, stall],
     faults,
   };
   return { kind: 'trouble', question, sentences: explainWait(wait, run) };
+}
+
+/** A paused dispatcher releases its jobs in one burst. Names the pause, if the worker has been busy ever since. */
+function explainStall(worker: Address, run: DistributionHistory, atId: number): ExplanationSentence | undefined {
+  const wasIdle = ({ causeId }: AnyEntry) => run.get(causeId)?.kind === 'messageDelivered';
+  const busySince = run.last('workStarted', (entry) => entry.address === worker && entry.id <= atId && wasIdle(entry));
+  if (busySince === undefined) return undefined;
+  const { uploaded, dispatched } = traceCopy(busySince.data, run, atId);
+  const downtime = uploaded && dispatched && findDowntime(DISPATCHER, run, uploaded.id, dispatched.id);
+  return downtime?.kind === 'paused' ? run.explainFault(downtime) : undefined;
 }
 
 /** Whether a copy waited for its worker to become free, or for the dispatcher to find one. */

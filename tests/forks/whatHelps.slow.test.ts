@@ -22,6 +22,12 @@ it('says what happens without a move, and each offer’s gain and price', () => 
   ]);
 });
 
+it('says that an outage goes on, because “no change” would deny its dead letters', () => {
+  const player = openLink('#/play?s=sandbox-retries&t=10000&e=6');
+  player.press(player.playground.buttons[0]!.id).wait(8);
+  expect(askWhatHelps(player).lines[0]).toBe('If you do nothing: it goes on for at least 30 s.');
+});
+
 it('inserts an earlier fix before the actions that follow it, and Undo takes it back', () => {
   const player = openLink('#/play?s=sandbox-queue&r=3&do=crash:worker-1@11500.001&t=16500.001&e=6');
   const { scenario, viewMicros } = player.state;

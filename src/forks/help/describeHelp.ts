@@ -68,7 +68,8 @@ function describeForecast({ tally, untouched }: Outlook, isAsked: boolean): stri
   if (tally.kind === 'level')
     return `${tally.describe(amount)} after ${length} (now ${formatAmount(tally, tally.read(samples.slice(0, 1)))})`;
   const isUnbroken = tally.kind === 'time' && Math.ceil(amount) >= microsToMs(getLength(untouched));
-  return `${isUnbroken && isAsked ? 'no change' : tally.describe(amount)} in the next ${length}`;
+  if (isUnbroken && isAsked) return `it goes on for at least ${length}`;
+  return `${tally.describe(amount)} in the next ${length}`;
 }
 
 /** "Switch on “A” and “B”, and restart worker 1". */

@@ -116,13 +116,13 @@ export const consumerGroup: Setup<Streams, StreamsMetricId> = {
       say: 'Block a partition with one record. Then free it without losing the record.',
       stages: [
         {
-          say: 'Retry in place until a record has failed 3 times',
+          say: 'Poison a record, and let it fail 3 times in place',
           when: [
             { control: 'failure', is: ['block'] },
             { rise: 'failures', min: 3 },
           ],
         },
-        { say: 'Move it out of the way', when: [{ rise: 'deadLetters', min: 1 }] },
+        { say: 'Free the partition without losing the record', when: [{ rise: 'deadLetters', min: 1 }] },
       ],
       hint: 'Poison a record. Then change what happens on a failure.',
       lesson:

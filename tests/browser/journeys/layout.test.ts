@@ -337,3 +337,16 @@ test.for([
     await page.close();
   }
 });
+
+test('a long headline fits its row on a 4:3 projector', async ({ open }) => {
+  const run = 's=kill-the-coordinator&r=7&do=crash:coordinator-1@3000&t=11000&e=6';
+  const { page } = await open(`#/learn/03-leader-election?step=rule&${run}&theme=projector`, PROJECTOR);
+  await panel(page).getByText('Am I still the leader?').waitFor();
+  await page.setViewportSize({ width: 1024, height: 768 });
+  const readout = page.getByRole('region', { name: 'How it is doing' });
+  const isInside = (headline: Element) => {
+    const [inner, outer] = [headline.getBoundingClientRect(), headline.parentElement!.getBoundingClientRect()];
+    return inner.right <= outer.right && inner.height <= outer.height;
+  };
+  await expect.poll(() => readout.getByText(/the last gap was/).evaluate(isInside)).toBe(true);
+});

@@ -39,6 +39,14 @@ async function killServer(page: Page, server: number): Promise<void> {
   expect(await page.evaluate(() => location.hash)).toContain(`crash:server-${server}`);
 }
 
+test('on a phone, the whole dare fits below the set-ups', async ({ open }) => {
+  const { page } = await open('#/learn/02-sharing-work?step=sandbox', PHONE);
+  await dare(page)
+    .getByText(/^Needs /)
+    .waitFor();
+  await expect.poll(() => dare(page).evaluate((card) => card.scrollHeight - card.clientHeight)).toBe(0);
+});
+
 test.for([
   ['a laptop', LAPTOP],
   ['a phone', PHONE],

@@ -7,6 +7,7 @@ import { DareLine } from '../dares/lazyDares.ts';
 import { Meters } from './Meters.tsx';
 import styles from './Readout.module.css';
 import { StatusLine } from './StatusLine.tsx';
+import { useTextFit } from './useTextFit.ts';
 
 type ReadoutProps = {
   readonly hasStatus: boolean;
@@ -19,6 +20,8 @@ type ReadoutProps = {
 export const Readout = memo(function Readout({ hasStatus, figure, hasLines }: ReadoutProps) {
   const isPhone = useIsPhone();
   const hasDareLine = useSession(hasDares) && isPhone && hasLines;
+  // "0 jobs lost" would give away what the bet is about.
+  const isQuestionOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
   if (!hasStatus && figure === 'none') return null;
   return (
     <section
@@ -32,16 +35,20 @@ export const Readout = memo(function Readout({ hasStatus, figure, hasLines }: Re
           <DareLine />
         </div>
       )}
-      {figure === 'headline' && <Headline />}
+      {figure === 'headline' && !isQuestionOpen && <Headline />}
     </section>
   );
 });
 
 function Headline() {
-  // "0 jobs lost" would give away what the bet is about.
-  const isQuestionOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
   const headline = useHeadline(useIsPhone());
-  return !isQuestionOpen && <p className={styles.headline}>{withNonBreakingSpaces(headline)}</p>;
+  // All digits are equally wide, so a running count needs no new fit.
+  const ref = useTextFit(headline.replace(/\d/g, '0'));
+  return (
+    <p ref={ref} className={styles.headline}>
+      {withNonBreakingSpaces(headline)}
+    </p>
+  );
 }
 
 /** Joins each number to the following word. */

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { recordRunCached } from '../../../../src/analysis/recordRunCached.ts';
 import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
+import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
 import { askWhy, createScenario } from '../../../support/askWhy.ts';
 
 const create = (parameters: Scenario['parameters'], ...script: Scenario['script']) =>
@@ -91,6 +93,32 @@ describe('overlapping faults and one-way link failures', () => {
     );
     expect(askWhy(scenario, { kind: 'address', id: 'server-2' }, 680)[1]).toBe(
       'Server 1 became slow at 0.5 s: a disk write took 1 s instead of 2 ms, and a leader sends nothing while it waits for its disk.',
+    );
+  });
+
+  it('names the cause of the first timeout if a server is elected several terms later', () => {
+    const scenario = create(
+      {
+        servers: 3,
+        preVote: false,
+        checkQuorum: false,
+        duringDiskWrites: 'nothing',
+        workload: 'jobs',
+        delivery: 'atMostOnce',
+        workers: 1,
+        visibilityTimeoutMs: 400,
+      },
+      oneWay(600, 'server-2', 'server-1'),
+      { atMs: 760, do: 'slow', target: 'leader', factor: 100 },
+      { atMs: 940, do: 'partition', sides: [['server-3'], ['rest']] },
+      { atMs: 1_660, do: 'heal' },
+    );
+    const run = { ...scenario, seed: 359, untilMs: 2_000 };
+    const { id } = recordRunCached(run, getWorld(run.world)!).entries.findLast(
+      ({ kind, address }) => kind === 'steppedDown' && address === 'server-1',
+    )!;
+    expect(askWhy(run, { kind: 'entry', id }, 2_000).join(' ')).toMatch(
+      /elected in term 6.* Server 1 became slow at 0\.76 s/,
     );
   });
 

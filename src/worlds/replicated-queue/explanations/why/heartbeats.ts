@@ -78,5 +78,8 @@ export function explainTimeout(election: Election, heartbeat: DeliveryEntry, run
     return cite(
       `A heartbeat is sent every ${formatExactMs(heartbeatIntervalMs)}, and can be up to ${formatExactMs(linkJitterMs)} late.`,
     );
+  // A server that has raised its term rejects the leader's heartbeats, so only its first timeout needs a cause.
+  const first = run.first('electionStarted', (entry) => entry.address === address && entry.id > heartbeat.id);
+  if (first !== undefined && first.id < election.id) return explainTimeout(first, heartbeat, run);
   return unknownCause('no heartbeat came in time');
 }

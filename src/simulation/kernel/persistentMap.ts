@@ -144,10 +144,14 @@ function remove<K, V>(node: Node<K, V>, hash: number, key: K, shift: number): No
   }
 }
 
-function* iterateLeaves<K, V>(node: Node<K, V>): Generator<Leaf<K, V>> {
-  if (node.type === 'leaf') yield node;
-  else if (node.type === 'collision') yield* node.leaves;
-  else for (const child of node.children) yield* iterateLeaves(child);
+/** Depth first, with an explicit stack, because nested generators are slow. */
+function* iterateLeaves<K, V>(root: Node<K, V>): Generator<Leaf<K, V>> {
+  const stack = [root];
+  for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
+    if (node.type === 'leaf') yield node;
+    else if (node.type === 'collision') yield* node.leaves;
+    else stack.push(...node.children.toReversed());
+  }
 }
 
 function visit<K, V>(node: Node<K, V>, visitor: (value: V, key: K) => void): void {

@@ -44,6 +44,7 @@ export const defineCounters =
   <W extends WorldTypes, Source = never>() =>
   <Id extends string>(table: { readonly [id in Id]: Counter<W, Source> }): Counters<Id, EntryKind<W>, Source> => {
     const ids = Object.keys(table) as Id[];
+    const rates = ids.map((id) => ({ id, rateId: `${id}PerSecond` as const }));
     const byKind = new Map<string, { readonly id: Id; readonly amount: Amount<TraceEntry['data']> }[]>();
     const derived: { readonly id: Id; readonly from: (source: Source) => number }[] = [];
     for (const id of ids) {
@@ -80,14 +81,14 @@ export const defineCounters =
       getValues: (counts) => ids.map((id) => count(id, table[id].label, counts[id])),
       getValuesWithRates(counts, before, windowMicros, rateLabelSuffix = ' per second') {
         const seconds = windowMicros / MICROS_PER_SECOND;
-        return ids.flatMap((id) => {
+        const values: MetricValue<Id | `${Id}PerSecond`>[] = [];
+        for (const { id, rateId } of rates) {
           const { label } = table[id];
           const rate = seconds > 0 ? (counts[id] - (before?.[id] ?? 0)) / seconds : undefined;
-          return [
-            count(id, label, counts[id]),
-            metricValue(`${id}PerSecond`, label + rateLabelSuffix, 'perSecond', rate, 'sliding'),
-          ];
-        });
+          values.push(count(id, label, counts[id]));
+          values.push(metricValue(rateId, label + rateLabelSuffix, 'perSecond', rate, 'sliding'));
+        }
+        return values;
       },
     };
   };

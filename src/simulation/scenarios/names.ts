@@ -33,14 +33,16 @@ export function withDisplayNamesCapitalised(world: HasProcesses, text: string): 
 
 function getDisplayName({ processes }: HasProcesses, token: string): string | undefined {
   if (token.startsWith('holder-of:')) return `the holder of job ${token.slice('holder-of:'.length)}`;
+  // Most tokens are plain words, and those can only name a single process.
+  const isPlainWord = !token.includes('-');
   for (const { kind, label, countParameter } of processes) {
-    if (countParameter === undefined) {
-      if (token === kind) return `the ${label}`;
-    } else if (token.startsWith(`${kind}-`) && /^[0-9]+$/.test(token.slice(kind.length + 1))) {
+    const isSingle = countParameter === undefined;
+    if (isSingle && token === kind) return `the ${label}`;
+    if (isSingle || isPlainWord) continue;
+    if (token.startsWith(`${kind}-`) && /^[0-9]+$/.test(token.slice(kind.length + 1)))
       return `${label} ${token.slice(kind.length + 1)}`;
-    } else if (token === getGroupName(kind)) {
-      return `the other ${label}s`;
-    } else if (token.endsWith(`-${kind}`)) {
+    if (token === getGroupName(kind)) return `the other ${label}s`;
+    if (token.endsWith(`-${kind}`)) {
       const qualifier = token.slice(0, -kind.length - 1).replaceAll('-', ' ');
       if (qualifier === 'any') return `any ${label}`;
       return withArticle(`${qualifier} ${label}`);

@@ -32,7 +32,10 @@ const theme = () => document.documentElement.dataset.theme;
 
 async function getAxeViolations() {
   // Contrast needs a real browser; the design tokens have their own contrast test.
-  const { violations: found } = await axe.run(document.body, { rules: { 'color-contrast': { enabled: false } } });
+  const { violations: found } = await axe.run(document.body, {
+    rules: { 'color-contrast': { enabled: false } },
+    resultTypes: ['violations'],
+  });
   return found.map((one) => `${one.id}: ${one.nodes.map((node) => node.html).join(' | ')}`);
 }
 

@@ -84,8 +84,13 @@ describe.each(releases)('%s', (_, { list, worlds, entries, groups = {}, pages })
   test.each(pages ? [{ pages }] : [])('every page still exists, or redirects', ({ pages }) => {
     expect(pages.filter((address) => !isPageOrRedirect(address))).toEqual([]);
   });
+});
 
-  const withPage = Object.entries(entries).filter(([path]) => findPage(path));
+describe('the failures of all releases', () => {
+  const all = releases.flatMap(([, { entries }]) => Object.entries(entries));
+  const distinct = [...new Map(all.map((entry) => [entry.join(), entry])).values()];
+
+  const withPage = distinct.filter(([path]) => findPage(path));
   test.each(withPage)('the address of %s opens its page, without another history entry', async (path, address) => {
     const { id, title } = findPage(path)!;
     const { length } = history;
@@ -95,7 +100,7 @@ describe.each(releases)('%s', (_, { list, worlds, entries, groups = {}, pages })
     expect(history).toHaveLength(length);
   });
 
-  const withoutPage = Object.entries(entries).filter(([path]) => !findPage(path));
+  const withoutPage = distinct.filter(([path]) => !findPage(path));
   test.each(withoutPage)('the address of %s opens its example', async (path, address) => {
     const [world, id] = path.split('/') as [string, string];
     const { title } = getExampleScenario(world, getForWorld(failureTextsByWorld, world).failures[id]!, catalogue);

@@ -10,6 +10,7 @@ import { getSecretPath, readSecret } from '../../src/cli/live/secretFile.ts';
 import { main as watch } from '../../src/cli/live/watch.ts';
 import { type CommandOutcome, runCommandLine } from '../support/commandLine.ts';
 import { getQuestionFields } from '../support/exerciseQuestions.ts';
+import { memoize } from '../support/memoize.ts';
 import { findMissingNames } from '../support/releasedNames.ts';
 
 /*
@@ -41,6 +42,9 @@ const AFTER_CORRECTIONS: { readonly [line: string]: string } = {
   'open #/play?s=replay&r=9&e=2': 'open #/play?s=replay&r=9&do=terminate:consumer-1@1000&e=2',
 };
 
+/** Most lines are in several releases. */
+const run = memoize(runCommandLine);
+
 describe.each(readPins<Released>('surface'))('%s', (_, { terminal, servers = [], exercises = {}, secretFile }) => {
   test.each(secretFile ? [secretFile] : [])('$path resumes the same session', ({ port, path, text, ...session }) => {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-state-'));
@@ -66,15 +70,15 @@ describe.each(readPins<Released>('surface'))('%s', (_, { terminal, servers = [],
   });
 
   test.each(Object.entries(exercises))('a rule written for %s still passes', async (id, { solution }) => {
-    const { status, said } = await runCommandLine(`exercise ${id} good.ts --runs 1`, solution);
+    const { status, said } = await run(`exercise ${id} good.ts --runs 1`, solution);
     expect(status, said).toBe(0);
   });
 
   test.each(Object.entries(terminal))('%s', async (line, { status, names }) => {
-    const outcome = await runCommandLine(line);
+    const outcome = await run(line);
     expect(outcome.status, outcome.said).toBe(status);
     const corrected = AFTER_CORRECTIONS[line];
-    const reached = corrected === undefined ? outcome : await runCommandLine(corrected);
+    const reached = corrected === undefined ? outcome : await run(corrected);
     expect(names.filter((name) => !reached.names.includes(name))).toEqual([]);
     for (const [option] of line.matchAll(/ --[\w-]+(?: (?!--)\S+)?/g)) {
       // Without it, all 1,000 seeds would run.
@@ -82,7 +86,7 @@ describe.each(readPins<Released>('surface'))('%s', (_, { terminal, servers = [],
       // Without --runs, an exercise would grade 100 runs. Adding one run changes the output too, and is cheaper.
       const isExpensive = line.startsWith('exercise') && option.startsWith(' --runs');
       const replacement = isExpensive ? option.replace(/\d+/, (runs) => `${Number(runs) + 1}`) : '';
-      const { said } = await runCommandLine(line.replace(option, replacement));
+      const { said } = await run(line.replace(option, replacement));
       expect(said, `without${option}`).not.toBe(outcome.said);
     }
   });

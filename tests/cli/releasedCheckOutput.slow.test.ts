@@ -6,6 +6,7 @@ import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { listFields } from '../support/jsonFields.ts';
+import { memoize } from '../support/memoize.ts';
 import { findMissingNames } from '../support/releasedNames.ts';
 import { runCli } from '../support/runCli.ts';
 
@@ -26,8 +27,11 @@ type Output = {
 };
 type Released = { readonly line: string; readonly input: string; readonly status: number; readonly output: Output };
 
+/** Most cases are in several releases, and several tests read each. */
+const run = memoize(runCli);
+
 async function check({ line, input }: Released): Promise<Pick<Released, 'status' | 'output'>> {
-  const { status, stdout } = await runCli(line.split(' '), input);
+  const { status, stdout } = await run(line.split(' '), input);
   return { status, output: JSON.parse(stdout) };
 }
 

@@ -3,6 +3,7 @@ import { readPins } from '../../scripts/pins/store.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { listFields } from '../support/jsonFields.ts';
+import { memoize } from '../support/memoize.ts';
 import { findMissingNames } from '../support/releasedNames.ts';
 import { runCli } from '../support/runCli.ts';
 
@@ -18,10 +19,11 @@ type Output = {
 };
 type Outcome = { readonly line: string; readonly status: number; readonly output: Output };
 
-async function run({ line }: Outcome): Promise<Outcome> {
+/** Most lines are in several releases. */
+const run = memoize(async (line: string): Promise<Outcome> => {
   const { status, stdout } = await runCli(line.split(' '));
   return { line, status, output: JSON.parse(stdout) };
-}
+});
 
 const getStatuses = (outcomes: readonly Outcome[]) => outcomes.map(({ line, status }) => ({ line, status }));
 
@@ -42,7 +44,7 @@ describe.each(readPins<{ readonly [name: string]: Outcome }>('diagnosis-output')
   test.each(['why', 'saved'])('%s keeps its statuses, and the name and type of every field', async (command) => {
     const released = outcomes.filter(({ line }) => line.startsWith(`${command} `));
     expect(released).not.toEqual([]);
-    const current = await Promise.all(released.map(run));
+    const current = await Promise.all(released.map(({ line }) => run(line)));
     expect(getStatuses(current)).toEqual(getStatuses(released));
     expect(findMissingNames(listAllFields(current), listAllFields(released))).toEqual([]);
   });

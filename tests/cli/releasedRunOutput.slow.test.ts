@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readPins } from '../../scripts/pins/store.ts';
 import type { RunResult } from '../../src/analysis/run.ts';
+import { memoize } from '../support/memoize.ts';
 import { findMissingNames } from '../support/releasedNames.ts';
 import { collectProcessFields, FieldCollector, type FieldsByGroup, runWithTrace } from '../support/runOutputFields.ts';
 
@@ -36,19 +37,26 @@ const AFTER_CORRECTIONS: { readonly [world: string]: readonly object[] } = {
   ],
 };
 
+/** Most scenarios are in several releases. */
+const collectFields = memoize(async (scenario: object): Promise<FieldsByGroup> => {
+  const collector = new FieldCollector();
+  const { output, trace } = await runWithTrace(scenario);
+  collector.addResult(output);
+  for (const entry of trace) collector.addTraceEntry(entry);
+  const inspected = collectProcessFields(output.scenario, collector);
+  // The data inspected during the run only counts if it is what the command prints.
+  const printed = Object.entries(output.final.processes).map(([address, { data }]) => [address, data] as const);
+  expect(new Map(printed)).toEqual(inspected);
+  return collector.fields();
+});
+
 describe.each(readPins<Released>('run-output'))('%s', (_, worlds) => {
   test.each(Object.entries(worlds))(
     '%s keeps every name in its output and trace',
     async (world, { fields, scenarios }) => {
       const collector = new FieldCollector();
       for (const scenario of [...scenarios, ...(AFTER_CORRECTIONS[world] ?? [])]) {
-        const { output, trace } = await runWithTrace(scenario);
-        collector.addResult(output);
-        for (const entry of trace) collector.addTraceEntry(entry);
-        const inspected = collectProcessFields(output.scenario, collector);
-        // The data inspected during the run only counts if it is what the command prints.
-        const printed = Object.entries(output.final.processes).map(([address, { data }]) => [address, data] as const);
-        expect(new Map(printed)).toEqual(inspected);
+        collector.addFields(await collectFields(scenario));
       }
       expect(findMissingNames(collector.fields(), fields)).toEqual([]);
     },

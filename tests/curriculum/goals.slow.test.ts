@@ -15,10 +15,11 @@ import { createLink } from '../../src/state/links.ts';
 import { openLink } from '../../src/state/openLink.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { deliverAJobTwice } from '../../src/worlds/work-queue/teaching/goals.ts';
+import { memoize } from '../support/memoize.ts';
 import { GOAL_ATTEMPTS, type Press } from './support/goalAttempts.ts';
 import { getPreset, getPresetWorld } from './support/library.ts';
 import { MISS_REASONS } from './support/missReasons.ts';
-import { getMissReasons, playGoal } from './support/playGoal.ts';
+import { getMissReasons, playGoal, pressControls } from './support/playGoal.ts';
 import { findPreset } from './support/playToVerdict.ts';
 import { getProse, getVerdictTexts, render, workshops } from './support/workshops.ts';
 
@@ -71,7 +72,7 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
   const world = getPresetWorld(step.preset);
   const preset = getPreset(step.preset);
   const { solutions, misses } = GOAL_ATTEMPTS[name]!;
-  const play = (presses: readonly Press[]) => playGoal(step.preset, goal, presses);
+  const play = memoize((presses: readonly Press[]) => playGoal(step.preset, goal, presses));
   let start: Scenario;
   beforeAll(async () => {
     await loadCatalogue(world.id);
@@ -155,7 +156,7 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
 
   it('allows whatever its controls add, and an enabled control always has an effect', () => {
     const property = fc.property(arbitraryPresses(world, goal, start), (presses) => {
-      const { scenario, missed } = play(presses);
+      const { scenario, missed } = pressControls(step.preset, goal, presses);
       expect(isGoalAttempt(goal, start, scenario)).toBe(true);
       expect(missed).toEqual([]);
     });

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
 import { tryOffer } from '../../src/forks/help/tryOffer.ts';
 import { takeSample } from '../../src/forks/samples.ts';
 import type { TwinResult } from '../../src/forks/twin/twin.ts';
@@ -9,7 +8,7 @@ import { setsRow } from '../../src/simulation/scenarios/fixRows.ts';
 import { readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { freshRun } from '../support/freshRun.ts';
+import { freshUncheckedRun } from '../support/freshRun.ts';
 import { openPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { actAtRandom, createRandom } from '../support/playground/randomAction.ts';
 import { askWhatHelps, getRun, readTwin } from './support.ts';
@@ -32,8 +31,7 @@ function checkOffers(player: PlaygroundDriver): number {
   for (const offer of offers) {
     tryOffer(player.session, offer, viewMicros);
     const tried = offer.samples.at(-1)!;
-    const fresh = startRun(player.state.scenario, world);
-    fresh.runUntil(tried.atMicros);
+    const fresh = freshUncheckedRun(world, player.state.scenario, tried.atMicros);
     expect(takeSample(getRun(player), fresh)).toEqual(tried);
     player.state.undo();
     player.state.seek(viewMicros);
@@ -77,7 +75,7 @@ describe.each(SETUP_IDS)('under random play in %s', (preset) => {
         (entry) => !later.includes(entry) || !rows.some(({ row }) => setsRow(entry, row)),
       );
       const last = result.twinSamples.at(-1)!;
-      const fresh = freshRun(world, { ...scenario, script }, 0);
+      const fresh = freshUncheckedRun(world, { ...scenario, script }, 0);
       const haveSameLeaders = later
         .map(getEntryMicros)
         .filter((micros) => micros <= last.atMicros)
@@ -102,7 +100,7 @@ it('Try it reaches every metric after Keep playing, where the script’s recover
   for (const scenario of catalogue.presets.filter((preset) => canBePlayground(preset) && preset.script.length > 1)) {
     const world = getWorld(scenario.world)!;
     const atMicros = Math.max(0, getEntryMicros(scenario.script.at(-1)!) - 1_000);
-    const { parameters } = freshRun(world, scenario, atMicros).view;
+    const { parameters } = freshUncheckedRun(world, scenario, atMicros).view;
     checked += checkOffers(new PlaygroundDriver(toPlayground(scenario, world, atMicros, parameters), atMicros));
   }
   expect(checked).toBeGreaterThan(5);

@@ -1,11 +1,20 @@
 import '@testing-library/jest-dom/vitest';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { cleanup, configure } from '@testing-library/react';
+import { cleanup, configure, getConfig } from '@testing-library/react';
 import { afterAll, afterEach } from 'vitest';
 import { WAIT_TIMEOUT_MS } from './waitTimeout.ts';
 
-configure({ asyncUtilTimeout: WAIT_TIMEOUT_MS });
+const { getElementError } = getConfig();
+
+configure({
+  asyncUtilTimeout: WAIT_TIMEOUT_MS,
+  // `waitFor` prints the DOM when it times out, so its failed polls need not.
+  getElementError(message, container) {
+    const isPolling = Reflect.get(getConfig(), '_disableExpensiveErrorDiagnostics');
+    return isPolling ? new Error(message ?? undefined) : getElementError(message, container);
+  },
+});
 
 afterEach(cleanup);
 
@@ -32,18 +41,25 @@ globalThis.IntersectionObserver ??= class {
 /*
  * Memoize `getComputedStyle`. jsdom matches an element against its whole default style sheet on every call, and a query
  * by role calls it for most elements. There are no other style sheets here, so elements with the same tags and
- * attributes from the root down have the same style.
+ * styling attributes from the root down have the same style.
  */
 const page = document.defaultView!;
 const { getComputedStyle } = page;
 const styleCache = new Map<string, CSSStyleDeclaration>();
 
+/** Inline styles, and the attributes whose values the default style sheet selects by. */
+const STYLED_BY_VALUE = new Set(['style', 'align', 'dir', 'frame', 'hidden', 'rules', 'sizes', 'type']);
+const STYLED_BY_PRESENCE = new Set(['href', 'open', 'popover', 'title']);
+
 function getStyleKey(element: Element): string {
-  const { localName, parentElement, previousElementSibling } = element;
-  // The previous sibling matters: a closed `<details>` shows only its first `<summary>`.
-  let key = `${parentElement === null ? '' : getStyleKey(parentElement)} ${localName}${previousElementSibling?.localName === localName}`;
-  for (const name of element.getAttributeNames())
-    if (name !== 'class') key += `[${name}=${element.getAttribute(name)}]`;
+  const { localName, parentElement } = element;
+  let key = `${parentElement === null ? '' : getStyleKey(parentElement)} ${localName}`;
+  // A closed `<details>` shows only its first `<summary>`.
+  if (localName === 'summary' && element.previousElementSibling?.localName === 'summary') key += '+';
+  for (const name of element.getAttributeNames()) {
+    if (STYLED_BY_VALUE.has(name)) key += `[${name}=${element.getAttribute(name)}]`;
+    if (STYLED_BY_PRESENCE.has(name)) key += `[${name}]`;
+  }
   return key;
 }
 

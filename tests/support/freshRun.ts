@@ -1,3 +1,4 @@
+import { startRun } from '../../src/analysis/run.ts';
 import { playbackFolds } from '../../src/playback/folds.ts';
 import type { RunView } from '../../src/playback/history.ts';
 import { createSimulation, type Simulation } from '../../src/simulation/kernel/simulation.ts';
@@ -57,4 +58,11 @@ export function captureRunState(run: RunView, world: World): unknown {
     }),
     folds: allFolds(world).map((fold) => run.foldState(fold.id)),
   };
+}
+
+/** A cheaper `freshRun` for tests that read only metrics and processes: it has no checkers and no hash. */
+export function freshUncheckedRun(world: World, scenario: Scenario, untilMicros: Micros): Simulation {
+  const simulation = startRun(scenario, { ...world, checkers: [] });
+  simulation.runUntil(untilMicros);
+  return simulation;
 }

@@ -44,6 +44,11 @@ export class FieldCollector {
     if (envelope.kind === 'messageDropped') this.add(group, `data.reason=${data.reason}`);
   }
 
+  /** Adds what another collector has found. */
+  addFields(fields: FieldsByGroup): void {
+    for (const [group, paths] of Object.entries(fields)) for (const path of paths) this.add(group, path);
+  }
+
   fields(): FieldsByGroup {
     return Object.fromEntries([...this.groups.keys()].sort().map((key) => [key, [...this.groups.get(key)!].sort()]));
   }

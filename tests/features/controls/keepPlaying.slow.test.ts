@@ -6,7 +6,7 @@ import { isPlaygroundPreset } from '../../../src/simulation/scenarios/playground
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
 import { getWorld } from '../../../src/worlds/registry/worlds.ts';
-import { freshRun } from '../../support/freshRun.ts';
+import { freshUncheckedRun } from '../../support/freshRun.ts';
 import { PlaygroundDriver } from '../../support/playground/driver.ts';
 import { checkStatus } from '../../support/playground/statusOracle.ts';
 
@@ -14,7 +14,7 @@ import { checkStatus } from '../../support/playground/statusOracle.ts';
 function keepPlaying(scenario: Scenario): PlaygroundDriver {
   const world = getWorld(scenario.world)!;
   const atMicros = Math.round(msToMicros(scenario.untilMs) / 2);
-  const { parameters } = freshRun(world, scenario, atMicros).view;
+  const { parameters } = freshUncheckedRun(world, scenario, atMicros).view;
   return new PlaygroundDriver(toPlayground(scenario, world, atMicros, parameters), atMicros);
 }
 

@@ -41,9 +41,9 @@ export class PlaygroundDriver {
   readonly playground: Playground;
   readonly read: () => PlaygroundReading;
 
-  constructor(scenario: Scenario, viewMicros?: Micros) {
+  constructor(scenario: Scenario, viewMicros?: Micros, { hash = false } = {}) {
     // The clock stands still, so that no seek runs out of time.
-    const options = { world: getWorld(scenario.world)!, scenario, isPlayground: true, hash: true, now: () => 0 };
+    const options = { world: getWorld(scenario.world)!, scenario, isPlayground: true, hash, now: () => 0 };
     this.session = createSession({ ...options, ...(viewMicros !== undefined && { viewMicros }) });
     this.playground = findPlayground(scenario);
     this.read = createPlaygroundReader(this.session, this.playground);

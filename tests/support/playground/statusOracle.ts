@@ -8,7 +8,7 @@ import { sumBy } from '../../../src/utils/math.ts';
 import { type ByWorld, getForWorld } from '../../../src/worlds/registry/ids.ts';
 import type { ProducerData } from '../../../src/worlds/shared/model/producer.ts';
 import type { AppData } from '../../../src/worlds/shared-state/model/protocol/app.ts';
-import { freshRun } from '../freshRun.ts';
+import { freshUncheckedRun } from '../freshRun.ts';
 import type { PlaygroundDriver } from './driver.ts';
 
 /* An independent account of the status line, from a run without snapshots, samples or the playgrounds' data. */
@@ -197,7 +197,7 @@ function getFacts({ state }: PlaygroundDriver): Facts {
   const world: World = state.world;
   // The five seconds begin at a multiple of half a second.
   const halfSecond = msToMicros(500) * scenario.speed;
-  const run = freshRun(world, scenario, Math.max(0, Math.ceil(viewMicros / halfSecond) - 10) * halfSecond);
+  const run = freshUncheckedRun(world, scenario, Math.max(0, Math.ceil(viewMicros / halfSecond) - 10) * halfSecond);
   const getValues = () => {
     const values = world.metrics.flatMap((metric) => metric.getValues(run.foldState(metric.id), run.nowMicros));
     return new Map(values.map(({ id, value = 0 }) => [id, value]));

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { readLink, writeLink } from '../../../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../../../src/worlds/registry/library.ts';
 import { freshRun } from '../../../support/freshRun.ts';
-import { openPlayground, PlaygroundDriver, SETUP_IDS } from '../../../support/playground/driver.ts';
+import { getPlaygroundPreset, PlaygroundDriver, SETUP_IDS } from '../../../support/playground/driver.ts';
 import { actAtRandom, createRandom } from '../../../support/playground/randomAction.ts';
 import { checkStatus } from '../../../support/playground/statusOracle.ts';
 
@@ -34,7 +34,7 @@ it.each(SETUP_IDS)(
   'under random actions, the status line of %s is true, and its link opens the same playground',
   (preset) => {
     const random = createRandom(preset);
-    const player = openPlayground(preset);
+    const player = new PlaygroundDriver(getPlaygroundPreset(preset), undefined, { hash: true }).wait(1);
     const seen = new Set<RegExp | undefined>();
     for (let count = 1; count <= ACTION_COUNT; count++) {
       actAtRandom(player, random);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { narrate } from '../../../../src/analysis/narrate.ts';
 import { findMentions } from '../../../../src/scene/mentions.ts';
 import type { Mark } from '../../../../src/scene/scene.ts';
 import type { Scenario } from '../../../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../../../src/worlds/registry/library.ts';
 import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
 import { getPreset, getTexts, LAPTOP, PHONE, runTo } from '../../../scene/support.ts';
+import { getNarration } from '../../../support/sharedRuns.ts';
 
 const withCrash = (scenario: Scenario, atMs: number): Scenario => ({
   ...scenario,
@@ -35,7 +35,7 @@ const listMentions = (text: string): string[] =>
 describe('captions', () => {
   it.each(runs)('mention only processes and entries that are drawn: %s', (_, scenario) => {
     const { run, draw } = runTo(scenario, 0);
-    const undrawn = narrate(scenario, getWorld(scenario.world)!).captions.flatMap(({ text, atMs }) => {
+    const undrawn = getNarration(scenario).captions.flatMap(({ text, atMs }) => {
       // An entry is drawn until it is truncated, so the moment before the caption counts too.
       const drawn = [atMs - 0.001, atMs].flatMap((ms) => {
         run.runUntil(Math.max(run.view.nowMicros, Math.round(ms * 1_000)));

@@ -42,8 +42,9 @@ const AFTER_CORRECTIONS: { readonly [line: string]: string } = {
   'open #/play?s=replay&r=9&e=2': 'open #/play?s=replay&r=9&do=terminate:consumer-1@1000&e=2',
 };
 
-/** Most lines are in several releases. */
+/** Most lines and exercises are in several releases. */
 const run = memoize(runCommandLine);
+const getFields = memoize(getQuestionFields);
 
 describe.each(readPins<Released>('surface'))('%s', (_, { terminal, servers = [], exercises = {}, secretFile }) => {
   test.each(secretFile ? [secretFile] : [])('$path resumes the same session', ({ port, path, text, ...session }) => {
@@ -66,7 +67,7 @@ describe.each(readPins<Released>('surface'))('%s', (_, { terminal, servers = [],
   });
 
   test.each(Object.entries(exercises))('%s still asks with the same fields', (id, { question }) => {
-    expect(findMissingNames(getQuestionFields(id), question)).toEqual([]);
+    expect(findMissingNames(getFields(id), question)).toEqual([]);
   });
 
   test.each(Object.entries(exercises))('a rule written for %s still passes', async (id, { solution }) => {

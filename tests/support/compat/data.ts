@@ -16,8 +16,8 @@ const BROWSERS = Object.entries({
 /** A use of a feature that some supported browser lacks. */
 export type Finding = { readonly feature: string; readonly file: string; readonly missingIn: string };
 
-const isAtMost = (version: string, other: string) =>
-  version.replace('≤', '').localeCompare(other, 'en', { numeric: true }) <= 0;
+const collator = new Intl.Collator('en', { numeric: true });
+const isAtMost = (version: string, other: string) => collator.compare(version.replace('≤', ''), other) <= 0;
 
 /**
  * The supported browsers that lack a feature in their oldest supported version, or have removed it since. A partial

@@ -13,7 +13,7 @@ export const describeTakeover = (actor?: string): string =>
   `${actor === undefined ? 'You have' : `${actor} has`} taken over. The scenario’s own faults are off.`;
 
 /** The faults that don't last, so that their commands declare no end. */
-const ONE_OFF_FAULTS = ['wipeDisk', 'drop', 'delay'];
+const ONE_OFF_FAULTS = ['wipeDisk', 'drop', 'delay', 'failover'];
 
 /** The fields by which a recovery names its fault. */
 const AIM_FIELDS = ['target', 'from', 'to', 'id'];

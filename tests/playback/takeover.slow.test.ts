@@ -70,3 +70,12 @@ test.each(catalogue.presets.filter((scenario) => getLaterFaults(scenario).length
       expect(getLaterFaults({ ...scenario, script })).toEqual([]);
   },
 );
+
+test.each([{ do: 'crash', target: 'app-1' }, { do: 'failover' }])(
+  'a user’s $do disables a scripted failover',
+  (fault) => {
+    const session = openSession(getPreset('geo-failover')!);
+    session.getState().perform(fault);
+    expect(session.getState()).toMatchObject({ notice: NOTICE, scenario: { script: [fault] } });
+  },
+);

@@ -205,6 +205,14 @@ describe('counting from the action', () => {
     );
   });
 
+  it('counts the stale reads before the fix that ends them', async () => {
+    const player = openPlayground('sandbox-reads').choose('reads', 'any').slide('cut-client-1', 2).wait(30);
+    const before = player.metric('staleReads');
+    const { session, state } = player.choose('reads', 'quorum').wait(10);
+    const { headline } = draw((await createReader(session))(state.viewMicros / SECOND));
+    expect(headline).toContain(`There were ${before} stale reads before “Reads from: A quorum”`);
+  });
+
   it.each(WORLD_IDS)('names who switched on a fix in %s', async (worldId) => {
     const player = openPlayground(worldId);
     const { id, label } = player.playground.fixes.findLast(isSwitch)!;

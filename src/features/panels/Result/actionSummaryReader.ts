@@ -23,6 +23,7 @@ import type { Harm } from '../../../simulation/scenarios/harm.ts';
 import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
 import { getFaultEnd } from '../../../simulation/scenarios/recoveries.ts';
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
+import { getPlayground } from '../../../state/worldModules.ts';
 import { capitalize } from '../../../utils/text.ts';
 import type { MetricId } from '../../../worlds/registry/metricIds.ts';
 import { withControlLabels } from '../controlLabels.ts';
@@ -46,7 +47,10 @@ export function createActionSummaryReader(
   sides: readonly Session[],
   { facts, harmRules }: ResultContent,
 ): ActionSummaryReader {
-  const createSampler = () => new MetricSampler(harmRules.harms.map(({ id }) => id));
+  const opening = sides[0]!.getState();
+  // A playground also counts harms that a scenario leaves to a guarantee, such as stale reads.
+  const { harms } = opening.isPlayground ? getPlayground(opening.scenario).harmRules : harmRules;
+  const createSampler = () => new MetricSampler(harms.map(({ id }) => id));
   const samplers = sides.map(createSampler);
   const beforeSamplers = sides.map(createSampler);
 
@@ -82,12 +86,12 @@ export function createActionSummaryReader(
     const getBefore = ({ id }: Harm) => before.map((values) => values?.get(id) ?? 0);
     const getTotals = ({ id }: Harm) => states.map((state) => readMetric(state, id));
     const getRises = (harm: Harm) => getTotals(harm).map((total, side) => total - getBefore(harm)[side]!);
-    const serious = harmRules.harms.filter(isSerious);
+    const serious = harms.filter(isSerious);
     // What the action changed matters more than a worse harm from before it.
     const harm =
       serious.find(({ id }) => id === twin?.subject?.id && twin.subject.kind === 'total') ??
       findWorstCount(serious, getRises, scenario.parameters) ??
-      findWorstCount(harmRules.harms, getTotals, scenario.parameters);
+      findWorstCount(harms, getTotals, scenario.parameters);
     const hasChart = harm !== undefined && isSerious(harm) && !facts.keepsLanes;
     const lines = hasChart ? sides.map((_, side) => sample(side, harm, period, withinMs / sides.length)) : [];
     if (!lines.every((line) => line !== undefined)) return undefined;

@@ -124,7 +124,7 @@ function describeHarm(summary: ActionSummary, runs: readonly ResultRun[]): strin
   // A mild count, such as one retry, would distract from a long wait or a lost quorum.
   const otherwise = latestAction === undefined ? counted : describeHeadlines(summary, runs);
   if (runs.length > 1) return otherwise;
-  // No metric counts a stale read, or two leaders at once.
+  // Some harms have no count, such as two leaders at once.
   const worst = findWorst(runs[0]!.facts.filter((fact) => getEnd(fact) >= (latestAction?.atMicros ?? period[0])));
   return (worst?.severity ?? 0) >= FACT_SEVERITY.serious ? (worst?.sentence ?? otherwise) : otherwise;
 }

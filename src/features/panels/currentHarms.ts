@@ -59,7 +59,7 @@ const MIN_COUNTED_SEVERITY = SEVERITY.failedJobs;
  * count only if they have grown after that sample.
  */
 export function findCurrentHarms(session: Session, rules: HarmRules, since?: MetricSample): readonly CurrentHarm[] {
-  const { world, scenario, frame } = session.getState();
+  const { world, scenario, frame, isPlayground } = session.getState();
   const read = (id: string) => frame.metrics.get(id as MetricId)?.value ?? 0;
   const violated = frame.invariants.filter(({ verdict }) => verdict.kind === 'broken');
   const violatedIds = violated.map(({ id }) => id);
@@ -75,7 +75,10 @@ export function findCurrentHarms(session: Session, rules: HarmRules, since?: Met
     return unit === 'count' && severity < MIN_COUNTED_SEVERITY ? 0 : soFar;
   }
 
+  // In slow motion, a percentile's window lasts for minutes of viewing, and would hide that a playground has recovered.
+  const showsPercentiles = !isPlayground || scenario.speed >= 1;
   const measured = rules.harms
+    .filter(({ statistic }) => showsPercentiles || statistic !== 'percentile')
     .map((harm) => ({ harm, amount: getCurrentAmount(harm) }))
     .filter(({ harm, amount }) => amount >= getHarmFloor(harm, facts))
     .filter(({ harm }) => harm.unit !== 'backlog' || isBacklogStuck(session, harm, rules));

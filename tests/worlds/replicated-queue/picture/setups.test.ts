@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { findCurrentHarms } from '../../../../src/features/panels/currentHarms.ts';
+import { getHarmRules } from '../../../../src/worlds/registry/harms.ts';
 import { openLink } from '../../../forks/support.ts';
 import { openPlayground } from '../../../support/playground/driver.ts';
 
@@ -39,4 +41,9 @@ it('changes the election timeout in every direction', () => {
   for (const id of ids.flatMap((from) => ids.flatMap((to) => (from === to ? [] : [from, to]))))
     expect(player.choose('timeouts', id).wait(1).readOption('timeouts')).toBe(id);
   expect(player.metric('highestTerm')).toBe(1);
+});
+
+it('names no slow requests once the network is fast again', () => {
+  const { session } = openPlayground('sandbox-raft').slide('delay', 60).wait(20).slide('delay', 10).wait(15);
+  expect(findCurrentHarms(session, getHarmRules('replicated-queue'))).toEqual([]);
 });

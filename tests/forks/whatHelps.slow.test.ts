@@ -66,6 +66,13 @@ it('does not call a cluster stalled that nobody asks', () => {
   expect(offers.map(({ isStalled }) => isStalled)).toEqual([false, false]);
 });
 
+it('puts the repair that restores a quorum before a fix under which nothing gets done', () => {
+  const { offers } = askWhatHelps(
+    openLink('#/play?s=sandbox-raft&do=crash:server-1@900,crash:server-2@900,crash:server-3@900&t=1500&e=6'),
+  );
+  expect(offers).toMatchObject([{ moves: [{ kind: 'repair' }], isStalled: false }, { isStalled: true }]);
+});
+
 it('tries an earlier fix before the fault, and not before its repair', () => {
   const player = openLink(
     '#/play?s=sandbox-queue&r=3&do=set:failureProbability=0.5@9000,set:failureProbability=0@29000&t=30000&e=6',

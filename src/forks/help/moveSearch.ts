@@ -32,7 +32,7 @@ export class MoveSearch {
     const best = [fix, ...seconds, secondRepair && isStrong(secondRepair) ? secondRepair : undefined]
       .filter((trial) => trial !== undefined)
       .slice(0, MAX_OFFERS);
-    if (best.length > 0) return best.toSorted((a, b) => Number(isStrong(b)) - Number(isStrong(a)));
+    if (best.length > 0) return best.toSorted(compareOffers);
     const combined = yield* this.combine(select('fix', 'capacity', 'repair'), this.untouched);
     if (combined !== undefined) return [combined];
     // A fix can be the trouble.
@@ -98,6 +98,10 @@ export class MoveSearch {
 
 const isStrong = ({ endsHarm, harm, isCostly }: Assessment): boolean =>
   (endsHarm || harm.amount <= harm.other / 2) && !isCostly;
+
+/** A move can end the harm that was asked about, such as a stale leader, and still leave all work undone. */
+const compareOffers = (a: Assessment, b: Assessment): number =>
+  Number(isStrong(b)) - Number(isStrong(a)) || Number(b.work.amount > 0) - Number(a.work.amount > 0);
 
 /** Only amounts of one harm can be compared. */
 const comparePrices = ({ price: a }: Assessment, { price: b }: Assessment): number =>

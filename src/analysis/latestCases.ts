@@ -2,6 +2,7 @@ import { getHarmFloor } from '../failures/harmFloor.ts';
 import type { RunHistory } from '../narration/runHistory.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
 import { type Harm, SEVERITY } from '../simulation/scenarios/harm.ts';
+import { findExplanations } from '../worlds/registry/explanations.ts';
 import { getHarmRules } from '../worlds/registry/harms.ts';
 import { getJobSpans } from './fixes/questions.ts';
 import { getAmount, getHarms, type HarmCase, type RunSummary } from './fixes/summary.ts';
@@ -19,6 +20,7 @@ export function getLatestCases(summary: RunSummary, run: RunHistory): readonly T
     ...getViolations(run),
     ...getLastBadEntries(harms, run),
     ...getBacklog(harms, summary, run),
+    ...getOngoingCase(run),
   ];
   return cases.toSorted((a, b) => b.endMicros - a.endMicros);
 }
@@ -50,6 +52,11 @@ function getLastBadEntries(harms: readonly Harm[], run: RunHistory): readonly Ti
       );
     return last ? { about: { kind: 'entry', id: last.id }, atMicros: run.untilMicros, endMicros: last.atMicros } : [];
   });
+}
+
+function getOngoingCase(run: RunHistory): readonly TimedCase[] {
+  const about = findExplanations(run.recorded.world.id)?.reasons.findOngoingCase?.(run);
+  return about === undefined ? [] : [{ about, atMicros: run.untilMicros, endMicros: run.untilMicros }];
 }
 
 /** The job that has waited longest, if too many wait. */

@@ -63,7 +63,10 @@ export function selectClear(
   }
   const getAims = (options: readonly FixOption[]) => options.flatMap(({ aims = [] }) => aims);
   const gains = onlyPostpones(differences, chosen) ? [] : select(differences.filter(isGain), getAims(chosen));
-  const losses = differences.filter((difference) => !isGain(difference));
+  // Two fixes of one harm can each be safe, and let one case through while some processes still run the old one.
+  const sharedAims = getAims(replaced).filter((id) => getAims(chosen).includes(id));
+  const mayBeChangeover = ({ tally, amount }: Difference) => sharedAims.includes(tally.id) && amount === 1;
+  const losses = differences.filter((difference) => !isGain(difference) && !mayBeChangeover(difference));
   if (gains.length === 0) return { gains, prices: select(losses, getAims(replaced)) };
   // A fix that works is expected to have its intended effect, such as dead letters.
   const intendedIds = run.playground.alarms.flatMap(({ isIntended, metricId }) => (isIntended ? metricId! : []));

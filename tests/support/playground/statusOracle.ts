@@ -185,6 +185,11 @@ const LINES: ByWorld<readonly Line[]> = {
       alarmsAt: 2,
       why: /job \d+/,
     },
+    {
+      text: /^.* waits for an answer over a broken link\.$/,
+      amount: ({ view }) => view.rules().filter(({ kind }) => kind === 'cut' || kind === 'partition').length,
+      why: /^What does .* do\?$|wait for a lock/,
+    },
     level(/^(\d+) .* (?:is|are) (?:orphaned|left without a job)/, 'forgotten', /never done/, 1),
   ],
 };

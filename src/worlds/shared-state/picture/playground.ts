@@ -1,3 +1,4 @@
+import { areConnected } from '../../../simulation/kernel/network.ts';
 import { countedHarm, countedWere } from '../../../simulation/scenarios/harm.ts';
 import { capitalize } from '../../../utils/text.ts';
 import type { PlaygroundAlarm, PlaygroundBase, PlaygroundMoment } from '../../shared/picture/playground.ts';
@@ -113,6 +114,25 @@ const heldLockAlarm: Alarm = {
   findSubject: (_, moment) => aboutProcess(findStalledWait(moment)!.connection),
 };
 
+const findCutOffApp = ({ view }: Moment) =>
+  getApps(view).find(
+    ({ address, status, data }) =>
+      status === 'up' && data?.pending && !areConnected(view.rules(), address, data.pending.to),
+  );
+
+/** An app repeats its request for ever, and without arriving jobs no backlog shows that. */
+const brokenLinkAlarm: Alarm = {
+  isFault: true,
+  tally: { id: 'brokenLink', words: 'blocked by a broken link' },
+  applies: (moment) => findCutOffApp(moment) !== undefined,
+  describe(_, moment) {
+    const { address, kind } = findCutOffApp(moment)!;
+    const name = getAppName(address);
+    return `${kind === 'app' ? capitalize(name) : `The ${name}`} waits for an answer over a broken link.`;
+  },
+  findSubject: (_, moment) => aboutProcess(findCutOffApp(moment)!.address),
+};
+
 /** In a comparison, "no jobs never done" would be a double negative. */
 const harms = harmRules.harms.map((harm) =>
   harm.id === 'forgotten'
@@ -120,9 +140,9 @@ const harms = harmRules.harms.map((harm) =>
     : harm,
 );
 
-/** A lost like is committed too. If it counted as work, a fix that ends the losses would seem to halve the work. */
+/** The twin counts the likes that the meter shows. */
 const work = harmRules.work.map((measure) =>
-  measure.id === 'distinctLikes' ? { id: 'likesCounted', noun: 'counted like' } : measure,
+  measure.id === 'distinctLikes' ? { ...measure, id: 'likesCounted' } : measure,
 );
 
 const base: PlaygroundBase<SharedState, SharedStateMetricId> = {
@@ -167,6 +187,7 @@ const base: PlaygroundBase<SharedState, SharedStateMetricId> = {
     cutOffUploadsAlarm(WEB_APP, 'the web app', ({ task }) => task === 'upload'),
     backlogAlarm,
     waitingUploadsAlarm,
+    brokenLinkAlarm,
     orphanAlarm,
   ],
   harmRules: { ...harmRules, harms, work },

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { explain } from '../../../../src/analysis/explain.ts';
 import { toPlayground } from '../../../../src/playback/playground.ts';
 import { createSession } from '../../../../src/playback/session.ts';
 import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
@@ -73,3 +74,42 @@ it.each([
     expect(session.getState().scenario.parameters.counting).toBe(opening);
   },
 );
+
+it.each([
+  ['run-once-container', 'app-1', 'database', 'Container 1'],
+  ['run-once-container', 'app-1', 'result-store', 'Container 1'],
+  ['sandbox-counter', 'app-1', 'database', 'App 1'],
+  ['sandbox-outbox', 'worker', 'broker', 'The worker'],
+])('in %s, names the broken link between %s and %s', (preset, from, to, name) => {
+  const player = openPlayground(preset, 0.25).perform({ do: 'cut', from, to });
+  player.waitFor(() => player.status !== '', 6);
+  expect(player.status).toBe(`${name} waits for an answer over a broken link.`);
+  checkStatus(player);
+  expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/The link between .* broke/);
+  expect(askWhatHelps(player).offers[0]).toMatchObject({ moves: [{ kind: 'repair' }], endsHarm: true });
+});
+
+it('explains a starving like by its conflict, and not by a like that was lost before the fix', () => {
+  const player = openPlayground('sandbox-counter').slide('apps', 3).wait(5).flip('isolation');
+  player.waitFor(() => player.metric('stuckLikes') > 0);
+  expect(player.askWhy({ kind: 'run' })!.steps[0]!.text).toMatch(/^In repeatable read/);
+});
+
+it('does not blame the version check for a like that is lost while the apps change over', () => {
+  const player = openPlayground('sandbox-counter').choose('update', 'atomic').wait(3).slide('apps', 3).wait(5);
+  expect(player.choose('update', 'version').measureRise('lostUpdates', 20)).toBe(1);
+  expect(readTwin(player)!.price!.tally.id).toBe('conflicts');
+});
+
+it('does not count lost likes as work that a fix gives up', () => {
+  const { state } = openPlayground('sandbox-counter').slide('apps', 3).wait(15);
+  const question = { about: { kind: 'run' }, atMicros: state.viewMicros, knownMicros: state.viewMicros } as const;
+  const answer = [...explain({ ...state.scenario, untilMs: state.viewMicros / 1_000 }, world, question)].at(-1)!;
+  const counted = state.frame.metrics.get('likesCounted')!.value;
+  expect(JSON.stringify(answer.failures)).toContain(`counted likes (was ${counted})`);
+});
+
+it('explains a like that its app abandoned at a scale-in', () => {
+  const player = openPlayground('sandbox-counter').slide('apps', 3).wait(5).slide('apps', 1).wait(10);
+  expect(player.askWhy({ kind: 'run' })!.steps[0]!.text).toMatch(/number of apps is set to 1/);
+});

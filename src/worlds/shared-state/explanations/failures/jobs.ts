@@ -44,7 +44,7 @@ export function findOpenJobs(run: SharedStateEvidence): readonly Entry<'itemCrea
 }
 
 /** The start of each app's latest like, unless that was committed. */
-export function findOpenLikes(run: SharedStateEvidence): readonly Entry<'likeStarted'>[] {
+export function findOpenLikes(run: Pick<SharedStateEvidence, 'all' | 'last'>): readonly Entry<'likeStarted'>[] {
   const latest = new Map(run.all('likeStarted').map((start) => [start.address, start]));
   return [...latest.values()].filter(
     (start) => !run.last('rowCommitted', ({ id, data }) => id > start.id && data.by === start.address),

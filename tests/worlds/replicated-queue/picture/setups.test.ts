@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findCurrentHarms } from '../../../../src/features/panels/currentHarms.ts';
 import { getHarmRules } from '../../../../src/worlds/registry/harms.ts';
-import { openLink } from '../../../forks/support.ts';
+import { openLink, readTwin } from '../../../forks/support.ts';
 import { openPlayground } from '../../../support/playground/driver.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -46,4 +46,11 @@ it('changes the election timeout in every direction', () => {
 it('names no slow requests once the network is fast again', () => {
   const { session } = openPlayground('sandbox-raft').slide('delay', 60).wait(20).slide('delay', 10).wait(15);
   expect(findCurrentHarms(session, getHarmRules('replicated-queue'))).toEqual([]);
+});
+
+it('loses no reply of a request that was sent before the choice of a session', () => {
+  const player = openPlayground('sandbox-exactly-once');
+  player.waitFor(() => player.metric('oldestOpenRequestMs') > 0);
+  player.choose('delivery', 'session').pressAndWait('lose-reply').wait(15);
+  expect(readTwin(player)!.gain).toMatchObject({ tally: { id: 'operationsUnknown' }, amount: 0, other: 1 });
 });

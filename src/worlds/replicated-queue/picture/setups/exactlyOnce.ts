@@ -11,7 +11,11 @@ const loseReplyButton: PlaygroundButton<ReplicatedQueue> = {
   ...findButton(replicatedQueueActions, 'lose-reply'),
   wait: {
     text: 'the client to submit a job',
-    isReady: (view) => getProcesses(view, 'client')[0]?.data?.asker.open[0]?.operation.op === 'submit',
+    isReady(view) {
+      const request = getProcesses(view, 'client')[0]?.data?.asker.open[0];
+      // An open request keeps its delivery, so the loss of its reply would seem to defeat the fix just chosen.
+      return request?.operation.op === 'submit' && request.delivery === view.parameters.delivery;
+    },
   },
 };
 

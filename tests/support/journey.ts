@@ -115,9 +115,12 @@ const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
 /** The accessibility violations that axe finds, one line each. */
 export async function findAccessibilityViolations(page: Page, selector = ':root'): Promise<string[]> {
   // Evaluate axe directly, because the page's CSP rightly blocks an injected script element.
-  await page.evaluate(AXE);
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(AXE);
   return page.evaluate(async (where) => {
-    const { violations } = await (globalThis as unknown as { axe: typeof axe }).axe.run(where);
+    // All rules run, but axe computes no selectors for the elements that pass.
+    const { violations } = await (globalThis as unknown as { axe: typeof axe }).axe.run(where, {
+      resultTypes: ['violations'],
+    });
     return violations.map(({ id, help, nodes }) => `${id}: ${help}: ${nodes.map((node) => node.target).join(' · ')}`);
   }, selector);
 }

@@ -216,7 +216,7 @@ test.for([LAPTOP, PHONE])(
       expect.stringMatching(/^set:visibilityTimeoutMs/),
       expect.stringMatching(/^set:heartbeatMs/),
     ]);
-    await expect.poll(() => status(page).innerText(), { timeout: 30_000 }).not.toMatch(/^(?!Since).*duplicate/);
+    await expect.poll(() => status(page).innerText()).not.toMatch(/^(?!Since).*duplicate/);
   },
 );
 

@@ -4,6 +4,7 @@ import { EMPTY_SUBMISSION, mergeSubmissions, splitIntoBatches } from '../../live
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import type { DeviceStorage } from './browserStorage.ts';
 import { getServerId, type LiveConnection, postUntilAnswered } from './connection.ts';
+import { isSameRunLink } from './isSameRunLink.ts';
 import { getQuestionKey } from './questionKey.ts';
 import { addPoll, createRunEntry, openSessionLog } from './sessionLog.ts';
 import { EMPTY_RECORD, getRecordKey, readRecord, runSchema, type WorkshopRecord } from './workshopRecord.ts';
@@ -60,7 +61,8 @@ export function createRecorder({ workshop, storage, post, onWrite }: RecorderOpt
       const ask = getQuestionKey(opened);
       const candidates = runs.filter((run) => ask === '' || run.ask === '' || run.ask === ask);
       const existing =
-        candidates.findLast((run) => run.opened === original) ?? candidates.find((run) => run.now === links.opened);
+        candidates.findLast((run) => isSameRunLink(run.opened, original)) ??
+        candidates.find((run) => isSameRunLink(run.now, links.opened));
       if (existing === undefined) {
         const run = createRunEntry(opened, links);
         if (isPlaying || run.ask !== '') update({ runs: [...runs, { ...run, isUnplayed: !isPlaying }] });
@@ -69,7 +71,7 @@ export function createRecorder({ workshop, storage, post, onWrite }: RecorderOpt
       originalLinks.set(links.opened, existing.opened);
       const current = links.now ?? links.opened;
       // Opening a run again doesn't erase what was done to it.
-      const now = current === existing.opened ? existing.now : current;
+      const now = isSameRunLink(existing.opened, current) ? existing.now : current;
       const isUnplayed = existing.isUnplayed && !isPlaying;
       if (now !== existing.now || isUnplayed !== existing.isUnplayed)
         update({ runs: runs.map((run) => (run === existing ? { ...run, now, isUnplayed } : run)) });

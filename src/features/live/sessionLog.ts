@@ -2,6 +2,7 @@ import type { Poll } from '../../live-protocol/messages.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { isChangedRun } from '../../state/scenarioChanges.ts';
 import { browserStorage, readTabJson } from './browserStorage.ts';
+import { isSameRunLink } from './isSameRunLink.ts';
 import { getQuestionKey } from './questionKey.ts';
 
 type RunLinks = {
@@ -77,7 +78,7 @@ export function openSessionLog(workshop: string): SessionLog {
   return {
     runs: () => log.played.map((run) => ({ ...run, bets: log.bets[run.ask] ?? [] })),
     recordRun(opened, { opened: first, now }) {
-      const existing = log.played.find((run) => run.opened === first && run.ask === getQuestionKey(opened));
+      const existing = log.played.find((run) => isSameRunLink(run.opened, first) && run.ask === getQuestionKey(opened));
       if (existing !== undefined && existing.now === now) return;
       const run = createRunEntry(opened, { opened: first, now });
       save({ played: existing ? log.played.map((entry) => (entry === existing ? run : entry)) : [...log.played, run] });

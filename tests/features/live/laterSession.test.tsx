@@ -7,6 +7,7 @@ import { openSessionLog } from '../../../src/features/live/sessionLog.ts';
 import { isStandaloneTab } from '../../../src/features/live/standaloneTab.ts';
 import { createSubmitter } from '../../../src/features/live/submitter.ts';
 import { EMPTY_SUBMISSION } from '../../../src/live-protocol/submissions.ts';
+import { encodeBlob } from '../../../src/simulation/scenarios/blob.ts';
 import { preset } from '../panels/testSession.tsx';
 
 afterEach(() => {
@@ -90,4 +91,45 @@ test('a resumed session records a run’s new question beside the one that an ea
   const expected = [{ ask: 'naive Is a job lost?' }, { ask }];
   expect(recorder.read().runs).toMatchObject(expected);
   expect(log.runs()).toMatchObject(expected);
+});
+
+describe.each([
+  ['readable', (untilMs: number, engine: number) => `#/play?s=naive&r=3&until=${untilMs}&e=${engine}`],
+  [
+    'packed',
+    (untilMs: number, engine: number) =>
+      `#/play?s=naive&r=3&e=${engine}&d=${encodeBlob({ untilMs }, `${engine}|naive|3`)}`,
+  ],
+])('a session with %s links that resumes with a newer engine', (_, toLink) => {
+  const openRecorder = () =>
+    createRecorder({
+      workshop: 'upgraded',
+      storage: browserStorage,
+      post: async () => ({ status: 204 }),
+      onWrite() {},
+    });
+
+  test('lists each run once', () => {
+    for (const opened of [toLink(1_000, 5), toLink(1_000, 6), toLink(2_000, 6)]) {
+      openRecorder().recordRun(naive, { opened }, true);
+      openSessionLog('upgraded').recordRun(naive, { opened });
+    }
+    const expected = [toLink(1_000, 5), toLink(2_000, 6)];
+    expect(
+      openRecorder()
+        .read()
+        .runs.map(({ opened }) => opened),
+    ).toEqual(expected);
+    expect(
+      openSessionLog('upgraded')
+        .runs()
+        .map(({ opened }) => opened),
+    ).toEqual(expected);
+  });
+
+  test('keeps a changed run in its entry, with its changes', () => {
+    openRecorder().recordRun(naive, { opened: toLink(1_000, 5), now: toLink(2_000, 5) }, true);
+    for (const opened of [toLink(2_000, 6), toLink(1_000, 6)]) openRecorder().recordRun(naive, { opened }, true);
+    expect(openRecorder().read().runs).toMatchObject([{ opened: toLink(1_000, 5), now: toLink(2_000, 6) }]);
+  });
 });

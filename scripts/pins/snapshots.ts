@@ -50,7 +50,9 @@ export function pack(snapshots: readonly Snapshot[], setPaths?: RegExp): PackedS
     return tree;
   }
 
-  return { releases, pins: packValue(snapshots, '') };
+  // A round trip gives equal sets the same order, so that a reordered set doesn't count as a change.
+  const normalized = unpack({ releases, pins: packValue(snapshots, '') });
+  return { releases, pins: packValue(normalized, '') };
 }
 
 /** The inverse of `pack`, up to the order of object keys and of sets. */
@@ -65,6 +67,17 @@ export function unpack({ releases, pins }: PackedSnapshots): readonly Snapshot[]
     return isObject(parts[0]) ? fromFields(Object.assign({}, ...parts)) : parts[0];
   }
   return releases.map((release) => [release, unpackValue(pins, release)]);
+}
+
+/** The cases of all snapshots, each with the first release that has it, so that a test runs an unchanged case once. */
+export function listDistinctCases<Content, Case>(
+  snapshots: readonly Snapshot<Content>[],
+  listCases: (content: Content) => readonly Case[],
+): readonly Snapshot<Case>[] {
+  const cases = snapshots.flatMap(([release, content]) =>
+    listCases(content).map((one): Snapshot<Case> => [release, one]),
+  );
+  return groupByValue(cases).map((group) => group[0]!);
 }
 
 /** An empty list or object has no part that could carry its release, so it is stored whole. */
@@ -90,7 +103,7 @@ function fromFields(fields: Tree): unknown {
 const sortKeys = (_: string, value: unknown) =>
   isObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
 
-const groupByValue = (versions: readonly Snapshot[]) => [
+const groupByValue = <Content>(versions: readonly Snapshot<Content>[]) => [
   ...groupBy(versions, ([, value]) => JSON.stringify(value, sortKeys)).values(),
 ];
 

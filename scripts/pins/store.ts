@@ -3,7 +3,8 @@ import { type PackedSnapshots, pack, type Snapshot, unpack } from './snapshots.t
 
 /** For each kind of pin, the paths of the lists that are sets. All other lists keep their order. */
 const SET_PATHS = {
-  surface: /^\/(addresses|links|polls|servers|failures\/pages|names\/.+|exercises\/.+\/question|terminal\/.+\/names)$/,
+  surface:
+    /^\/(addresses|links|polls|servers|staticPages|previewPages|failures\/pages|names\/.+|exercises\/.+\/question|terminal\/.+\/names)$/,
   questions: undefined,
   workshops: /\/sections\//,
   'run-output': /\/(fields\/.+|scenarios)$/,

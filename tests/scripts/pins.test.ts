@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { pack, type Snapshot, unpack } from '../../scripts/pins/snapshots.ts';
+import { listDistinctCases, pack, type Snapshot, unpack } from '../../scripts/pins/snapshots.ts';
 import { getPinPath, PIN_KINDS, packPins, readPins } from '../../scripts/pins/store.ts';
 
 const toSnapshots = (contents: readonly unknown[]) =>
@@ -12,6 +12,11 @@ test('stores each name of a set once, with the releases that have it', () => {
   const packed = pack(snapshots, /ids/);
   expect(packed.pins).toEqual({ ids: { '@1.0.0+': ['a'], '@1.0.0-1.1.0, 1.3.0+': ['b'], '@1.2.0': ['c'] } });
   expect(unpack(packed)).toEqual(snapshots);
+});
+
+test('a set in another order is no change', () => {
+  const { pins } = pack(toSnapshots([{ ids: ['a', 'b'] }, { ids: ['b', 'a'] }]), /ids/);
+  expect(pins).toEqual({ '@1.0.0+': { ids: ['a', 'b'] } });
 });
 
 test('any snapshots round-trip, with the order of their lists', () => {
@@ -44,4 +49,13 @@ test.each(PIN_KINDS)('a release that changes nothing adds nothing to %s', (kind)
   const snapshots = readPins(kind);
   const { pins } = packPins(kind, [...snapshots, ['99.0.0', snapshots.at(-1)![1]]]);
   expect(pins).toEqual(JSON.parse(readFileSync(getPinPath(kind), 'utf8')).pins);
+});
+
+test('lists a case once, under its first release, and again if it has changed', () => {
+  const snapshots = toSnapshots([
+    { line: 'a', status: 0 },
+    { status: 0, line: 'a' },
+    { line: 'a', status: 1 },
+  ]);
+  expect(listDistinctCases(snapshots, (content) => [content])).toEqual([snapshots[0], snapshots[2]]);
 });

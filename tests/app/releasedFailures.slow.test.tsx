@@ -1,5 +1,6 @@
 import { render, screen, waitFor } from '@testing-library/react';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { listDistinctCases } from '../../scripts/pins/snapshots.ts';
 import { readPins } from '../../scripts/pins/store.ts';
 import { App } from '../../src/app/App.tsx';
 import { failurePages, failureRedirects } from '../../src/app/failurePages.prepared.ts';
@@ -63,51 +64,54 @@ const releases = readPins<Released>('surface').flatMap(([version, { failures }])
   failures ? [[version, failures] as const] : [],
 );
 
-describe.each(releases)('%s', (_, { list, worlds, entries, groups = {}, pages }) => {
-  test(`${list} lists the page of every failure`, async () => {
-    open(list);
-    await expectLinksTo(Object.keys(entries));
-  });
+/** Each distinct case of the releases, without its release. */
+const listCases = <Case,>(list: (failures: NonNullable<Released['failures']>) => readonly Case[]) =>
+  listDistinctCases(releases, list).map(([, one]) => one);
 
-  test.each(Object.entries(worlds))('the address of %s lists the pages of its failures', async (world, address) => {
-    open(address);
-    await expectLinksTo(Object.keys(entries).filter((path) => path.startsWith(`${world}/`)));
-  });
+const entries = listCases((failures) => Object.entries(failures.entries));
+const worlds = listCases((failures) => Object.entries(failures.worlds));
+const groups = listCases((failures) => Object.entries(failures.groups ?? {}));
+const failurePaths = entries.map(([path]) => path);
 
-  test.each(Object.entries(groups))('the address of the group %s lists only that group', async (group, address) => {
-    open(address);
-    await screen.findByRole('heading', { level: 1 });
-    const shown = Object.values(GROUP_TITLES).filter((title) => screen.queryByLabelText(title) !== null);
-    expect(shown).toEqual([GROUP_TITLES[group as FailureGroup]]);
-  });
-
-  test.each(pages ? [{ pages }] : [])('every page still exists, or redirects', ({ pages }) => {
-    expect(pages.filter((address) => !isPageOrRedirect(address))).toEqual([]);
-  });
+test.each(listCases(({ list }) => [list]))('%s lists the page of every failure', async (list) => {
+  open(list);
+  await expectLinksTo(failurePaths);
 });
 
-describe('the failures of all releases', () => {
-  const all = releases.flatMap(([, { entries }]) => Object.entries(entries));
-  const distinct = [...new Map(all.map((entry) => [entry.join(), entry])).values()];
+test.each(worlds)('the address of %s lists the pages of its failures', async (world, address) => {
+  open(address);
+  await expectLinksTo(failurePaths.filter((path) => path.startsWith(`${world}/`)));
+});
 
-  const withPage = distinct.filter(([path]) => findPage(path));
-  test.each(withPage)('the address of %s opens its page, without another history entry', async (path, address) => {
-    const { id, title } = findPage(path)!;
-    const { length } = history;
-    open(address);
-    expect(await screen.findByRole('heading', { level: 1 })).toHaveTextContent(title);
-    expect(location.hash).toBe(`#/failures/${id}`);
-    expect(history).toHaveLength(length);
-  });
+test.each(groups)('the address of the group %s lists only that group', async (group, address) => {
+  open(address);
+  await screen.findByRole('heading', { level: 1 });
+  const shown = Object.values(GROUP_TITLES).filter((title) => screen.queryByLabelText(title) !== null);
+  expect(shown).toEqual([GROUP_TITLES[group as FailureGroup]]);
+});
 
-  const withoutPage = distinct.filter(([path]) => !findPage(path));
-  test.each(withoutPage)('the address of %s opens its example', async (path, address) => {
-    const [world, id] = path.split('/') as [string, string];
-    const { title } = getExampleScenario(world, getForWorld(failureTextsByWorld, world).failures[id]!, catalogue);
-    history.replaceState(null, '', address);
-    // Without the app, which would start the run.
-    render(<TroubleshootPage world={world} id={id} query={new URLSearchParams()} />);
-    await waitFor(() => expect(location.hash).toMatch(/^#\/play\?/));
-    expect(readLink(location.hash, catalogue)).toMatchObject({ value: { scenario: { world, title } } });
-  });
+test('every page still exists, or redirects', () => {
+  const pages = listCases((failures) => failures.pages ?? []);
+  expect(pages.filter((address) => !isPageOrRedirect(address))).toEqual([]);
+});
+
+const withPage = entries.filter(([path]) => findPage(path));
+test.each(withPage)('the address of %s opens its page, without another history entry', async (path, address) => {
+  const { id, title } = findPage(path)!;
+  const { length } = history;
+  open(address);
+  expect(await screen.findByRole('heading', { level: 1 })).toHaveTextContent(title);
+  expect(location.hash).toBe(`#/failures/${id}`);
+  expect(history).toHaveLength(length);
+});
+
+const withoutPage = entries.filter(([path]) => !findPage(path));
+test.each(withoutPage)('the address of %s opens its example', async (path, address) => {
+  const [world, id] = path.split('/') as [string, string];
+  const { title } = getExampleScenario(world, getForWorld(failureTextsByWorld, world).failures[id]!, catalogue);
+  history.replaceState(null, '', address);
+  // Without the app, which would start the run.
+  render(<TroubleshootPage world={world} id={id} query={new URLSearchParams()} />);
+  await waitFor(() => expect(location.hash).toMatch(/^#\/play\?/));
+  expect(readLink(location.hash, catalogue)).toMatchObject({ value: { scenario: { world, title } } });
 });

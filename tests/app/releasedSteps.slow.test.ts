@@ -10,6 +10,7 @@ import { parseRoute } from '../../src/state/route.ts';
 import { lessons } from '../../src/worlds/registry/lessons.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getLoaders } from '../../src/worlds/registry/loaders.ts';
+import { memoize } from '../support/memoize.ts';
 
 /* Released links to a workshop's stages and steps. A step may get other text, another run or another place. */
 
@@ -23,13 +24,16 @@ type ReleasedWorkshop = {
 };
 type Released = { readonly workshops?: { readonly [lesson: string]: ReleasedWorkshop } };
 
-async function openLink(link: string): Promise<PlacedStep> {
+// Most links are in several releases, and open once.
+const readRun = memoize((link: string) => readLink(queryToLink(parseRoute(link).query), catalogue));
+
+const openLink = memoize(async (link: string): Promise<PlacedStep> => {
   const route = parseRoute(link);
   if (route.page !== 'lesson') throw new Error(`${link} opens no workshop`);
   const opened = parseLessonQuery(new URLSearchParams([...route.query, ['lesson', route.lesson]]))!;
   const { world } = lessons.find(({ id }) => id === opened.id)!;
   return findLinkedStep(getLessonPath((await getLoaders(world).workshop()).workshop), opened);
-}
+});
 
 const workshops = readPins<Released>('surface').flatMap(([version, release]) =>
   Object.entries(release.workshops ?? {}).map(([lesson, links]) => [lesson, version, links] as const),
@@ -48,14 +52,13 @@ describe.each(workshops)('%s of %s', (lesson, _, { stages, steps, attempts = {} 
   });
 
   test('the run in every step link opens', () => {
-    for (const link of Object.values(steps))
-      expect(readLink(queryToLink(parseRoute(link).query), catalogue), link).toMatchObject({ ok: true });
+    for (const link of Object.values(steps)) expect(readRun(link), link).toMatchObject({ ok: true });
   });
 
   test.each(Object.entries(attempts))('the link of an attempt at %s opens its step and its run', async (id, links) => {
     for (const link of links) {
       expect(getStepIds((await openLink(link)).step)).toContain(id);
-      expect(readLink(queryToLink(parseRoute(link).query), catalogue), link).toMatchObject({ ok: true });
+      expect(readRun(link), link).toMatchObject({ ok: true });
     }
   });
 });

@@ -1,5 +1,6 @@
 import { render, renderHook } from '@testing-library/react';
-import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { listDistinctCases } from '../../scripts/pins/snapshots.ts';
 import { readPins } from '../../scripts/pins/store.ts';
 import type { Challenge } from '../../src/curriculum/challenge.ts';
 import { getAuthorName } from '../../src/features/authoring/authorName.ts';
@@ -16,6 +17,7 @@ import { getRecordedPolls, getRecordedRuns, listRecords } from '../../src/featur
 import { areSingleKeysEnabled } from '../../src/features/player/useKeyboardShortcuts.ts';
 import { getLessonClock } from '../../src/features/presenter/projectorStore.ts';
 import { useTechStack } from '../../src/features/recipes/techStackStore.ts';
+import { countSolvedDares } from '../../src/live-protocol/submissions.ts';
 import type { UndoHistory } from '../../src/playback/session.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
@@ -23,10 +25,11 @@ import { getAnswerKey } from '../../src/state/answerKeys.ts';
 import { readBet } from '../../src/state/bets.ts';
 import { getLoadedPreset, loadCatalogue } from '../../src/state/catalogues.ts';
 import { readChoice } from '../../src/state/choices.ts';
-import { readDrafts } from '../../src/state/drafts.ts';
+import { isDraft, readDrafts, readSavedRuns } from '../../src/state/drafts.ts';
 import { getSavedViewMs } from '../../src/state/historyEntries.ts';
 import { getLessonPosition, useIsParticipantRun, useStepState } from '../../src/state/lessonPosition.ts';
 import { readLessons } from '../../src/state/savedLessons.ts';
+import { getSolvedDares } from '../../src/state/solvedDares.ts';
 import { loadUndoHistory } from '../../src/state/undoStorage.ts';
 import { useWorkshopPlaces } from '../../src/state/workshopProgress.ts';
 import { readThemeChoice } from '../../src/ui/theme.ts';
@@ -57,6 +60,8 @@ const LOCAL_READERS: { readonly [name: string]: (id: string) => unknown } = {
   singleKeys: areSingleKeysEnabled,
   author: getAuthorName,
   drafts: readDrafts,
+  copy: (id) => readSavedRuns().find((run) => run.key === id && !isDraft(run)),
+  dares: getSolvedDares,
   lessons: readLessons,
   bet: (id) => readBet(getLoadedPreset(id)!),
   choice: readChoice,
@@ -102,11 +107,17 @@ function expectPlayedRuns(text: string): void {
 
 function expectSubmission(text: string): void {
   const { workshop, news } = JSON.parse(text);
-  const { name, bet, sentences, tried, bets = { [bet.ask]: bet.place }, results = [tried] } = news;
+  const { name, bet, sentences, tried, dares, bets = { [bet.ask]: bet.place }, results = [tried] } = news;
   const fetch = stubFetch();
   expect(createParticipantClient(workshop, 'key').store.getState()).toMatchObject({ name, bets, sentences, tried });
   const [, request] = fetch.mock.calls.find(([url]) => url.endsWith('/say'))!;
-  expect(JSON.parse(request!.body as string)).toMatchObject({ name, bets, sentences, results });
+  expect(JSON.parse(request!.body as string)).toMatchObject({
+    name,
+    bets,
+    sentences,
+    results,
+    ...(dares && { dares }),
+  });
 }
 
 /** Releases up to 1.2.0 stored a card instead of a clock: the fourth of Observe in Workshop 1, ten minutes after the start. */
@@ -140,17 +151,17 @@ const LIVE_CHECKS: { readonly [name: string]: Check } = {
   },
 };
 
-const isLiveEntry = ([key]: readonly [string, string]) => key.split('.')[1]! in LIVE_CHECKS;
+const isLiveEntry = ({ key }: { readonly key: string }) => key.split('.')[1]! in LIVE_CHECKS;
 
 /** An answer to a question whose meaning has changed. `releasedQuestions.test.tsx` checks that it is kept, but not read. */
-function isRetiredAnswer([key]: readonly [string, string]): boolean {
+function isRetiredAnswer({ key }: { readonly key: string }): boolean {
   const [, name, preset] = key.split('.');
   return (name === 'bet' || name === 'choice') && getAnswerKey(name, preset!) !== key;
 }
 
 /** For each key of sessionStorage, a check that the app restores its text. */
-const SESSION_CHECKS: { readonly [key: string]: (text: string, release: Released) => void | Promise<void> } = {
-  'lockstep.steps': (text, { undoHistory }) => {
+const SESSION_CHECKS: { readonly [key: string]: (text: string, undoHistory?: UndoHistory) => void | Promise<void> } = {
+  'lockstep.steps': (text, undoHistory) => {
     const { scenario, steps } = JSON.parse(text);
     const world = getWorld(scenario.world)!;
     // The page opens the run from its link, which gives it the parameters that were added since.
@@ -158,7 +169,8 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string, release: Released
       JSON.parse(JSON.stringify(stored), (_, value) =>
         value?.format === 1 ? { ...value, parameters: { ...getDefaultParameters(world), ...value.parameters } } : value,
       );
-    expect(loadUndoHistory(world, withDefaults(scenario))).toEqual(withDefaults(undoHistory ?? steps));
+    const expected = JSON.parse(JSON.stringify(undoHistory ?? steps).replaceAll('"hasDesk":', '"isPlayground":'));
+    expect(loadUndoHistory(world, withDefaults(scenario))).toEqual(withDefaults(expected));
   },
   'lockstep.projected': async (text) => {
     // The module reads the storage when it loads.
@@ -189,23 +201,25 @@ afterEach(() => {
 });
 
 const releases = readPins<Released>('surface');
+const localEntries = listDistinctCases(releases, ({ stored }) => Object.entries(stored)).map(
+  ([version, [key, text]]) => ({ version, key, text }),
+);
 
-describe.each(releases)('localStorage of %s', (_, { stored }) => {
-  const entries = Object.entries(stored).filter((entry) => !isLiveEntry(entry) && !isRetiredAnswer(entry));
-  test.each(entries)('%s loads completely', (key, text) => {
-    localStorage.setItem(key, text);
-    const [, name, id] = key.split('.');
-    const expected = name === 'theme' ? text : JSON.parse(text);
-    const loaded = LOCAL_READERS[name!]!(id!);
-    if (typeof expected === 'object') expect(loaded).toMatchObject(expected);
-    else expect(loaded).toBe(expected);
-  });
+const plainEntries = localEntries.filter((entry) => !isLiveEntry(entry) && !isRetiredAnswer(entry));
+test.each(plainEntries)('localStorage of $version: $key loads completely', ({ key, text }) => {
+  localStorage.setItem(key, text);
+  const [, name, id] = key.split('.');
+  const expected = name === 'theme' ? text : JSON.parse(text);
+  const loaded = LOCAL_READERS[name!]!(id!);
+  if (typeof expected === 'object') expect(loaded).toMatchObject(expected);
+  else expect(loaded).toBe(expected);
+});
 
-  test('the link of every draft opens', () => {
-    localStorage.setItem('lockstep.drafts', stored['lockstep.drafts']!);
-    expect(readDrafts()).not.toEqual([]);
-    for (const { link } of readDrafts()) expect(readLink(link, catalogue), link).toMatchObject({ ok: true });
-  });
+const savedRunEntries = localEntries.filter(({ key }) => key === 'lockstep.drafts' || key.startsWith('lockstep.copy.'));
+test.each(savedRunEntries)('localStorage of $version: every link in $key opens', ({ key, text }) => {
+  localStorage.setItem(key, text);
+  expect(readSavedRuns()).not.toEqual([]);
+  for (const { link } of readSavedRuns()) expect(readLink(link, catalogue), link).toMatchObject({ ok: true });
 });
 
 test('the record of a live session of 1.4.0 still counts its bets, met goals and votes', () => {
@@ -236,6 +250,17 @@ test('the record of a live session of 1.5.0 still counts its bets, met goals and
   );
 });
 
+test('the record of a live session of 1.6.0 still counts its bets and solved dares', () => {
+  const [, { stored }] = releases.find(([version]) => version === '1.6.0')!;
+  for (const [key, text] of Object.entries(stored)) localStorage.setItem(key, text);
+  const { record } = listRecords()[0]!;
+  expect(getRecordedRuns(record)[0]).toMatchObject({
+    ask: getQuestionKey(getLoadedPreset('two-grab-one')!),
+    bets: [0, 0, 1],
+  });
+  expect(countSolvedDares(Object.values(record.submissions))).toEqual(new Map([['sandbox-counter/lose-a-like', 1]]));
+});
+
 test.each(releases.filter(([, { rightAnswers }]) => rightAnswers))(
   'the right answers of %s keep their positions, because a bet is stored as an index',
   (_, { rightAnswers }) => {
@@ -246,22 +271,16 @@ test.each(releases.filter(([, { rightAnswers }]) => rightAnswers))(
 );
 
 // Joining a live session changes module state permanently, so these run last.
-describe.each(releases.filter(([, { stored }]) => Object.entries(stored).some(isLiveEntry)))(
-  'live session in localStorage of %s',
-  (_, { stored }) => {
-    test.each(Object.entries(stored).filter(isLiveEntry))('%s is restored', async (key, text) => {
-      localStorage.setItem(key, text);
-      const [, name, id] = key.split('.');
-      await LIVE_CHECKS[name!]!(text, id!);
-    });
-  },
-);
+test.each(localEntries.filter(isLiveEntry))('live session of $version: $key is restored', async ({ key, text }) => {
+  localStorage.setItem(key, text);
+  const [, name, id] = key.split('.');
+  await LIVE_CHECKS[name!]!(text, id!);
+});
 
-test.each(
-  releases.flatMap(([version, release]) =>
-    Object.entries(release.sessionStorage ?? {}).map(([key, text]) => [version, key, text, release] as const),
-  ),
-)('sessionStorage of %s: %s is restored', async (_, key, text, release) => {
+const sessionEntries = listDistinctCases(releases, (release) => Object.entries(release.sessionStorage ?? {})).map(
+  ([version, [key, text]]) => ({ version, key, text }),
+);
+test.each(sessionEntries)('sessionStorage of $version: $key is restored', async ({ version, key, text }) => {
   sessionStorage.setItem(key, text);
-  await SESSION_CHECKS[key]!(text, release);
+  await SESSION_CHECKS[key]!(text, new Map(releases).get(version)!.undoHistory);
 });

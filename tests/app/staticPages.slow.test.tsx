@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import { failurePages } from '../../src/app/failurePages.prepared.ts';
 import { renderStaticFiles } from '../../src/app/static/renderStaticFiles.tsx';
 import { getFixRecipe } from '../../src/recipes/fixCode.ts';
@@ -55,4 +56,12 @@ test('without the site’s URL, there is no sitemap and no canonical link', asyn
   const unpublished = await renderStaticFiles({ url: undefined, stylesheetPath: 'style.css' });
   expect(unpublished.has('sitemap.xml')).toBe(false);
   expect(unpublished.get('failures/index.html')).not.toContain('canonical');
+});
+
+test('every released path still has a file, because search engines and other sites link to it', () => {
+  const paths = readPins<{ staticPages?: readonly string[] }>('surface').flatMap(
+    ([, { staticPages = [] }]) => staticPages,
+  );
+  expect(paths).toContain('failures/');
+  expect(paths.filter((path) => !files.has(`${path}index.html`))).toEqual([]);
 });

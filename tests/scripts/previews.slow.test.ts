@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { readPins } from '../../scripts/pins/store.ts';
 import { createPreview, previewFactories, renderPreviewPage, shared, withPreviews } from '../../scripts/previews.ts';
 import { followPreviewUrl } from '../support/previewUrl.ts';
 
@@ -66,4 +67,12 @@ test.each([
 ])('%s forwards to %s from any folder', (path, fragment) => {
   for (const site of [SITE, 'https://example.org/', 'https://example.org/s/team/'])
     expect(followPreviewUrl(site + path)).toBe(site + fragment);
+});
+
+test('every released page still exists, because shared links go through it', () => {
+  const ids = readPins<{ previewPages?: readonly string[] }>('surface').flatMap(
+    ([, { previewPages = [] }]) => previewPages,
+  );
+  expect(ids).toContain('naive');
+  expect(ids.filter((id) => !previewFactories.has(id))).toEqual([]);
 });

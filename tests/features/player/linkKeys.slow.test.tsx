@@ -2,6 +2,7 @@ import { act, screen, waitFor } from '@testing-library/react';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { readPins } from '../../../scripts/pins/store.ts';
 import { createParticipantClient } from '../../../src/features/live/participantClient.ts';
+import { createPresenterClient } from '../../../src/features/live/presenterClient.ts';
 import { LiveSession } from '../../../src/live-protocol/liveSession.ts';
 import { parsePresenterUpdate } from '../../../src/live-protocol/messages.ts';
 import { createSession } from '../../../src/playback/session.ts';
@@ -139,6 +140,27 @@ describe('hasDesk, as 1.5.0 wrote it', () => {
     }
     expect(getRun()).toMatchObject({ canRedo: true, scenario: { script: [] } });
     await screen.findByRole('region', { name: 'Controls' });
+  });
+
+  it.each([
+    [true, { hasDesk: true }],
+    [false, {}],
+  ])('is in a presenter’s message only for a playground: %s', async (isPlayground, fields) => {
+    // The server never answers, so the presenter sends one message.
+    const fetch = vi.fn((_url: string, _request: { body: string }) => new Promise(() => {}));
+    vi.stubGlobal('fetch', fetch);
+    const session = createSession({
+      world: getLoadedWorld('work-queue')!,
+      scenario: preset('naive'),
+      isPlayground,
+      hash: true,
+    });
+    const presenter = createPresenterClient('workshop', 'secret', { isNewSession: true, isReplaced: false });
+    onTestFinished(() => presenter.store.setState({ isReplaced: true }));
+    onTestFinished(presenter.attach(session));
+    const findMessage = () => fetch.mock.calls.find(([url]) => url.endsWith('/lead'))?.[1].body;
+    await expect.poll(findMessage).toBeDefined();
+    expect(JSON.parse(findMessage()!).run).toEqual({ opened: createLink(preset('naive')), ...fields });
   });
 
   it('opens a presenter’s scenario as a playground on a phone', async () => {

@@ -149,6 +149,7 @@ const ENGINES: { readonly [file: string]: number } = {
   '1.3.0.json': 3,
   '1.4.0.json': 4,
   '1.5.0.json': 5,
+  '1.6.0.json': 6,
 };
 
 it.each(readdirSync(RELEASED))('%s: every run that has changed since is listed in the corrections', (file) => {

@@ -14,7 +14,7 @@ import { catalogue } from '../../../src/worlds/registry/library.ts';
 import { readReleases } from '../../support/releasedNames.ts';
 
 /*
- * Backward compatibility of shared links. Each file holds one release's links, one per line, with the fields that
+ * Backward compatibility of shared links. Each file holds one release's new links, one per line, with the fields that
  * determine each run; texts may change. Never edit a released file: fix the code. Before a release,
  * `FREEZE_LINKS=<release> npx vitest run tests/simulation/scenarios/releasedLinks.test.ts`
  * writes its file. `links/lessons` holds links to custom lessons, and `links/pictures` saved images with an embedded
@@ -109,6 +109,13 @@ const PLAYGROUND_ACTIONS = {
   'sandbox-raft': ['server-2', { do: 'partition', sides: [['server-5', 'client-1'], ['rest']] }],
   'sandbox-stream': ['consumer-1', { do: 'set', parameter: 'poisonItems', value: [19] }],
   'sandbox-database': ['app-1', { do: 'set', parameter: 'apps', value: 3 }],
+  'sandbox-retries': ['worker-1', { do: 'set', parameter: 'retryStrategy', value: 'exponential' }],
+  'sandbox-uneven': ['worker-2', { do: 'set', parameter: 'dispatchPolicy', value: 'leastBusy' }],
+  'sandbox-overload': ['worker-2', { do: 'set', parameter: 'openJobsLimit', value: 2 }],
+  'sandbox-reads': ['server-2', { do: 'cut', from: 'server-1', to: 'server-3', bothWays: true }],
+  'sandbox-exactly-once': ['server-2', { do: 'set', parameter: 'delivery', value: 'exactlyOnce' }],
+  'sandbox-counter': ['app-1', { do: 'set', parameter: 'counting', value: 'atomic' }],
+  'sandbox-outbox': ['database', { do: 'set', parameter: 'publishing', value: 'outbox' }],
 } as const;
 
 /** Each playground after two actions, which fit a readable link, and after so many that the link is packed. */
@@ -166,6 +173,14 @@ function createCurrentLinks(): readonly string[] {
       { stageView: 'messages' },
     ],
     ...createPlayedPlaygrounds().map((scenario) => [scenario, { viewMs: 2_500 }] as const),
+    [
+      createScenario({
+        preset: 'sandbox-counter',
+        parameters: { replicaLagMs: 500 },
+        script: [{ atMs: 5_000, do: 'failover' }],
+      }),
+      {},
+    ],
     [withActions('naive', 2), { panel: 'desk' }],
     [createScenario({ preset: 'claim-too-short' }), { selectedSide: 'second', showsBoth: true }],
     [createScenario({ preset: 'one-queue-or-four' }), { showsBoth: false }],
@@ -180,9 +195,27 @@ function createCurrentLinks(): readonly string[] {
   return links.map(([scenario, view]) => writeLink(scenario, view, catalogue));
 }
 
+const listFiles = () => readdirSync(FOLDER).filter((file) => file.endsWith('.jsonl'));
+
+const readLinks = (file: string): readonly Released[] =>
+  readFileSync(join(FOLDER, file), 'utf8')
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line));
+
+/** Leaves out the readable links that another release has frozen exactly, apart from their engine version. */
+function omitFrozenLinks(links: readonly string[], ownFile: string): readonly string[] {
+  const withoutEngine = (link: string) => link.replace(/&e=\d+$/, '');
+  const listExactLinks = (file: string) =>
+    readLinks(file).filter(({ link }) => !RETIMED[file]?.includes(parseRoute(link).query.get('s') ?? ''));
+  const otherFiles = listFiles().filter((file) => file !== ownFile);
+  const frozen = new Set(otherFiles.flatMap(listExactLinks).map(({ link }) => withoutEngine(link)));
+  return links.filter((link) => !frozen.has(withoutEngine(link)));
+}
+
 const release = process.env.FREEZE_LINKS;
 if (release !== undefined) {
-  const lines = createCurrentLinks().map((link) => {
+  const lines = omitFrozenLinks(createCurrentLinks(), `${release}.jsonl`).map((link) => {
     const opened = readLink(link, catalogue);
     if (!opened.ok) throw new Error(opened.problem.sentence);
     const { view, scenario } = opened.value;
@@ -192,11 +225,8 @@ if (release !== undefined) {
   writeFileSync(join(FOLDER, `${release}.jsonl`), `${lines.join('\n')}\n`);
 }
 
-describe.each(readdirSync(FOLDER).filter((file) => file.endsWith('.jsonl')))('%s', (file) => {
-  const links = readFileSync(join(FOLDER, file), 'utf8')
-    .trim()
-    .split('\n')
-    .map((line): Released => JSON.parse(line));
+describe.each(listFiles())('%s', (file) => {
+  const links = readLinks(file);
 
   test('covers preset links, links with actions, and blob links', () => {
     for (const part of [/\?s=[\w-]+&r=\d+&e=\d+$/, /&do=/, /[?&]d=1\./])

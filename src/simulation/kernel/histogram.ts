@@ -63,8 +63,10 @@ export class Histogram {
 
   /** Returns a histogram with `count` more occurrences of the value. */
   add(value: Micros, count = 1): Histogram {
-    invariant(Number.isSafeInteger(value) && value >= 0, `a histogram takes whole numbers from 0, not ${value}`);
-    invariant(Number.isSafeInteger(count) && count >= 0, `expected a whole number of values from 0, not ${count}`);
+    if (!Number.isSafeInteger(value) || value < 0)
+      invariant(false, `a histogram takes whole numbers from 0, not ${value}`);
+    if (!Number.isSafeInteger(count) || count < 0)
+      invariant(false, `expected a whole number of values from 0, not ${count}`);
     if (count === 0) return this;
     const block = blockIndex(value);
     const blocks = this.changed(block, bucketIndex(value, block), count);
@@ -76,7 +78,7 @@ export class Histogram {
   remove(value: Micros): Histogram {
     const block = blockIndex(value);
     const bucket = bucketIndex(value, block);
-    invariant((this.blocks[block]?.counts[bucket] ?? 0) > 0, `${value} is removed from a histogram that lacks it`);
+    if (!this.blocks[block]?.counts[bucket]) invariant(false, `${value} is removed from a histogram that lacks it`);
     if (this.count === 1) return emptyHistogram();
     const blocks = this.changed(block, bucket, -1);
     return new Histogram(this.count - 1, this.sum - value, maxAfterRemoval(blocks, this.max as Micros), blocks);
@@ -98,7 +100,7 @@ export class Histogram {
    * `quantile(1)` is `max`.
    */
   quantile(p: number): Micros | undefined {
-    invariant(p >= 0 && p <= 1, `a quantile lies between 0 and 1, not at ${p}`);
+    if (!(p >= 0 && p <= 1)) invariant(false, `a quantile lies between 0 and 1, not at ${p}`);
     const { max } = this;
     if (max === undefined) return undefined;
     if (p === 1) return max;

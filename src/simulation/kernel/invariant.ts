@@ -1,4 +1,7 @@
-/** Asserts a condition. For programming errors, never for user input. */
+/**
+ * Asserts a condition. For programming errors, never for user input. Hot code tests the condition itself and passes
+ * `false`, so that it formats the message only on failure.
+ */
 export function invariant(condition: unknown, message: string): asserts condition {
   if (!condition) throw new InvariantError(message);
 }

@@ -172,9 +172,13 @@ function addCall(recent: readonly CallsInSecond[], atMicros: Micros, isServed: b
 /** Closes every bucket that ended at or before this instant, with the values until now. */
 function closeBuckets(totals: WorkQueueTotals, atMicros: Micros): WorkQueueTotals {
   let { buckets, timeInSystem } = totals;
+  let bucket: Bucket | undefined;
   for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
-    timeInSystem = slideWindow(timeInSystem, end);
-    buckets = buckets.append(createBucket(totals, timeInSystem));
+    const slid = slideWindow(timeInSystem, end);
+    // Idle seconds share one bucket, because a long run consists mostly of them.
+    if (bucket === undefined || slid !== timeInSystem) bucket = createBucket(totals, slid);
+    timeInSystem = slid;
+    buckets = buckets.append(bucket);
   }
   return buckets === totals.buckets ? totals : update(totals, { buckets, timeInSystem });
 }

@@ -32,9 +32,10 @@ export function placeOverlay(
   for (const { width, height } of sizes) {
     const xs = [corner.x - width, free.x, ...edges.flatMap((box) => [box.x - width, box.x, box.x + box.width])];
     const ys = [free.y, free.y + free.height - height, ...edges.flatMap((box) => [box.y - height, box.y + box.height])];
-    const candidates = xs.flatMap((x) =>
-      ys.flatMap((y) => {
+    const candidates = [...new Set(xs)].flatMap((x) =>
+      [...new Set(ys)].flatMap((y) => {
         const minimal = { x, y, width, height };
+        if (!contains(free, minimal)) return [];
         const box = records.filter((record) => overlap(record, minimal)).reduce(union, minimal);
         const isClear =
           contains(free, box) &&

@@ -160,6 +160,17 @@ function visit<K, V>(node: Node<K, V>, visitor: (value: V, key: K) => void): voi
   else for (const child of node.children) visit(child, visitor);
 }
 
+function findMin<K, V>(node: Node<K, V>, measure: (value: V) => number, cache: WeakMap<object, number>): number {
+  if (node.type === 'leaf') return measure(node.value);
+  const cached = cache.get(node);
+  if (cached !== undefined) return cached;
+  let min = Number.POSITIVE_INFINITY;
+  for (const child of node.type === 'branch' ? node.children : node.leaves)
+    min = Math.min(min, findMin(child, measure, cache));
+  cache.set(node, min);
+  return min;
+}
+
 /** An immutable map; see the top of this file. Start from `emptyMap()`. */
 export class PersistentMap<K extends MapKey, V> implements Iterable<[K, V]> {
   readonly size: number;
@@ -217,6 +228,14 @@ export class PersistentMap<K extends MapKey, V> implements Iterable<[K, V]> {
   /** Faster than the iterators, in the same order. */
   forEach(visitor: (value: V, key: K) => void): void {
     if (this.root !== undefined) visit(this.root, visitor);
+  }
+
+  /**
+   * The smallest measure of any value, or Infinity. `cache` keeps each subtree's result, so that a later version of the
+   * map visits only the paths that have changed. Each `measure` needs a cache of its own.
+   */
+  min(measure: (value: V) => number, cache: WeakMap<object, number>): number {
+    return this.root === undefined ? Number.POSITIVE_INFINITY : findMin(this.root, measure, cache);
   }
 
   *entries(): Generator<[K, V]> {

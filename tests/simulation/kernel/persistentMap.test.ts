@@ -31,11 +31,15 @@ const change = fc.oneof(
   { weight: 2, arbitrary: fc.record({ do: fc.constant('delete' as const), key }) },
 );
 
+/** Shared by all versions of all maps, so that a stale result would show. */
+const minCache = new WeakMap<object, number>();
+
 function expectSame(map: PersistentMap<Key, number>, model: ReadonlyMap<Key, number>): void {
   expect(map.size).toBe(model.size);
   expect(new Map(map)).toEqual(model);
   expect([...map.keys()]).toEqual([...map.entries()].map(([k]) => k));
   expect([...map.values()]).toEqual([...map.entries()].map(([, v]) => v));
+  expect(map.min((value) => value, minCache)).toBe(Math.min(...model.values()));
   const visited: [Key, number][] = [];
   map.forEach((value, k) => {
     visited.push([k, value]);

@@ -51,8 +51,10 @@ const commandsFold: Fold<CommandLog, WorldTypes, KernelEntryKind> = {
 };
 
 /** Whether `given` came from this script entry. */
-export function isIssuedByEntry({ atMs, ...command }: ScenarioEntry, given: IssuedCommand): boolean {
-  return msToMicros(atMs) === given.atMicros && sortedJson(command) === sortedJson(given.command);
+export function isIssuedByEntry(entry: ScenarioEntry, given: IssuedCommand): boolean {
+  if (msToMicros(entry.atMs) !== given.atMicros || entry.do !== given.command.do) return false;
+  const { atMs: _, ...command } = entry;
+  return sortedJson(command) === sortedJson(given.command);
 }
 
 const MAX_RECENT_DROPS = 40;

@@ -22,7 +22,10 @@ export function getProcesses<W extends WorldTypes, Kind extends ProcessKind<W>>(
   view: WorldView<W>,
   kind: Kind,
 ): ProcessOf<W, Kind>[] {
-  return view.addresses().flatMap((address) => getProcess(view, kind, address) ?? []);
+  return view
+    .addresses()
+    .map((address) => getProcess(view, kind, address))
+    .filter((process) => process !== undefined);
 }
 
 /** What a process has in memory, or on its disk while it is crashed. */

@@ -4,7 +4,7 @@ import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import { writeLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import type { Statement } from '../../src/worlds/shared-state/model/sql/statement.ts';
-import { freshRun } from '../support/freshRun.ts';
+import { startBareRun } from '../support/leanRuns.ts';
 import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { actAtRandom, createRandom } from '../support/playground/randomAction.ts';
 
@@ -99,19 +99,21 @@ function getDoneJobId({ kind, address, data }: TraceEntry): unknown {
 }
 
 /** Runs on from the moment in view. Undefined if the playground recovers. */
-function findStall({ state: { world, scenario, viewMicros } }: PlaygroundDriver): string | undefined {
+function findStall({ state: { scenario, viewMicros } }: PlaygroundDriver): string | undefined {
   const toMicros = (seconds: number) => viewingToMicros(scenario, seconds * 1_000);
   const sampleFromMicros = viewMicros + toMicros(SETTLE_SECONDS);
   const sampleToMicros = sampleFromMicros + toMicros(SAMPLE_SECONDS);
   const sample: unknown[] = [];
   const undone = new Set<unknown>();
-  const run = freshRun(world, scenario, sampleToMicros, (entry) => {
+  const onEntry = (entry: TraceEntry) => {
     undone.delete(getDoneJobId(entry));
     const jobId = getCreatedJobId(entry);
     if (jobId === undefined) return;
     undone.add(jobId);
     if (entry.atMicros >= sampleFromMicros && entry.atMicros <= sampleToMicros) sample.push(jobId);
-  });
+  };
+  const run = startBareRun(scenario, { onEntry });
+  run.runUntil(sampleToMicros);
   const describeStall = (what: string) => `${what}: ${writeLink(scenario, {}, catalogue)}`;
   if (sample.length === 0) return describeStall('no job arrives');
   // A backlog may take long to drain, but it must not keep growing. The margin is for batches and jobs in flight.

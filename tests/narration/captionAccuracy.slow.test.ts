@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
 import { getMetricValues, startRun } from '../../src/analysis/run.ts';
 import { createSession } from '../../src/playback/session.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
@@ -9,6 +8,7 @@ import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import type { RaftView } from '../../src/worlds/replicated-queue/model/types.ts';
 import { stage as replicatedQueueStage } from '../../src/worlds/replicated-queue/picture/stage.ts';
+import { getNarration } from '../support/sharedRuns.ts';
 
 /* Unscripted test cases in which a caption could easily be false. `tests/laws/claims` searches for more. */
 
@@ -19,7 +19,7 @@ function presetWith(preset: string, more: object): Scenario {
 }
 
 const textsOf = (scenario: Scenario, speed = scenario.speed): string[] =>
-  narrate(scenario, getWorld(scenario.world)!, { speed, isAuto: true }).captions.map(({ text }) => text);
+  getNarration(scenario, { speed, isAuto: true }).captions.map(({ text }) => text);
 
 const viewAt = (scenario: Scenario, atMs: number) => {
   const simulation = startRun(scenario, getWorld(scenario.world)!);
@@ -136,9 +136,7 @@ describe('a cut link in a cluster', () => {
       watch: 'Watch the terms of all three servers, and who follows whom.',
     };
     for (const speed of [0.1, 0.3, 1]) {
-      const told = narrate(scenario, getWorld(scenario.world)!, { speed, isAuto: true }).captions.find(
-        ({ ruleId }) => ruleId === 'linkCut',
-      )!;
+      const told = getNarration(scenario, { speed, isAuto: true }).captions.find(({ ruleId }) => ruleId === 'linkCut')!;
       expect(told.atMs).toBe(1_000);
     }
   });

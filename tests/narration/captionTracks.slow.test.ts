@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
 import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
 import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { getNarration } from '../support/sharedRuns.ts';
 
 const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
 const getCaptions = (scenario: Scenario, speed = scenario.speed) =>
-  narrate(scenario, getWorld(scenario.world)!, { speed, isAuto: speed === scenario.speed }).captions;
+  getNarration(scenario, { speed, isAuto: speed === scenario.speed }).captions;
 
 /** An expected caption: the entry's kind and fields, and a pattern for the text. */
 type Event = readonly [kind: string, holds: { readonly [field: string]: unknown }, sentence: RegExp];

@@ -1,16 +1,15 @@
 import { describe, expect, test } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
 import { type CaptionCandidate, Priority } from '../../src/narration/captionRule.ts';
 import { scheduleCaptions } from '../../src/narration/scheduleCaptions.ts';
 import type { Slowdown } from '../../src/narration/types.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { catalogue, library } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { getNarration } from '../support/sharedRuns.ts';
 
 const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
 const narratePreset = (id: string, changes: Partial<Scenario> = {}, isAuto = true) => {
   const scenario = { ...getPreset(id), ...changes };
-  return narrate(scenario, getWorld(scenario.world)!, { speed: scenario.speed, isAuto });
+  return getNarration(scenario, { speed: scenario.speed, isAuto });
 };
 
 /** The wall-clock time that a span of the run takes to play. */

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { narrate } from '../../src/analysis/narrate.ts';
 import { recordRunCached } from '../../src/analysis/recordRunCached.ts';
 import { isKernelEntry, isKind } from '../../src/simulation/kernel/trace.ts';
-
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { formatStreamsMessage } from '../../src/worlds/streams/explanations/messageSummaries.ts';
 import type { StreamsMessage } from '../../src/worlds/streams/model/protocol/messages.ts';
 import { findFalseCaptions } from '../laws/claims/findFalseCaptions.ts';
+import { getNarration } from '../support/sharedRuns.ts';
 
 const world = getWorld('streams')!;
 const presets = catalogue.presets.filter((preset) => preset.world === world.id);
@@ -62,7 +62,7 @@ test.each<[string, Scenario['parameters'], string[]]>([
   ],
 ])('the captions of %s with %o report its events, truthfully and in order', (id, parameters, beats) => {
   const scenario = getScenario(id, parameters);
-  const { captions } = narrate(scenario, world);
+  const { captions } = getNarration(scenario);
   expect(captions.map(({ text }) => text).join('\n')).toMatch(new RegExp(beats.join('.*'), 's'));
   expect(captions.filter(({ text }) => text.length > MAX_LENGTH || /\b(job|worker)/i.test(text))).toEqual([]);
   expect(findFalseCaptions(scenario, captions)).toEqual([]);
@@ -74,7 +74,7 @@ describe.each(['auto', 'after', 'before', 'background'])('a crash with commit %s
     (atMs) => {
       const script = [{ atMs, do: 'crash', target: 'consumer-1' }];
       const scenario = getScenario('crash-before-commit', { commit, itemCount: 15 }, { script, untilMs: 22_000 });
-      const { text } = narrate(scenario, world).captions.find((caption) => caption.atMs === atMs)!;
+      const { text } = getNarration(scenario).captions.find((caption) => caption.atMs === atMs)!;
       const foretold = /Records? (.*) will be processed again/.exec(text)?.[1]?.match(/\d+/g) ?? [];
       const repeated = recordRunCached(scenario, world).entries.flatMap(({ kind, data }) =>
         kind === 'effectApplied' && data.times === 2 ? [String(data.itemId)] : [],
@@ -87,7 +87,7 @@ describe.each(['auto', 'after', 'before', 'background'])('a crash with commit %s
 test('a crash before any work says why no record is repeated', () => {
   const script = [{ atMs: 0.001, do: 'crash', target: 'consumer-1' }];
   const scenario = getScenario('crash-before-commit', {}, { script, untilMs: 5_000 });
-  const { captions } = narrate(scenario, world);
+  const { captions } = getNarration(scenario);
   expect(captions.map(({ text }) => text)).toContain(
     'Consumer 1 crashes. It had not worked on any record, so it leaves nothing to repeat.',
   );

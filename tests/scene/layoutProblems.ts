@@ -1,6 +1,6 @@
 import { getSpritePosition, type SceneLayout } from '../../src/scene/buildScene.ts';
 import { connects, getCutBox, getDrawnLinks } from '../../src/scene/cuts.ts';
-import { getEdge } from '../../src/scene/edges.ts';
+import { getEdge, getEdgeBounds } from '../../src/scene/edges.ts';
 import { type Box, centredBox, contains, getCentre, inflate, overlap, union } from '../../src/scene/parts/box.ts';
 import { estimateNumberWidth, estimateTextWidth } from '../../src/scene/parts/text.ts';
 import type { Mark, Scene, Viewport } from '../../src/scene/scene.ts';
@@ -27,8 +27,9 @@ const condense = ({ box, ...text }: TextBox, originX: number, ratio: number): Te
 /** All text in the marks, with bounding boxes. */
 export function collectText(marks: readonly Mark[], dx = 0, dy = 0): TextBox[] {
   return marks.flatMap(({ tag, attributes, text = '', marks: inner = [] }): TextBox[] => {
-    const [, x = 0, y = 0] = /^translate\((\S+) (\S+)\)/.exec(String(attributes.transform ?? '')) ?? [];
     if (tag !== 'text') {
+      if (inner.length === 0) return [];
+      const [, x = 0, y = 0] = /^translate\((\S+) (\S+)\)/.exec(String(attributes.transform ?? '')) ?? [];
       const texts = collectText(inner, dx + Number(x), dy + Number(y));
       const [, ratio] = /scale\((\S+) 1\)$/.exec(String(attributes.transform ?? '')) ?? [];
       return ratio === undefined ? texts : texts.map((text) => condense(text, dx + Number(x), Number(ratio)));
@@ -70,10 +71,15 @@ function findEdgeCrossings(scene: Scene, plan: SceneLayout, view: WorldView): st
   return plan.links.flatMap(([from, to]) => {
     // No edge is drawn between two partition groups.
     if (findBlockingRule(view.rules(), from, to)?.kind === 'partition') return [];
-    const points = getEdge(plan, from, to)?.points ?? [];
+    const edge = getEdge(plan, from, to);
+    if (edge === undefined) return [];
+    const bounds = getEdgeBounds(edge);
     return scene.nodes
       .filter(({ address }) => address !== from && address !== to)
-      .filter(({ body }) => points.some(({ x, y }) => overlap(body, { x, y, width: 0, height: 0 })))
+      .filter(
+        ({ body }) =>
+          overlap(body, bounds, 0) && edge.points.some(({ x, y }) => overlap(body, { x, y, width: 0, height: 0 })),
+      )
       .map(({ name }) => `the way from ${from} to ${to} runs through ${name}`);
   });
 }

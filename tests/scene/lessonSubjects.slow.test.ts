@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
 import { findMentions } from '../../src/scene/mentions.ts';
 import type { Scene } from '../../src/scene/scene.ts';
 import { getSideScenario, SIDES } from '../../src/simulation/scenarios/compare.ts';
@@ -8,6 +7,7 @@ import { formatParameterValue } from '../../src/simulation/scenarios/formatParam
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { getNarration } from '../support/sharedRuns.ts';
 import { getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
 /* The picture shows what a scenario is about, on the wall, on a laptop and on a phone. */
@@ -112,7 +112,7 @@ function findHidden(text: string, scene: Scene, addresses: readonly string[]): s
 /** The first sentence of each kind, and the question at the opening. */
 function getSentences(scenario: Scenario) {
   const { question = '', watch = '', opensAtMs = 0 } = scenario;
-  const { captions } = narrate(scenario, getWorld(scenario.world)!);
+  const { captions } = getNarration(scenario);
   const firsts = captions.filter((one, i) => captions.findIndex(({ ruleId }) => ruleId === one.ruleId) === i);
   return [{ text: `${question} ${watch}`, atMs: opensAtMs }, ...firsts];
 }
@@ -144,7 +144,6 @@ it.each(['work-queue', 'distribution', 'leader-election', 'replicated-queue'])(
       });
     expect([...new Set(hidden)]).toEqual([]);
   },
-  120_000,
 );
 
 it('the sides of a comparison have no colour that means a state', () => {

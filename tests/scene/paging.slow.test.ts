@@ -33,13 +33,13 @@ describe.each(LISTS)('in the playground of %s, %s', (id, key, parameters, hasPho
   it.each(hasPhoneForm ? [LAPTOP, PHONE] : [LAPTOP])('clears and fills again, $size.width wide', (viewport) => {
     const base = getPreset(id);
     const preset = key === 'result-store' ? (ALBUM_PRESETS[id] ?? id) : id;
-    const { run, draw } = runTo(
+    const { run, drawPlaygroundFrame } = runTo(
       { ...base, preset, untilMs: UNTIL_MS, parameters: { ...base.parameters, ...parameters } },
       0,
     );
     const look = (atMs: number): SceneObject => {
       run.runUntil(msToMicros(atMs));
-      const { nodes, staticObjects } = draw(viewport, false, { isPlayground: true }).scene;
+      const { nodes, staticObjects } = drawPlaygroundFrame(viewport).scene;
       return [...nodes, ...staticObjects].find((object) => object.key === key)!;
     };
     const first = look(FROM_MS);

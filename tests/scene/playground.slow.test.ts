@@ -1,5 +1,7 @@
-import { describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
+import type { SimulationSnapshot } from '../../src/simulation/kernel/simulation.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { getLoaders } from '../../src/worlds/registry/loaders.ts';
 import { findCutOffText, findHiddenCuts, findLayoutProblems } from './layoutProblems.ts';
 import { getPlaygroundCases, PLAYGROUND_SCREENS, PLAYGROUNDS } from './playgroundCases.ts';
@@ -11,12 +13,24 @@ const CASES = await Promise.all(PLAYGROUNDS.map(async (id) => [id, await getPlay
 const CROWDED_ALBUM = /^phone at \d+ ms: (\d+ on (paused|crashed)|the cut between worker-\d and results is hidden)$/;
 
 describe.each(CASES)('%s', (_, cases) => {
-  it.each(cases)('cuts nothing off: $name', ({ scenario, momentsMs }) => {
-    const { run, draw } = runTo(scenario, 0);
+  const snapshots = new Map<string, SimulationSnapshot>();
+  afterAll(() => snapshots.clear());
+
+  /** Many cases begin with the same 28 minutes at full load, so those run once. */
+  function warmUp(scenario: Scenario, untilMs: number) {
+    const key = JSON.stringify([untilMs, scenario.script.filter(({ atMs }) => atMs <= untilMs)]);
+    if (!snapshots.has(key)) snapshots.set(key, runTo(scenario, untilMs).run.snapshot());
+    const { run, drawPlaygroundFrame } = runTo(scenario, 0);
+    run.restore(snapshots.get(key)!);
+    return { run, drawPlaygroundFrame };
+  }
+
+  it.each(cases)('cuts nothing off: $name', ({ scenario, warmUpMs, momentsMs }) => {
+    const { run, drawPlaygroundFrame } = warmUp(scenario, warmUpMs);
     const problems = momentsMs.flatMap((atMs) => {
       run.runUntil(msToMicros(atMs));
       return Object.entries(PLAYGROUND_SCREENS).flatMap(([name, screen]) => {
-        const { scene, layout } = draw(screen, false, { isPlayground: true });
+        const { scene, layout } = drawPlaygroundFrame(screen);
         const found = [
           ...findLayoutProblems(scene, layout, run.view, screen),
           ...findCutOffText(scene, layout),

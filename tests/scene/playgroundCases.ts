@@ -28,6 +28,8 @@ export const PLAYGROUND_SCREENS = {
 export type PlaygroundCase = {
   readonly name: string;
   readonly scenario: Scenario;
+  /** Until then, the script has only the commands of the opening. */
+  readonly warmUpMs: number;
   readonly momentsMs: readonly number[];
 };
 
@@ -101,7 +103,8 @@ export async function getPlaygroundCases(id: string): Promise<PlaygroundCase[]> 
 
   function createCase(name: string, commands: readonly Command[], minutes: number, later: readonly Command[] = []) {
     const startMs = minutes * 60 * secondMs;
-    const setup = [...at(opensAtMs, commands), ...at(startMs - 40 * secondMs, later)];
+    const laterMs = startMs - 40 * secondMs;
+    const setup = [...at(opensAtMs, commands), ...at(laterMs, later)];
     const faults = getFaults(withScript(at(opensAtMs, commands)), opensAtMs + secondMs);
     const getStartMs = (i: number) => startMs + (1 + 5 * i) * secondMs;
     const script = faults.flatMap(([fault, recovery], i) => [
@@ -111,6 +114,7 @@ export async function getPlaygroundCases(id: string): Promise<PlaygroundCase[]> 
     return {
       name: `${name}, minute ${minutes}`,
       scenario: withScript([...setup, ...script]),
+      warmUpMs: laterMs - 1,
       momentsMs: [startMs, ...faults.map((_, i) => getStartMs(i) + 4 * secondMs)],
     };
   }

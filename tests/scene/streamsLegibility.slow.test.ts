@@ -1,16 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
 import type { Mark, Scene, Viewport } from '../../src/scene/scene.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
-import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { getLog } from '../../src/worlds/streams/model/protocol/broker.ts';
 import { getCommittedOffset } from '../../src/worlds/streams/model/protocol/coordinator.ts';
 import { CUSTOMERS } from '../../src/worlds/streams/model/protocol/partitioner.ts';
 import { getGroup, getLag, getTopics } from '../../src/worlds/streams/model/queries.ts';
 import type { View } from '../../src/worlds/streams/model/types.ts';
 import { getShownPartitions } from '../../src/worlds/streams/picture/arrangement.ts';
+import { getNarration } from '../support/sharedRuns.ts';
 import { createViewport, getPreset, getTexts, runTo } from './support.ts';
 
 const createWall = (width: number, height: number, unit: number): Viewport => ({
@@ -90,7 +89,7 @@ describe('offsets, lag, partitions, consumers, and what the texts name are drawn
   const fix = { ...withParameters('poison-record', { onFailure: 'deadLetter' }), preset: 'poison-record, fixed' };
   it.each([...catalogue.presets.filter(({ world }) => world === 'streams'), fix])('in $preset', (scenario) => {
     const { question, watch, answers = [], opensAtMs = 0 } = scenario;
-    const { captions } = narrate(scenario, getWorld('streams')!);
+    const { captions } = getNarration(scenario);
     const because = answers.map((answer) => answer.because);
     const words = [question, watch, ...because, ...captions.map(({ text }) => text)].join(' ');
     const { run, draw } = runTo(scenario, 0);

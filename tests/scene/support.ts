@@ -1,9 +1,17 @@
-import { startRun } from '../../src/analysis/run.ts';
-import { buildScene, layoutScene, type SceneDescription, type SceneOptions } from '../../src/scene/buildScene.ts';
+import {
+  buildScene,
+  getLayoutKey,
+  layoutScene,
+  type SceneDescription,
+  type SceneLayout,
+  type SceneOptions,
+} from '../../src/scene/buildScene.ts';
+import { isDeepEqual } from '../../src/scene/parts/isDeepEqual.ts';
 import type { Mark, Scene, Viewport } from '../../src/scene/scene.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
+import { startPictureRun } from '../support/leanRuns.ts';
 import { stages } from '../support/stages.ts';
 
 export const createViewport = (width: number, height: number, top = 0, bottom = 0): Viewport => ({
@@ -19,23 +27,40 @@ export const EMBED = createViewport(388, 376, 52, 48);
 
 export const getPreset = (id: string): Scenario => catalogue.presets.find(({ preset }) => preset === id)!;
 
-/** Runs a scenario up to a moment, and returns a function that draws it. */
+/** A layout without its cache and its groups' functions. */
+const getGeometry = ({ cache, placements, groups, ...rest }: SceneLayout) => ({
+  ...rest,
+  groups: groups.map((group) => group.placements),
+});
+
+/** Runs a scenario up to a moment, and returns functions that draw it. */
 export function runTo(scenario: Scenario, atMs: number, stage: SceneDescription = stages[scenario.world]!) {
-  const run = startRun(scenario, catalogue.worlds.find(({ id }) => id === scenario.world)!);
+  const run = startPictureRun(scenario);
   run.runUntil(msToMicros(atMs));
-  const draw = (viewport: Viewport, isCompared = false, more: Partial<SceneOptions> = {}) => {
-    const options = {
-      drops: [],
-      fold: <State>(id: string): State => run.foldState(id) as State,
-      isCompared,
-      script: scenario.script,
-      introduction: scenario,
-      ...more,
-    };
-    const layout = layoutScene(stage, run.view, options, viewport);
-    return { layout, scene: buildScene(stage, layout, run.view, run.view.nowMicros, options) };
-  };
-  return { run, draw };
+  const { view } = run;
+  const fold = <State>(id: string): State => run.foldState(id) as State;
+  const defaults = { drops: [], fold, isCompared: false, script: scenario.script, introduction: scenario };
+  const layouts = new Map<string, SceneLayout>();
+
+  function draw(viewport: Viewport, isCompared = false, more: Partial<SceneOptions> = {}) {
+    const options = { ...defaults, isCompared, ...more };
+    const layout = layoutScene(stage, view, options, viewport);
+    return { layout, scene: buildScene(stage, layout, view, view.nowMicros, options) };
+  }
+
+  /** For sweeps over many moments. Like the page, it redraws only what has changed, unless something has moved. */
+  function drawPlaygroundFrame(viewport: Viewport) {
+    const options = { ...defaults, isPlayground: true };
+    const key = getLayoutKey(stage, { view, ...options }, viewport);
+    const earlier = layouts.get(key);
+    const fresh = layoutScene(stage, view, options, viewport);
+    const isUnmoved = earlier !== undefined && isDeepEqual(getGeometry(earlier), getGeometry(fresh));
+    const layout = isUnmoved ? { ...fresh, cache: earlier.cache } : fresh;
+    layouts.set(key, layout);
+    return { layout, scene: buildScene(stage, layout, view, view.nowMicros, options) };
+  }
+
+  return { run, draw, drawPlaygroundFrame };
 }
 
 export const getTexts = (marks: readonly Mark[]): string[] =>

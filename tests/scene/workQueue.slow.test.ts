@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { narrate } from '../../src/analysis/narrate.ts';
 import { getDrawnLinks } from '../../src/scene/cuts.ts';
 import type { Scene } from '../../src/scene/scene.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { getNarration } from '../support/sharedRuns.ts';
 import { findCutOffText, findHiddenCuts, findLayoutProblems } from './layoutProblems.ts';
 import { createViewport, getPreset, getTexts, LAPTOP, runTo, SCREENS } from './support.ts';
 
@@ -64,7 +64,7 @@ describe('a bulk import', () => {
     ['cloud-tasks-rate', getPreset('cloud-tasks-rate')],
     ['whole-batch', change(getPreset('whole-batch'), {}, [{ atMs: 0, do: 'bulkImport', count: 20 }])],
   ])('has no job numbers in the picture or the captions of %s', (_, scenario) => {
-    const captions = narrate(scenario, getWorld('work-queue')!).captions.map(({ text }) => text);
+    const captions = getNarration(scenario).captions.map(({ text }) => text);
     const labels = drawSide(scenario, 5_000).nodes.flatMap(({ marks }) => getTexts(marks));
     expect(captions.join(' ')).toMatch(/import job/);
     expect([...captions, ...labels].filter((text) => /9\d{3}/.test(text))).toEqual([]);

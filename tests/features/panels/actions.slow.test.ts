@@ -109,6 +109,7 @@ describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('stag
       for (const share of [0, 0.1, 0.2, 0.25, 0.4, 0.6, 0.8, 1]) {
         session.getState().seek(untilMs * 1_000 * share);
         collect();
+        if (actions.every((action) => available.has(action))) break;
       }
       // A button such as Restart waits for a kill.
       if (actions.some((action) => !available.has(action))) {

@@ -2,6 +2,11 @@ import type { Address, ProcessView, TraceEntry, WorldView } from '../../../src/s
 
 type Where = Readonly<Record<string, unknown>>;
 
+function createMatcher(where: Where): (entry: TraceEntry) => boolean {
+  const wanted = Object.entries(where);
+  return (entry) => wanted.every(([key, value]) => (key === 'address' ? entry.address : entry.data[key]) === value);
+}
+
 /**
  * The ground truth of a run, straight from the kernel: the processes' memory and disks, the network rules and the trace
  * so far. Verifiers use only this, so that no fold is compared with itself.
@@ -27,14 +32,12 @@ export class GroundTruth {
 
   /** The trace entries of one kind that match `where`: `address`, and fields of `data`. */
   findEntries(kind: string, where: Where = {}): readonly TraceEntry[] {
-    const wanted = Object.entries(where);
-    return (this.byKind.get(kind) ?? []).filter((entry) =>
-      wanted.every(([key, value]) => (key === 'address' ? entry.address : entry.data[key]) === value),
-    );
+    return (this.byKind.get(kind) ?? []).filter(createMatcher(where));
   }
 
   has(kind: string, where: Where = {}): boolean {
-    return this.findEntries(kind, where).length > 0;
+    // Most claims are about recent entries.
+    return this.byKind.get(kind)?.findLast(createMatcher(where)) !== undefined;
   }
 
   /** The distinct job ids of the matching entries. */

@@ -1,10 +1,11 @@
 import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
-import { getMetricValues, startRun } from '../../../src/analysis/run.ts';
+import { getMetricValues } from '../../../src/analysis/run.ts';
 import type { Simulation } from '../../../src/simulation/kernel/simulation.ts';
 import { microsToMs, msToMicros } from '../../../src/simulation/kernel/time.ts';
 import type { WorldView } from '../../../src/simulation/kernel/types.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { startPictureRun } from '../../support/leanRuns.ts';
 import { GroundTruth } from './groundTruth.ts';
 
 /**
@@ -22,7 +23,7 @@ export class GroundTruthRun {
     this.losses = recordRunCached(scenario, world).entries.filter(({ kind }) => kind === 'jobLost');
     let truth: GroundTruth | undefined;
     const early: Parameters<GroundTruth['add']>[0][] = [];
-    this.simulation = startRun(scenario, world, {
+    this.simulation = startPictureRun(scenario, {
       onEntry: (entry) => (truth === undefined ? early.push(entry) : truth.add(entry)),
     });
     this.truth = new GroundTruth(

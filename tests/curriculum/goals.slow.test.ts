@@ -19,7 +19,7 @@ import { memoize } from '../support/memoize.ts';
 import { GOAL_ATTEMPTS, type Press } from './support/goalAttempts.ts';
 import { getPreset, getPresetWorld } from './support/library.ts';
 import { MISS_REASONS } from './support/missReasons.ts';
-import { getMissReasons, playGoal, pressControls } from './support/playGoal.ts';
+import { getMissReasons, playGoal } from './support/playGoal.ts';
 import { findPreset } from './support/playToVerdict.ts';
 import { getProse, getVerdictTexts, render, workshops } from './support/workshops.ts';
 
@@ -156,7 +156,7 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
 
   it('allows whatever its controls add, and an enabled control always has an effect', () => {
     const property = fc.property(arbitraryPresses(world, goal, start), (presses) => {
-      const { scenario, missed } = pressControls(step.preset, goal, presses);
+      const { scenario, missed } = playGoal(step.preset, goal, presses);
       expect(isGoalAttempt(goal, start, scenario)).toBe(true);
       expect(missed).toEqual([]);
     });

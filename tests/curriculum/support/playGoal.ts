@@ -9,8 +9,8 @@ import { getStageActions } from '../../../src/simulation/scenarios/stageActions.
 import type { Press } from './goalAttempts.ts';
 import { getPreset, getPresetWorld } from './library.ts';
 
-/** Performs a goal's own stage actions as the page does, and plays the run to its end. */
-export function pressControls(preset: string, goal: Goal, presses: readonly Press[]) {
+/** Tries a goal with its own stage actions, as the page performs them. */
+export function playGoal(preset: string, goal: Goal, presses: readonly Press[]) {
   const world = getPresetWorld(preset);
   const start = getGoalScenario(getPreset(preset), goal);
   const session = createSession({ world, scenario: start, now: () => 0 });
@@ -33,18 +33,11 @@ export function pressControls(preset: string, goal: Goal, presses: readonly Pres
   session.getState().seek(session.getState().untilMicros);
   const { scenario, marks } = session.getState();
   return {
-    scenario,
+    ...playToVerdict(world, scenario, getGoalRule(world, goal)),
     disabled,
     /** The commands that had no effect. */
     missed: marks.filter(({ missed }) => missed).map(({ command }) => command),
   };
-}
-
-/** Tries a goal, and judges the attempt. */
-export function playGoal(preset: string, goal: Goal, presses: readonly Press[]) {
-  const world = getPresetWorld(preset);
-  const attempt = pressControls(preset, goal, presses);
-  return { ...attempt, ...playToVerdict(world, attempt.scenario, getGoalRule(world, goal)) };
 }
 
 const SAMPLE_MS = 250;

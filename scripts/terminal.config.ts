@@ -33,8 +33,6 @@ export default defineConfig({
         nodeWorker: 'src/analysis/nodeWorker.ts',
         programThread: 'scripts/programThread.mjs',
       },
-      // The CLI needs the lessons' metadata, not their content.
-      external: /\/lesson\/content\.ts$/,
       output: { entryFileNames: '[name].mjs', chunkFileNames: '[name].mjs' },
     },
   },

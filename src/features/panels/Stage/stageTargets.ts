@@ -30,8 +30,8 @@ export function findStageTarget(
   const beneath: StageTarget | undefined =
     found?.kind === 'link' ? { kind: 'link', from: found.link.from, to: found.link.to } : found;
   const isFault = purpose !== 'inspect' && purpose !== 'menu';
-  // A passing message must not intercept a click that was aimed at a process.
-  if (isFault && beneath?.kind === 'process') return beneath;
+  // A passing message must not intercept a click that was aimed at a process or at another link.
+  if (isFault && beneath !== undefined) return beneath;
   const hit = hitTest(scene, viewMicros, point, isFault ? 0 : REACH_PX[pointer]);
   if (hit?.kind === 'item' && purpose === 'inspect') return { kind: 'job', id: hit.id };
   const flight = hit?.kind === 'message' ? frame.view.inFlight().find(({ id }) => id === hit.id) : undefined;

@@ -20,7 +20,7 @@ export function getLatestCases(summary: RunSummary, run: RunHistory): readonly T
     ...getViolations(run),
     ...getLastBadEntries(harms, run),
     ...getBacklog(harms, summary, run),
-    ...getOngoingCase(run),
+    ...getSilentHarms(run),
   ];
   return cases.toSorted((a, b) => b.endMicros - a.endMicros);
 }
@@ -54,9 +54,9 @@ function getLastBadEntries(harms: readonly Harm[], run: RunHistory): readonly Ti
   });
 }
 
-function getOngoingCase(run: RunHistory): readonly TimedCase[] {
-  const about = findExplanations(run.recorded.world.id)?.reasons.findOngoingCase?.(run);
-  return about === undefined ? [] : [{ about, atMicros: run.untilMicros, endMicros: run.untilMicros }];
+function getSilentHarms(run: RunHistory): readonly TimedCase[] {
+  const subjects = findExplanations(run.recorded.world.id)?.reasons.findSilentHarms?.(run) ?? [];
+  return subjects.map((subject) => ({ ...subject, endMicros: subject.atMicros }));
 }
 
 /** The job that has waited longest, if too many wait. */

@@ -213,6 +213,16 @@ describe('counting from the action', () => {
     expect(headline).toContain(`There were ${before} stale reads before “Reads from: A quorum”`);
   });
 
+  it('counts a playground’s own harms, also if a scenario was open before', async () => {
+    const { state } = openPlayground('sandbox-reads').choose('reads', 'any').slide('cut-client-1', 2).wait(30);
+    const { session, readAt } = await open('kill-the-leader', []);
+    readAt(1);
+    session.getState().open(state.scenario);
+    const seconds = state.viewMicros / SECOND;
+    const readAfresh = await createReader(session);
+    expect(draw(readAt(seconds)).headline).toBe(draw(readAfresh(seconds)).headline);
+  });
+
   it.each(WORLD_IDS)('names who switched on a fix in %s', async (worldId) => {
     const player = openPlayground(worldId);
     const { id, label } = player.playground.fixes.findLast(isSwitch)!;

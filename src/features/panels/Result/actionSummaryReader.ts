@@ -47,9 +47,21 @@ export function createActionSummaryReader(
   sides: readonly Session[],
   { facts, harmRules }: ResultContent,
 ): ActionSummaryReader {
-  const opening = sides[0]!.getState();
-  // A playground also counts harms that a scenario leaves to a guarantee, such as stale reads.
-  const { harms } = opening.isPlayground ? getPlayground(opening.scenario).harmRules : harmRules;
+  let latest: { readonly harms: readonly Harm[]; readonly read: ActionSummaryReader } | undefined;
+  return (readings, withinMs) => {
+    const { isPlayground, scenario } = sides[0]!.getState();
+    // A playground also counts harms that a scenario leaves to a guarantee, such as stale reads.
+    const { harms } = isPlayground ? getPlayground(scenario).harmRules : harmRules;
+    if (latest?.harms !== harms) latest = { harms, read: createHarmReader(sides, facts, harms) };
+    return latest.read(readings, withinMs);
+  };
+}
+
+function createHarmReader(
+  sides: readonly Session[],
+  facts: ResultContent['facts'],
+  harms: readonly Harm[],
+): ActionSummaryReader {
   const createSampler = () => new MetricSampler(harms.map(({ id }) => id));
   const samplers = sides.map(createSampler);
   const beforeSamplers = sides.map(createSampler);

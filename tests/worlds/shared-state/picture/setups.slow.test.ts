@@ -113,3 +113,9 @@ it('explains a like that its app abandoned at a scale-in', () => {
   const player = openPlayground('sandbox-counter').slide('apps', 3).wait(5).slide('apps', 1).wait(10);
   expect(player.askWhy({ kind: 'run' })!.steps[0]!.text).toMatch(/number of apps is set to 1/);
 });
+
+it('explains a later lost like, and not the one that was abandoned a minute ago', () => {
+  const player = openPlayground('sandbox-counter').slide('apps', 3).wait(5).slide('apps', 2).wait(65);
+  expect(player.metric('stuckLikes')).toBe(1);
+  expect(player.askWhy({ kind: 'run' })!.question).toBe('Why was a like lost?');
+});

@@ -108,9 +108,9 @@ export function useNavigation(
     /** Opens the playground on the run at the moment in view. It leaves a lesson, and Back returns to the verdict. */
     function keepPlaying(): void {
       const { scenario, world, viewMicros, frame, open, play } = session.getState();
-      const free = toPlayground(scenario, world, viewMicros, frame.view.parameters);
-      const fragment = createVerifiedLink(free, { theme, panel: PLAYGROUND_PANEL_ID });
-      open(free, { viewMicros, isPlayground: true, isUrlNavigation: true });
+      const endless = toPlayground(scenario, world, viewMicros, frame.view.parameters);
+      const fragment = createVerifiedLink(endless, { theme, panel: PLAYGROUND_PANEL_ID });
+      open(endless, { viewMicros, isPlayground: true, isUrlNavigation: true });
       play();
       if (fragment === undefined) return;
       const isDetour = isInLesson();

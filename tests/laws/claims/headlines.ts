@@ -234,7 +234,7 @@ const submits = (truth: GroundTruth): number => requests(truth).filter(({ data }
 // Streams
 
 const progress = (truth: GroundTruth) => [done(truth), count(truth, 'recordAppended')];
-/** Without the one that forms the group. */
+/** Excludes the first rebalance, which only forms the group. */
 const rebalances = (truth: GroundTruth): number =>
   count(truth, 'rebalanceStarted') - count(truth, 'rebalanceStarted', { generation: 1 });
 const stoppedPartitions = (truth: GroundTruth): number =>

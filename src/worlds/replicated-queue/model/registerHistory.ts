@@ -24,7 +24,7 @@ type Access = {
   readonly isRead: boolean;
   readonly invokedId: number;
   readonly returnedId: number;
-  /** That of its version. */
+  /** The `knownId` of the version that it read or wrote. */
   readonly knownId: number;
 };
 

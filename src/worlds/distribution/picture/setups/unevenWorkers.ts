@@ -59,7 +59,7 @@ const breakButton: PlaygroundButton<Distribution> = {
   },
 };
 
-/** That of `sandbox-balancer`, whose released links switch load shedding on and off. */
+/** The client timeout of `sandbox-balancer`, whose released links switch load shedding on and off. */
 const SHORT_TIMEOUT_MS = 3_000;
 
 /** Load shedding is the topic of *Overload*. Here it is shown only if it is on, or if the clients are as impatient as there. */

@@ -18,7 +18,7 @@ export const counters = defineCounters<Streams>()({
   deadLetters: { label: 'Dead letters', on: { recordForwarded: ({ to }) => to === 'deadLetters' } },
   expired: { label: 'Deleted by the retention', on: { recordsExpired: ({ itemIds }) => itemIds.length } },
   leasesStolen: { label: 'Stolen leases', on: { leaseTaken: ({ from }) => from !== undefined } },
-  /** Without the one that forms the group. */
+  /** Excludes the first rebalance, which only forms the group. */
   rebalances: { label: 'Rebalances', on: { rebalanceStarted: ({ generation }) => generation > 1 } },
   /** How many times a consumer that stays in the group gave up a partition for a rebalance. */
   revocations: {

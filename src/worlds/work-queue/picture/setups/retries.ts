@@ -40,7 +40,7 @@ const keepsJobInQueue = ({ retryStrategy }: Params): boolean => retryStrategy !=
 const GIVEN_UP = ['lost', 'deadLettered'];
 const RENEWAL_MS = 1_000;
 const DOUBLED_WORKERS = 8;
-/** That of `sandbox-queue`. */
+/** The visibility timeout of `sandbox-queue`. */
 const RELEASED_TIMEOUT_MS = 2_500;
 
 const fixedTimeout = (id: string, visibilityTimeoutMs: number): FixOption<WorkQueue> => ({

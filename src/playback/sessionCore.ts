@@ -113,6 +113,21 @@ export class SessionCore {
     this.continueSeek(withinMs, { ...NO_STOP, armed: NONE_ARMED, ...change });
   }
 
+  /** Whether the run is still on its way to its opening moment. The page already shows its bet and its controls then. */
+  get isOpening(): boolean {
+    return this.playhead.pendingSeek?.toMicros === this.recording.openingMicros;
+  }
+
+  /** Defers an action until the pending seek has arrived. */
+  afterSeek(action: () => void): void {
+    const seek = this.playhead.pendingSeek!;
+    const arrive = () => {
+      seek.arrive?.();
+      action();
+    };
+    this.playhead.pendingSeek = { ...seek, arrive };
+  }
+
   continueSeek(withinMs: number, change: Partial<SessionState> = {}): void {
     const { playhead } = this;
     const { arrive } = playhead.pendingSeek!;

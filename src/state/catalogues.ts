@@ -3,7 +3,7 @@ import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import { getWorldIdOfPreset } from '../worlds/registry/worldIndex.ts';
 import { getWorldModule, worldModules } from './worldModules.ts';
 
-/* The playground renders only after its world has loaded, so the synchronous getters always find that world. */
+/* The player renders only after its world has loaded, so the synchronous getters always find that world. */
 
 const EMPTY_CATALOGUE: Catalogue = { worlds: [], presets: [] };
 

@@ -21,7 +21,7 @@ export const longRuns = {
   clearPending(): void {
     pending = undefined;
   },
-  /** Registers the playground's handler. Returns a function that unregisters it. */
+  /** Registers the player's handler. Returns a function that unregisters it. */
   receive(open: OpenHandler): () => void {
     handler = open;
     return () => {

@@ -36,7 +36,7 @@ export function openLink(text: string): OpenLinkResult {
   return validatePanel(openSplitLink(link.value, content.value, loaded.catalogue));
 }
 
-/** Validates the link's panel ID. The link parser can't, because it doesn't know the playground's panels. */
+/** Validates the link's panel ID. The link parser can't, because it doesn't know the player's panels. */
 function validatePanel(opened: Checked<OpenedLink>): Checked<OpenedLink> {
   if (!opened.ok || opened.value.view.panel === undefined) return opened;
   const { panel } = opened.value.view;

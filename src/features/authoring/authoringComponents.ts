@@ -1,4 +1,4 @@
-// What the playground shows only to an author.
+// What the player shows only to an author.
 
 export { QuestionDialog } from './QuestionDialog.tsx';
 export { RemarkEditor } from './RemarkEditor.tsx';

@@ -1,6 +1,6 @@
 import type { HelpSection } from '../../ui/index.ts';
 
-/** The playground's keyboard commands. */
+/** The player's keyboard commands. */
 export type ShortcutId =
   | 'tap'
   | 'playPause'

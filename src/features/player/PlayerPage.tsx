@@ -89,7 +89,7 @@ function PlayerPageContent({
   const text = queryToLink(query, lesson?.defaultPreset);
   const [visit, setVisit] = useState<Visit>();
   const [, rerender] = useReducer((count: number) => count + 1, 0);
-  // Within one history entry, URL changes come from the playground itself and need no reopening.
+  // Within one history entry, URL changes come from the player itself and need no reopening.
   const opening = entry === visit?.entry ? undefined : openLink(text);
   if (opening?.ok !== undefined) {
     const opened = withPendingLongRun(opening);

@@ -12,7 +12,7 @@ import { ANSWER_BUTTONS } from './guide/answerButtons.ts';
 import { askAboutStatus } from './readout/askAboutStatus.ts';
 import { isRunUndecided, readStatus } from './readout/status.ts';
 
-/** The playground's keyboard commands other than the transport's. */
+/** The player's keyboard commands other than the transport's. */
 export type KeyboardCommands = {
   readonly share: () => void;
   /** Shows the QR code. */

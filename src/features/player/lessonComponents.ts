@@ -1,4 +1,4 @@
-// What the playground shows only during a lesson.
+// What the player shows only during a lesson.
 
 export { LessonEditor } from '../authoring/lessons/LessonEditor.tsx';
 export { CustomLesson } from './lesson/CustomLesson.tsx';

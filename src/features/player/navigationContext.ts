@@ -8,7 +8,7 @@ export type Navigation = ReturnType<typeof useNavigation> & {
   readonly isGameShown: boolean;
 };
 
-/** What the panel needs from the playground. */
+/** What the panel needs from the player. */
 export const NavigationContext = createContext<Navigation | undefined>(undefined);
 
 export const useNavigationContext = (): Navigation => use(NavigationContext)!;

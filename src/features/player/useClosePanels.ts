@@ -4,7 +4,7 @@ import { setCutPreview } from '../panels/cutPreviewStore.ts';
 import { closeRunAnalysis } from '../panels/RunAnalysis/runAnalysisQueries.ts';
 import { closeWhy } from '../panels/whyStore.ts';
 
-/** Closes the panels that belong to a run when another one opens, or when the user leaves the playground. */
+/** Closes the panels that belong to a run when another one opens, or when the user leaves the player. */
 export function useClosePanels(session: Session): void {
   useEffect(() => {
     const unsubscribe = session.subscribe(({ opened }, { opened: before }) => {

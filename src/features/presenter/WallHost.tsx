@@ -7,7 +7,7 @@ import { hostNotes } from './notesChannel.ts';
 import { LiveNotesContext } from './notesContext.ts';
 import { getLessonClock, setLessonClock } from './projectorStore.ts';
 
-/** Makes the playground a wall: it answers its notes, obeys a clicker and times the lesson. */
+/** Makes the player a wall: it answers its notes, obeys a clicker and times the lesson. */
 export function WallHost() {
   const session = useSessionStore();
   const liveNotes = useContext(LiveNotesContext);

@@ -38,7 +38,7 @@ export function subscribeToWall(listener: () => void): () => void {
   };
 }
 
-/** Lets this tab's notes follow and control the playground. Returns a function that disconnects them. */
+/** Lets this tab's notes follow and control the player. Returns a function that disconnects them. */
 export function hostNotes(session: Session, live?: LiveNotes): () => void {
   const restart = () => {
     host.close();

@@ -1,4 +1,4 @@
-// What the playground shows only on a wall.
+// What the player shows only on a wall.
 
 export { PlaygroundWall } from './PlaygroundWall.tsx';
 export { WallHost } from './WallHost.tsx';

@@ -15,7 +15,7 @@ type CodeBlockProps = {
   readonly tools?: ReactNode;
 };
 
-/** The playground's arrow keys move the playhead. Here they scroll. */
+/** The player's arrow keys move the playhead. Here they scroll. */
 const keepArrowKeys = (event: KeyboardEvent) => event.key.startsWith('Arrow') && event.stopPropagation();
 
 /** One block of a recipe, with its trap and how it was checked. */

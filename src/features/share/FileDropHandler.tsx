@@ -16,7 +16,7 @@ const fileOpener = lazyModule(() => import('./openFile.ts'));
 const mayBeFile = (text: string): boolean => /\n.*\S/.test(text.trim()) || isLog('', new TextEncoder().encode(text));
 
 /**
- * Opens a scenario file, exported picture or log that is dropped or pasted onto the playground. Shows a notice if it is
+ * Opens a scenario file, exported picture or log that is dropped or pasted onto the player. Shows a notice if it is
  * invalid.
  */
 export function FileDropHandler() {

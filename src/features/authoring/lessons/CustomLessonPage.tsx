@@ -12,7 +12,7 @@ import { openCard } from './customCards.ts';
 import { getCardOfStep } from './customSteps.ts';
 import { useRequestedLesson } from './useRequestedLesson.ts';
 
-/** Overview page that a link to a custom lesson opens. The playground plays its steps. */
+/** Overview page that a link to a custom lesson opens. The player plays its steps. */
 export default function CustomLessonPage({
   name,
   query,

@@ -26,7 +26,7 @@ export function createCustomCard(scenario: Scenario): CustomCard {
 let latestRequestId = 0;
 
 /**
- * Navigates to a card's first step, or to its step `stepId`, from any page. With the playground's `session`, the step
+ * Navigates to a card's first step, or to its step `stepId`, from any page. With the player's `session`, the step
  * starts again if its run is already open. Returns an error message on failure.
  */
 export async function openCard(

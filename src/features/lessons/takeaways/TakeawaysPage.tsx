@@ -32,7 +32,7 @@ export default function TakeawaysPage({ isPrivate, onKeep, ...source }: Takeaway
       Keep this workshop
     </Button>
   );
-  // The playground fills one screen and scrolls inside, so the printer gets a plain copy instead.
+  // The player fills one screen and scrolls inside, so the printer gets a plain copy instead.
   const printout = (
     <article className={styles.printout}>
       <h1>{title}</h1>

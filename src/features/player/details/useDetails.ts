@@ -17,7 +17,7 @@ export function useDetails({ view: { panel } }: OpenedLink): OpenDetails | undef
   const session = useSessionStore();
   const isPhone = useIsPhone();
   const { isFollowing } = useFollowing();
-  // The store outlives the playground.
+  // The store outlives the player.
   useLayoutEffect(() => setOpenDetails(undefined), []);
   useLayoutEffect(() => {
     const tab = panel === undefined ? undefined : findTabOfPanel(panel);

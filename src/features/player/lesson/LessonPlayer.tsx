@@ -75,7 +75,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
       if (first.selectedSide !== undefined) state.selectSide(first.selectedSide);
     }
   });
-  // Not a layout effect: the playground opens the link's default run in one.
+  // Not a layout effect: the player opens the link's default run in one.
   // biome-ignore lint/correctness/useExhaustiveDependencies: once for each step and each link to it, when its run has loaded.
   useEffect(() => scenario && enterStep(scenario), [step, scenario, lastBareLink]);
 

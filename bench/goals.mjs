@@ -9,7 +9,7 @@ import { findBrowser } from '../scripts/browser.mjs';
 import { EMPTY_PAGE, measureFirstRenderMs, measureFrames, p95, servePage } from './pages.mjs';
 import { median, ROOT, startSide, withCommit } from './sides.mjs';
 
-const LAST_RELEASE = { version: '1.4.0', commit: '180e8d2d' };
+const LAST_RELEASE = { version: '1.5.0', commit: '50308bcf' };
 /** The goal is to be no slower than the last release. This allows for noise. */
 const MAX_RATIO = 1.1;
 const TURNS = 5;

@@ -34,7 +34,7 @@ export function ParameterControl({
           label={parameter.label}
           subtitle={subtitle}
           value={Number(value)}
-          // A link or the run itself may have set a value below the player's minimum.
+          // A link or the run itself may have set a value below the playground's minimum.
           min={isPlayground ? Math.min(Number(value), parameter.playgroundMin ?? parameter.min) : parameter.min}
           max={getSliderMax(parameter)}
           fieldMax={parameter.max}

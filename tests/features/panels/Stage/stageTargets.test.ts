@@ -2,17 +2,18 @@ import { expect, it } from 'vitest';
 import { createSceneController } from '../../../../src/features/panels/Stage/sceneController.ts';
 import { findStageTarget } from '../../../../src/features/panels/Stage/stageTargets.ts';
 import { connects } from '../../../../src/scene/cuts.ts';
+import { hitTest } from '../../../../src/scene/hitTest.ts';
 import type { Point } from '../../../../src/scene/parts/box.ts';
 import { getSpritePosition } from '../../../../src/scene/traffic.ts';
 import { createViewport } from '../../../scene/support.ts';
 import { openPlayground } from '../../../support/playground/driver.ts';
 import { stages } from '../../../support/stages.ts';
 
-function openStage() {
-  const { session } = openPlayground('sandbox-queue');
-  const controller = createSceneController(session, stages['work-queue']!, createViewport(1_014, 450));
+function openStage(preset: string) {
+  const { session } = openPlayground(preset);
+  const controller = createSceneController(session, stages[session.getState().world.id]!, createViewport(1_014, 450));
   function step(): void {
-    session.getState().stepMicros(20_000);
+    session.getState().stepMicros(20_000 * session.getState().speed);
     controller.renew();
   }
   const findTarget = (point: Point) => findStageTarget(session.getState(), controller, point, 'mouse', 'kill');
@@ -20,7 +21,7 @@ function openStage() {
 }
 
 it('keeps the target under a resting pointer, although messages of other links pass over it', () => {
-  const { controller, step, findTarget } = openStage();
+  const { controller, step, findTarget } = openStage('sandbox-queue');
   const { points } = controller.getLinks().find((link) => connects(link, 'worker-2', 'result-store'))!.edge;
   const targets = points.map(findTarget);
   expect(targets).toContainEqual({ kind: 'link', from: 'worker-2', to: 'result-store' });
@@ -30,17 +31,24 @@ it('keeps the target under a resting pointer, although messages of other links p
   }
 });
 
-it('counts the part of a message that lies beside its link as that link', () => {
-  const { session, controller, step, findTarget } = openStage();
-  const findUpload = () =>
-    session
-      .getState()
-      .frame.view.inFlight()
-      .find(({ from }) => from === 'producer-1');
-  for (let frame = 0; frame < 200 && findUpload() === undefined; frame++) step();
-  const sprite = controller.picture().sprites.find(({ messageId }) => messageId === findUpload()!.id)!;
-  const halfway = Math.round((sprite.startMicros + sprite.endMicros) / 2);
-  session.getState().seek(halfway);
-  const { x, y } = getSpritePosition(sprite, halfway)!;
-  expect(findTarget({ x, y: y - 12 })).toEqual({ kind: 'link', from: 'producer-1', to: 'broker' });
+it('counts a message as its own link, also where it crosses another', () => {
+  const { session, controller, step, findTarget } = openStage('sandbox-raft');
+  const areOwnLinks: boolean[] = [];
+  for (let frame = 0; frame < 200; frame++) {
+    step();
+    const {
+      frame: { view },
+      viewMicros,
+    } = session.getState();
+    const sprites = controller.picture().sprites;
+    for (const { id, from, to } of view.inFlight()) {
+      const sprite = sprites.find(({ messageId }) => messageId === id);
+      const point = sprite && getSpritePosition(sprite, viewMicros);
+      // Another message may cover it.
+      if (point === undefined || hitTest(controller.picture(), viewMicros, point, 0)?.id !== id) continue;
+      const target = findTarget(point);
+      if (target?.kind === 'link') areOwnLinks.push(connects(target, from, to));
+    }
+  }
+  expect(new Set(areOwnLinks)).toEqual(new Set([true]));
 });

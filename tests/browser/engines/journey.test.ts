@@ -153,14 +153,14 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     await page.drag(await page.evaluate(getCentre, 'server-3'));
     await page.waitFor('[data-address="server-3"]', /crashed/);
 
-    // A level line between the top server and its two neighbours crosses that server's four links, and no other.
+    // A V below the top server crosses its four links, and stays above the link between its two neighbours.
     const [top, right, left] = [
       await page.evaluate(getCentre, 'server-1'),
       await page.evaluate(getCentre, 'server-2'),
       await page.evaluate(getCentre, 'server-5'),
     ];
-    const y = (top.y + right.y) / 2;
-    await page.drag({ x: left.x, y }, { x: top.x, y }, { x: right.x, y });
+    const tip = { x: top.x, y: top.y + 0.9 * (right.y - top.y) };
+    await page.drag({ x: left.x, y: top.y }, tip, { x: right.x, y: top.y });
     await waitUntil('the cuts in the link', async () => (await getActions(page)).length > 1);
     const cuts = [2, 3, 4, 5].map((other) => `cut:server-1:server-${other}`);
     expect((await getActions(page)).toSorted()).toEqual(['crash:server-3', ...cuts]);

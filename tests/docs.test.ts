@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { failurePages } from '../src/app/failurePages.prepared.ts';
@@ -48,4 +48,8 @@ test.each([
   ['time an empty workshop is kept', toMinutes(LIVE_LIMITS.emptySessionTtlMs)],
 ])('docs/limits.md has the code’s limit for “%s”', (quantity, limit) => {
   expect(readLimit(quantity)).toBe(limit.toLocaleString('en-US'));
+});
+
+test('the README’s animation has at most 1.5 MB', () => {
+  expect(statSync(join(import.meta.dirname, '../docs/lockstep.gif')).size).toBeLessThanOrEqual(1_500_000);
 });

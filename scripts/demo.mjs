@@ -1,0 +1,120 @@
+// `npm run demo`: plays the built page, and records the README's animation. It records in real time, so use an idle machine.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import process from 'node:process';
+import { setTimeout as delay } from 'node:timers/promises';
+import { chromium } from 'playwright';
+import { preview } from 'vite';
+import { findBrowser } from './browser.mjs';
+import { PAGE } from './build.mjs';
+import { FRAME_MS } from './demoGif.mjs';
+
+const OUTPUT = 'docs/lockstep.gif';
+const LINK = '#/play?s=sandbox-uneven';
+const VIEWPORT = { width: 1280, height: 650 };
+const STEPS = ['Break it', 'Ask why', 'Fix it', 'See the gain and the price'];
+const POINTER_FRAMES = 5;
+const SPEED_UP_KEY = '.';
+const TIMEOUT_MS = 120_000;
+
+/** What the animation draws over the page, because a screencast has no pointer. */
+const overlay = { step: 0, pointer: { x: 900, y: 400 } };
+
+/**
+ * Moves the pointer to the target, and clicks.
+ * @param {import('playwright').Locator} target
+ */
+async function click(target) {
+  const box = await target.boundingBox();
+  if (box === null) throw new Error(`The page doesn't show ${target}.`);
+  const to = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  for (let remaining = POINTER_FRAMES; remaining > 0; remaining--) {
+    const { x, y } = overlay.pointer;
+    overlay.pointer = { x: x + (to.x - x) / remaining, y: y + (to.y - y) / remaining };
+    await delay(FRAME_MS);
+  }
+  await delay(3 * FRAME_MS);
+  await target.click();
+}
+
+/** @param {import('playwright').Page} page */
+async function playLoop(page) {
+  const readout = page.getByRole('region', { name: 'How it is doing' });
+  await click(page.getByRole('button', { name: 'Kill a worker' }));
+  await readout
+    .getByText(/jobs were just lost/)
+    .first()
+    .waitFor();
+  await delay(1_000);
+
+  overlay.step++;
+  await click(readout.getByRole('button', { name: 'Why?' }));
+  const tryIt = page.getByRole('button', { name: 'Try it' }).first();
+  await tryIt.waitFor();
+  await delay(3_500);
+
+  overlay.step++;
+  await click(tryIt);
+  await page.keyboard.press(SPEED_UP_KEY);
+  await readout.locator('[data-line="gain"]').first().waitFor();
+
+  overlay.step++;
+  await readout.locator('[data-status="twin"]').getByText('Price:').waitFor();
+  await delay(1_500);
+}
+
+/** @param {import('playwright').Page} page */
+async function record(page) {
+  /** @type {import('./demoGif.mjs').Frame[]} */
+  const frames = [];
+  let png = (await page.screenshot()).toString('base64');
+  const devtools = await page.context().newCDPSession(page);
+  devtools.on('Page.screencastFrame', ({ data, sessionId }) => {
+    png = data;
+    // The last frame can arrive while the page closes.
+    devtools.send('Page.screencastFrameAck', { sessionId }).catch(() => {});
+  });
+  await devtools.send('Page.startScreencast', { format: 'png', everyNthFrame: 2 });
+  const timer = setInterval(() => frames.push({ png, ...overlay }), FRAME_MS);
+  await playLoop(page).finally(() => clearInterval(timer));
+  return frames;
+}
+
+/** @param {string} specifier */
+const toDataUrl = (specifier) =>
+  `data:text/javascript;base64,${readFileSync(new URL(import.meta.resolve(specifier)), 'base64')}`;
+
+/**
+ * @param {import('playwright').Page} page an empty page
+ * @param {import('./demoGif.mjs').Frame[]} frames
+ * @returns {Promise<Uint8Array>}
+ */
+const encode = (page, frames) =>
+  page.evaluate(
+    async ({ encoderUrl, gifencUrl, frames, steps }) => {
+      const { encodeDemo } = await import(encoderUrl);
+      return encodeDemo(await import(gifencUrl), frames, steps);
+    },
+    { encoderUrl: toDataUrl('./demoGif.mjs'), gifencUrl: toDataUrl('gifenc/dist/gifenc.esm.js'), frames, steps: STEPS },
+  );
+
+if (!existsSync(join(PAGE, 'index.html'))) {
+  console.error('There is no built site in dist/: run `npm run build` first.');
+  process.exit(2);
+}
+const server = await preview({ configFile: false, build: { outDir: PAGE }, preview: { host: '127.0.0.1', port: 0 } });
+const browser = await chromium.launch(findBrowser());
+try {
+  const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: 'light', serviceWorkers: 'block' });
+  page.setDefaultTimeout(TIMEOUT_MS);
+  await page.goto(server.resolvedUrls?.local[0] + LINK);
+  await page.getByText('No harm right now.').first().waitFor();
+  const frames = await record(page);
+  await page.close();
+  const gif = await encode(await browser.newPage(), frames);
+  writeFileSync(join(import.meta.dirname, '..', OUTPUT), gif);
+  console.log(`${OUTPUT}: ${Math.round((frames.length * FRAME_MS) / 1_000)} s, ${Math.round(gif.length / 1_000)} kB`);
+} finally {
+  await browser.close();
+  await server.close();
+}

@@ -7,6 +7,8 @@
 
 /** A key such as `17` or `worker-2` is data, not the name of a field. */
 const TRAILING_ID = /(^|[-:])\d+$/;
+/** A metric for each process, such as `answered:client-1`, has a name as well, so it can be a new field. */
+const PER_PROCESS_METRIC = /\.measures\.\w+:/;
 
 /** @param {unknown} value @returns {value is Record<string, unknown>} */
 const isContainer = (value) => typeof value === 'object' && value !== null;
@@ -55,7 +57,8 @@ export function compareResults(pairs) {
     const [oldMembers, newMembers] = [getMembers(old, field), getMembers(now, field)];
     for (const key of new Set([...oldMembers.keys(), ...newMembers.keys()])) {
       const member = getField(field, key);
-      if (!TRAILING_ID.test(key) && fields.old.has(member) !== fields.now.has(member)) {
+      const isNamed = !TRAILING_ID.test(key) || PER_PROCESS_METRIC.test(member);
+      if (isNamed && fields.old.has(member) !== fields.now.has(member)) {
         skipped.add(member);
         continue;
       }

@@ -48,3 +48,10 @@ test('a field that both sides know is a difference where only one run has it', (
   const busy = withWorkers({ ...worker, holding: 7 }, worker);
   expect(compare([busy, busy], [OLD, busy]).differences).toEqual([undefined, 'final.processes.worker-1.holding']);
 });
+
+test('skips a new metric for each client, but not one client’s value of a known metric', () => {
+  const one = { ...OLD, measures: { ...OLD.measures, 'answered:client-1': 4 } };
+  const two = { ...OLD, measures: { ...one.measures, 'answered:client-2': 5 } };
+  expect(compare([OLD, one]).differences).toEqual([undefined]);
+  expect(compare([one, two]).differences).toEqual(['measures.answered:client-2']);
+});

@@ -102,9 +102,9 @@ async function serveBlankPage(): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
 }
 
-/** Runs in the page. Returns the middle of a process in the picture. */
+/** Runs in the page. Returns the middle of a server's disc, which is in the DOM while the run is paused. */
 function getCentre(address: string): Point {
-  const { x, y, width, height } = document.querySelector(`[data-address="${address}"] > rect`)!.getBoundingClientRect();
+  const { x, y, width, height } = document.querySelector(`[data-address="${address}"] circle`)!.getBoundingClientRect();
   return { x: x + width / 2, y: y + height / 2 };
 }
 
@@ -149,16 +149,17 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
   });
 
   test('in a playground, a click kills a server, and a swipe cuts all links of another', async () => {
-    await open('play?s=sandbox-raft');
-    await page.drag(await page.evaluate(getCentre, 'server-3'));
+    await open('play?s=sandbox-raft&t=850');
+    await page.waitFor('[data-address="server-1"] circle');
+    const top = await page.evaluate(getCentre, 'server-1');
+    const right = await page.evaluate(getCentre, 'server-2');
+    const bottom = await page.evaluate(getCentre, 'server-3');
+    const left = await page.evaluate(getCentre, 'server-5');
+    await page.click('button[aria-label="Play"]');
+    await page.drag(bottom);
     await page.waitFor('[data-address="server-3"]', /crashed/);
 
     // A V below the top server crosses its four links, and stays above the link between its two neighbours.
-    const [top, right, left] = [
-      await page.evaluate(getCentre, 'server-1'),
-      await page.evaluate(getCentre, 'server-2'),
-      await page.evaluate(getCentre, 'server-5'),
-    ];
     const tip = { x: top.x, y: top.y + 0.9 * (right.y - top.y) };
     await page.drag({ x: left.x, y: top.y }, tip, { x: right.x, y: top.y });
     await waitUntil('the cuts in the link', async () => (await getActions(page)).length > 1);

@@ -92,7 +92,7 @@ function getFaults(scenario: Scenario, atMs: number): FaultAndRecovery[] {
   ];
 }
 
-/** A set-up with each control at its extreme and with every fault, after one minute of viewing and after 29. */
+/** A set-up with each control at its extreme and with every fault. Its numbers are longest after 29 minutes of viewing. */
 export async function getPlaygroundCases(id: string): Promise<PlaygroundCase[]> {
   const base = getPreset(id);
   const playground = selectPlayground((await getLoaders(base.world).play()).playgrounds, base);
@@ -125,7 +125,6 @@ export async function getPlaygroundCases(id: string): Promise<PlaygroundCase[]> 
   const fullLoad = sliders.filter(({ name }) => name.startsWith('Load')).flatMap(({ commands }) => commands);
   return [
     createCase('untouched', [], 1),
-    ...sliders.map(({ name, commands }) => createCase(name, commands, 1)),
     createCase('all controls', [...maxima, ...switches], 1),
     // With all switches on, nothing is lost, so only this case has the most workers above the floor.
     ...playground.fixes

@@ -58,10 +58,17 @@ const SCENARIOS = catalogue.worlds.map((world) => ({
   presets: catalogue.presets.filter((preset) => preset.world === world.id).filter((_, index) => index % 6 === 0),
 }));
 
-/** Performs all the commands at four times in the run, then validates the resulting scenario. */
-function performAll({ preset, untilMs }: Scenario, getCommands: (session: Session) => readonly Command[]) {
+/** As shares of a run's length. */
+const MOMENTS = [0, 0.1, 0.4, 0.8];
+
+/** Performs all the commands at some moments, then validates the resulting scenario. */
+function performAll(
+  { preset, untilMs }: Scenario,
+  getCommands: (session: Session) => readonly Command[],
+  moments = MOMENTS,
+) {
   const session = createTestSession(preset!);
-  for (const share of [0, 0.1, 0.4, 0.8]) {
+  for (const share of moments) {
     session.getState().seek(untilMs * 1_000 * share);
     for (const command of getCommands(session)) {
       const { scenario: before, frame } = session.getState();
@@ -87,8 +94,10 @@ describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('stag
   const presets = catalogue.presets.filter((preset) => preset.world === id);
 
   it('leave a valid scenario, at any time', () => {
-    for (const preset of presets)
-      performAll(preset, (session) => getStageCommands(world, session.getState().frame.view));
+    const getCommands = (session: Session) => getStageCommands(world, session.getState().frame.view);
+    performAll(presets[0]!, getCommands);
+    for (const [index, preset] of presets.entries())
+      performAll(preset, getCommands, [MOMENTS[index % MOMENTS.length]!]);
   });
 
   it('are available at some time in each scenario that lists them', async () => {

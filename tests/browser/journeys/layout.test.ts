@@ -1,5 +1,6 @@
-import type { Page } from 'playwright';
+import type { Page, ViewportSize } from 'playwright';
 import { type Box, overlap } from '../../../src/scene/parts/box.ts';
+import { fastForwardTo } from '../../support/frameClock.ts';
 import {
   action,
   button,
@@ -169,7 +170,7 @@ test('notices, bets, actions and Details cause no layout shift, nor does the ver
     await expectNoLayoutShift();
     await primaryButton(page).click();
     await page.getByRole('region', { name: 'Transport' }).waitFor();
-    await primaryButton(page).getByText('Kill the leader').waitFor();
+    await fastForwardTo(primaryButton(page).getByText('Kill the leader'));
     await expectNoLayoutShift();
     await action(page, 'Kill the leader').click();
     await pause(page);
@@ -182,7 +183,7 @@ test('notices, bets, actions and Details cause no layout shift, nor does the ver
     await play(page);
     await speedUpPlayback(page);
     await button(page, 'Back to the picture').click();
-    await panel(page).locator('[data-verdict]').waitFor();
+    await fastForwardTo(panel(page).locator('[data-verdict]'));
     await expectNoLayoutShift();
     await page.close();
   }
@@ -191,22 +192,29 @@ test('notices, bets, actions and Details cause no layout shift, nor does the ver
 test('a whole-run analysis leaves over half of the stage visible, and focus scrolls to its last row', async ({
   open,
 }) => {
-  for (const options of [LAPTOP, PROJECTOR]) {
-    const { page } = await open('#/play?s=exponential&set=workers:12', options);
-    await waitForPlayer(page);
-    const { height } = (await getStageRegion(page).boundingBox())!;
-    await openDetails(page, 'Guarantees');
-    await button(page, 'Fault sweep').click();
-    const answer = page.getByRole('region', { name: 'Fault sweep' });
-    await answer.getByText(/^In a red moment/).waitFor();
-    expect((await getStageRegion(page).boundingBox())!.height / height).toBeGreaterThan(0.5);
+  const { page } = await open('#/play?s=exponential&set=workers:12', LAPTOP);
+  await waitForPlayer(page);
+  const getStageHeightAt = async (viewport: ViewportSize) => {
+    await page.setViewportSize(viewport);
+    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+    return (await getStageRegion(page).boundingBox())!.height;
+  };
+  const fullHeights = new Map<ViewportSize, number>();
+  for (const { viewport } of [LAPTOP, PROJECTOR]) fullHeights.set(viewport, await getStageHeightAt(viewport));
+  await openDetails(page, 'Guarantees');
+  await button(page, 'Fault sweep').click();
+  const answer = page.getByRole('region', { name: 'Fault sweep' });
+  await answer.getByText(/^In a red moment/).waitFor();
+  for (const [viewport, fullHeight] of fullHeights) {
+    expect((await getStageHeightAt(viewport)) / fullHeight).toBeGreaterThan(0.5);
+    // Scrolls back to the top.
+    await answer.getByRole('listitem').first().getByRole('button').first().focus();
     const last = answer.getByRole('listitem').last().getByRole('button').first();
     await last.focus();
     const seen = (await answer.boundingBox())!;
     const { y } = (await last.boundingBox())!;
     expect(y).toBeGreaterThan(seen.y);
     expect(y).toBeLessThan(seen.y + seen.height);
-    await page.close();
   }
 });
 
@@ -305,11 +313,16 @@ const findSmallTouchAreas = (page: Page): Promise<string[]> =>
         const target = control.closest('label') ?? control;
         target.scrollIntoView({ block: 'center' });
         const { x, y, width, height } = target.getBoundingClientRect();
-        const countHits = (dx: number, dy: number) =>
-          Array.from({ length: 89 }, (_, px) =>
-            document.elementFromPoint(x + width / 2 + dx * (px - 44), y + height / 2 + dy * (px - 44)),
-          ).filter((hit) => target.contains(hit) || (isMarker(hit) && hit?.parentElement === target.parentElement))
-            .length;
+        // Hit tests are slow, so this goes outwards from the centre, and stops once it has enough.
+        const countHits = (dx: number, dy: number) => {
+          let hits = 0;
+          for (let probe = 0; probe < 89 && hits < 44; probe++) {
+            const px = probe % 2 === 0 ? probe / 2 : -(probe + 1) / 2;
+            const hit = document.elementFromPoint(x + width / 2 + dx * px, y + height / 2 + dy * px);
+            if (target.contains(hit) || (isMarker(hit) && hit?.parentElement === target.parentElement)) hits++;
+          }
+          return hits;
+        };
         const size = [countHits(1, 0), countHits(0, 1)];
         return Math.min(...size) >= 44
           ? []

@@ -84,6 +84,15 @@ test('one key leads the wall, and the phones are touched only to answer', async 
   const kept = readFileSync(await (await download).path(), 'utf8');
   expect(kept.match(/<h3>.*<\/h3>/g)).toEqual(['<h3>Auto-commit in .NET</h3>']);
   expect(kept.match(/1 bet on it/g)).toHaveLength(2);
+
+  // The wall's last page saves the room's record too.
+  await openStep('recap');
+  await expectInView(button(wall, 'Keep this workshop'));
+  const wallDownload = wall.waitForEvent('download');
+  await button(wall, 'Keep this workshop').click();
+  expect(readFileSync(await (await wallDownload).path(), 'utf8')).toContain(
+    '<h1>Streams: who reads what, and how far?</h1>',
+  );
 });
 
 test('each phone tunes a goal in its own runs, and follows the wall’s solution', async ({ room }) => {
@@ -259,17 +268,6 @@ test('the phones follow a run that the wall steps by hand', async ({ room }) => 
       .getByRole('heading', { name: /Optimistic concurrency/ })
       .waitFor();
   await expectSameRun(wall, phones);
-});
-
-test('the wall’s last page saves the room’s record', async ({ room }) => {
-  const { wall, openStep } = await openRoom(room);
-  await openStep('recap');
-  await expectInView(button(wall, 'Keep this workshop'));
-  const download = wall.waitForEvent('download');
-  await button(wall, 'Keep this workshop').click();
-  expect(readFileSync(await (await download).path(), 'utf8')).toContain(
-    '<h1>Streams: who reads what, and how far?</h1>',
-  );
 });
 
 test('a following phone has room for the set-up of a goal with two rows of controls', async ({ room }) => {

@@ -17,6 +17,7 @@ import {
   test,
   waitForPlayer,
 } from '../../support/journey.ts';
+import { pressIfStill } from '../../support/pressIfStill.ts';
 
 /** What is wrong with the panel as it stands: text that can't be reached, an answer out of view, or a primary button that isn't alone and in view. */
 const findLayoutFaults = (page: Page): Promise<string[]> =>
@@ -112,14 +113,6 @@ function getRightAnswer(lessonId: string, stepId: string): string {
 /** The primary buttons of a run that plays. Its verdict can replace them at any moment. */
 const RACES_THE_RUN = /^(Skip to the result|Hint|Show me)$/;
 
-async function pressIfStill(page: Page, label: string): Promise<void> {
-  await primaryButton(page).evaluate(
-    (primary: HTMLElement, text) => primary.textContent === text && primary.click(),
-    label,
-  );
-  await expect.poll(async () => (await readScreen(page)).label).not.toBe(label);
-}
-
 const MAX_PRESSES = 300;
 
 test.for(Object.entries(CORE_IDEAS))(
@@ -149,6 +142,7 @@ test.for(Object.entries(CORE_IDEAS))(
       else if (RACES_THE_RUN.test(label)) {
         hasRun = true;
         await pressIfStill(page, label);
+        await expect.poll(async () => (await readScreen(page)).label).not.toBe(label);
       } else if (label === 'Run checks') await solveExercise(page);
       else if (label.startsWith('Step ')) await stepToVerdict(page);
       else if (label === 'Play the game') await playGame(page);
@@ -232,9 +226,7 @@ test.for([
     await expect.poll(findCovered).toEqual([]);
     await betAndRun(page);
     await speedUpPlayback(page);
-    await panel(page)
-      .getByRole('heading', { name: /Poison message/ })
-      .waitFor();
+    await fastForwardTo(panel(page).getByRole('heading', { name: /Poison message/ }));
     await expect.poll(findCovered).toEqual([]);
     expect(await findLayoutFaults(page)).toEqual([]);
     await button(page, 'Try the fix').click();

@@ -13,6 +13,7 @@ import {
   test,
 } from '../../support/journey.ts';
 import { liveTest } from '../../support/liveSession.ts';
+import { pressIfStill } from '../../support/pressIfStill.ts';
 
 /** What the panel shows. An exercise or a table may scroll, so its overflow doesn't count. */
 const readScreen = (wall: Page) =>
@@ -27,12 +28,6 @@ const readScreen = (wall: Page) =>
         : content.scrollHeight - content.clientHeight,
     };
   });
-
-/** Reads the label and clicks in one task, because a verdict can replace the button at any moment. */
-const pressIfStill = (wall: Page, label: string): Promise<void> =>
-  primaryButton(wall).evaluate((primary: HTMLElement, text) => {
-    if (primary.textContent === text) primary.click();
-  }, label);
 
 /** A run that is stepped by hand may keep its primary button. */
 const MAY_REPEAT = /^Step /;

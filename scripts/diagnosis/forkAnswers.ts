@@ -1,5 +1,10 @@
-import type { describeHelp } from '../../src/forks/help/describeHelp.ts';
+import { describeEffect, formatEffect } from '../../src/forks/effect.ts';
+import { describeOutlook, describeTable } from '../../src/forks/help/describeHelp.ts';
+import { describeMoves } from '../../src/forks/help/moves.ts';
+import type { Help } from '../../src/forks/help/whatHelps.ts';
 import type { Task } from '../../src/forks/task.ts';
+import type { World } from '../../src/simulation/scenarios/types.ts';
+import type { Outcome } from '../../src/worlds/shared/picture/outcome.ts';
 
 /** Runs a task without pauses. */
 export function complete<Result>(task: Task<Result>): Result {
@@ -7,8 +12,12 @@ export function complete<Result>(task: Task<Result>): Result {
 }
 
 /** *What helps* as a user reads it. */
-export const toLines = (sections: ReturnType<typeof describeHelp>): readonly string[] =>
-  sections.flatMap(({ outlook, offers }) => [
-    outlook,
-    ...offers.map(({ title, effect, caveat }) => `${title}. ${effect} ${caveat}`.trim()),
-  ]);
+export const toLines = (help: Help, asked: Outcome | undefined, world: World): readonly string[] => [
+  ...describeOutlook(help, asked),
+  ...help.tables.flatMap((table) => [
+    `${describeTable(table).title} ${describeTable(table).period}`,
+    ...table.offers.map(
+      ({ moves, effect }) => `${describeMoves(moves)}. ${formatEffect(describeEffect(effect, world))}`,
+    ),
+  ]),
+];

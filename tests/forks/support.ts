@@ -1,8 +1,9 @@
 import { complete, toLines } from '../../scripts/diagnosis/forkAnswers.ts';
-import { describeHelp } from '../../src/forks/help/describeHelp.ts';
+import { readQuestion } from '../../src/features/player/readout/scoreQuestion.ts';
+import { createScoreReader } from '../../src/features/player/readout/scoreReading.ts';
+import { describeMoves } from '../../src/forks/help/moves.ts';
 import { findWhatHelps } from '../../src/forks/help/whatHelps.ts';
 import { toPlaygroundRun } from '../../src/forks/playgroundRun.ts';
-import { describeTwin } from '../../src/forks/twin/describeTwin.ts';
 import { Twin } from '../../src/forks/twin/twin.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
@@ -11,7 +12,7 @@ import { PlaygroundDriver } from '../support/playground/driver.ts';
 export function openLink(hash: string): PlaygroundDriver {
   const link = readLink(hash, catalogue);
   if (!link.ok) throw new Error(link.problem.sentence);
-  return new PlaygroundDriver(link.value.scenario, Math.round(Number(/&t=([\d.]+)/.exec(hash)![1]) * 1_000));
+  return new PlaygroundDriver(link.value.scenario, Math.round(link.value.view.viewMs! * 1_000));
 }
 
 export const getRun = ({ session, playground }: PlaygroundDriver) => toPlaygroundRun(session, playground);
@@ -27,29 +28,36 @@ export function readTwin(player: PlaygroundDriver) {
   return twin?.read(viewMicros);
 }
 
+/** The scoreboard of the paused run. */
+export function readScore(player: PlaygroundDriver) {
+  const twin = readTwin(player);
+  return createScoreReader(player.session, player.playground)(twin?.end ? undefined : twin, player.state.viewMicros);
+}
+
 export function readTwinSentence(player: PlaygroundDriver): string | undefined {
-  const result = readTwin(player);
-  const text = result && describeTwin(result, player.state.world);
-  return text && `${text.headline} ${text.detail}`.trim();
+  const { win } = readScore(player);
+  return win && [`Since ${win.name}: ${win.result}.`, ...win.details].join(' ');
 }
 
 const getPreset = ({ state }: PlaygroundDriver) =>
   catalogue.presets.find(({ preset }) => preset === state.scenario.preset)!;
 
-/** Asks at the status line. */
-export function askWhatHelps(
-  player: PlaygroundDriver,
-  alarm = player.read().status!.alarm,
-  usual = getPreset(player).parameters,
-) {
-  const { viewMicros, world } = player.state;
-  const sections = complete(findWhatHelps(getRun(player), { alarm, nowMicros: viewMicros, usual }));
-  const texts = describeHelp(sections, world);
+/** Asks at an outcome's meter, or else at the status line. */
+export function askWhatHelps(player: PlaygroundDriver, outcomeId?: string, usual = getPreset(player).parameters) {
+  const { session, playground, state } = player;
+  const question = readQuestion(
+    session,
+    playground,
+    playground.outcomes.find(({ id }) => id === outcomeId),
+  );
+  const help = complete(findWhatHelps(getRun(player), { ...question, nowMicros: state.viewMicros, usual }));
+  const offers = help?.tables.flatMap((table) => table.offers) ?? [];
   return {
-    sections,
-    offers: sections.flatMap(({ offers }) => offers),
-    titles: texts.flatMap(({ offers }) => offers.map(({ title }) => title)),
-    lines: toLines(texts),
+    question,
+    help,
+    offers,
+    titles: offers.map(({ moves }) => describeMoves(moves)),
+    lines: help ? toLines(help, question.asked, state.world) : [],
   };
 }
 

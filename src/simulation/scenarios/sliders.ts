@@ -15,8 +15,10 @@ export type PlaygroundSlider<W extends WorldTypes = WorldTypes, Name extends str
   readonly label: string;
   /** The parameter that it sets, if any. The slider is hidden in a run that doesn't use it. */
   readonly parameter?: Name;
-  /** More of it can help, so *What helps* tries its maximum. */
+  /** More of it can help, so *What helps* tries its higher steps. */
   readonly isCapacity?: true;
+  /** For a capacity: the value beyond which instances would be idle. */
+  getMaxUseful?(view: WorldView<W>): number;
   /** It does harm below its usual value, and not above. */
   readonly isWorseIfLower?: true;
   /** It is a probability, so its harm can return after a quiet period. */
@@ -45,7 +47,10 @@ export function readSlider(slider: PlaygroundSlider, world: World, view: WorldVi
 }
 
 export function parameterSlider<W extends WorldTypes>(
-  slider: Pick<PlaygroundSlider<W>, 'id' | 'label' | 'format' | 'isCapacity' | 'isChance' | 'isWorseIfLower'> & {
+  slider: Pick<
+    PlaygroundSlider<W>,
+    'id' | 'label' | 'format' | 'isCapacity' | 'getMaxUseful' | 'isChance' | 'isWorseIfLower'
+  > & {
     readonly parameter: ParamName<W>;
   },
   range: Omit<SliderState, 'value'>,

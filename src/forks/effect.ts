@@ -1,0 +1,57 @@
+import { describeFigure, formatOutcome, isFelt } from '../playback/scoreboard.ts';
+import { applyTerms } from '../simulation/scenarios/terms.ts';
+import type { World } from '../simulation/scenarios/types.ts';
+import { capitalize } from '../utils/text.ts';
+import type { Outcome } from '../worlds/shared/picture/outcome.ts';
+import { type Difference, weigh } from './comparison.ts';
+
+/** What the win and an offer say about a change. */
+export type Effect = {
+  readonly gain: Difference | undefined;
+  readonly price: Difference | undefined;
+  /** Harm to work that was already under way. */
+  readonly leftover: Difference | undefined;
+};
+
+/** The gain is the asked outcome, or else an aim, or else the largest. A harm comes before one that it causes. */
+export function selectEffect(differences: readonly Difference[], asked?: Outcome): Effect {
+  const largestFirst = (candidates: readonly Difference[]) =>
+    candidates
+      .filter(({ outcome }) => outcome === asked || !candidates.some((cause) => cause.outcome.id === outcome.causeId))
+      .sort((a, b) => Math.abs(weigh(b)) - Math.abs(weigh(a)));
+  const gains = largestFirst(differences.filter(({ gain }) => gain > 0));
+  const gain =
+    gains.find(({ outcome }) => outcome === asked && isFelt(outcome)) ??
+    gains.find(({ outcome, isAim }) => isAim && isFelt(outcome)) ??
+    gains.find(({ outcome }) => isFelt(outcome)) ??
+    gains.find(({ isAim }) => isAim) ??
+    gains[0];
+  const [price] = largestFirst(differences.filter(({ gain }) => gain < 0));
+  const leftovers = differences.filter(({ leftover }) => leftover > 0);
+  return { gain, price, leftover: leftovers.find((difference) => difference === gain) ?? leftovers[0] };
+}
+
+export type EffectText = {
+  /** "no lost jobs instead of 9". */
+  readonly gain: string | undefined;
+  readonly price: string | undefined;
+  /** A whole sentence. */
+  readonly leftover: string | undefined;
+};
+
+export const describeEffect = ({ gain, price, leftover }: Effect, world: World): EffectText => ({
+  gain: gain && applyTerms(world, describeDifference(gain)),
+  price: price && applyTerms(world, describeDifference(price)),
+  leftover: leftover && applyTerms(world, `Already under way: ${describeFigure(leftover.outcome, leftover.leftover)}.`),
+});
+
+const describeDifference = ({ outcome, amount, other }: Difference): string =>
+  `${describeFigure(outcome, amount)} instead of ${other === 0 ? 'none' : formatOutcome(outcome, other)}`;
+
+/** The sentences that follow the gain. */
+export const listDetails = ({ price, leftover }: EffectText): readonly string[] =>
+  [price && `Price: ${price}.`, leftover].flatMap((sentence) => sentence ?? []);
+
+/** "No lost jobs instead of 9. Price: 9 dead letters instead of none." */
+export const formatEffect = (text: EffectText): string =>
+  [`${capitalize(text.gain ?? 'no clear gain')}.`, ...listDetails(text)].join(' ');

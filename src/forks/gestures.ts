@@ -1,0 +1,130 @@
+import { getEntryMicros } from '../playback/editableScenario.ts';
+import { viewingToMicros } from '../playback/playground.ts';
+import type { Micros, Parameters, WorldView } from '../simulation/kernel/types.ts';
+import { getCommands } from '../simulation/scenarios/commands.ts';
+import { type FixOption, getSettingName, isSwitch, readOption, setsRow } from '../simulation/scenarios/fixRows.ts';
+import { withDisplayNames } from '../simulation/scenarios/names.ts';
+import { isNetworkRecovery, isRecoveryOf } from '../simulation/scenarios/recoveries.ts';
+import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
+
+import type { PlaygroundRun } from './playgroundRun.ts';
+
+/** In viewing time. Changes this close together are one, such as a drag, or stepping through a choice. */
+const SAME_CHANGE_MS = 2_000;
+
+export type Run = Pick<PlaygroundRun, 'scenario' | 'playground' | 'world'>;
+
+/** One use of one control. */
+export type Gesture = {
+  readonly kind: 'fix' | 'repair' | 'fault';
+  readonly atMicros: Micros;
+  readonly entries: readonly ScenarioEntry[];
+  readonly option?: FixOption;
+  readonly replaced?: FixOption | undefined;
+  /** The harm that a fix is for. */
+  readonly purpose?: string | undefined;
+  /** It follows the word "Since". */
+  getName?(view: WorldView): string;
+};
+
+const gesturesByScenario = new WeakMap<object, { readonly count: number; readonly gestures: readonly Gesture[] }>();
+
+/** They are read from the script alone, so a link has the same ones. */
+export function listGestures(run: Run, viewMicros: Micros): readonly Gesture[] {
+  const { scenario, playground } = run;
+  const script = scenario.script.filter((entry) => getEntryMicros(entry) <= viewMicros);
+  const cached = gesturesByScenario.get(scenario);
+  if (cached?.count === script.length) return cached.gestures;
+  const groups: { control: unknown; entries: ScenarioEntry[]; before: Parameters; after: Parameters }[] = [];
+  let parameters = scenario.parameters;
+  for (const entry of script) {
+    const before = parameters;
+    if (entry.do === 'set') parameters = { ...before, [String(entry.parameter)]: entry.value! };
+    const control = playground.fixes.find((row) => setsRow(entry, row)) ?? entry.parameter ?? entry;
+    const group = groups.findLast((other) => other.control === control);
+    if (group && isSoonAfter(run, group.entries, getEntryMicros(entry))) {
+      group.entries.push(entry);
+      if (entry.do === 'set') group.after = { ...group.after, [String(entry.parameter)]: entry.value! };
+    } else groups.push({ control, entries: [entry], before, after: parameters });
+  }
+  const gestures: Gesture[] = [];
+  for (const { entries, before, after } of groups) {
+    const hasFault = gestures.some(({ kind, getName }) => kind === 'fault' && !getName);
+    const meaning =
+      entries[0]!.do === 'set' ? readSetting(run, entries[0]!, before, after) : readCommand(run, entries[0]!);
+    // While nothing is broken, more instances are an experiment, and no repair.
+    const kind = meaning?.kind === 'repair' && !hasFault ? 'fault' : meaning?.kind;
+    if (kind) gestures.push({ ...meaning, kind, entries, atMicros: getEntryMicros(entries[0]!) });
+  }
+  gesturesByScenario.set(scenario, { count: script.length, gestures });
+  return gestures;
+}
+
+type Meaning = Omit<Gesture, 'atMicros' | 'entries'>;
+
+export const isSoonAfter = ({ scenario }: Run, entries: readonly ScenarioEntry[], micros: Micros): boolean =>
+  micros - getEntryMicros(entries.at(-1)!) <= viewingToMicros(scenario, SAME_CHANGE_MS);
+
+function readSetting(
+  { playground, scenario }: Run,
+  entry: ScenarioEntry,
+  before: Parameters,
+  after: Parameters,
+): Meaning | undefined {
+  const row = playground.fixes.find((candidate) => setsRow(entry, candidate));
+  if (row !== undefined) {
+    const option = readOption(row, after);
+    if (option === undefined || row.appliesTo?.(after) === false)
+      return { kind: 'fix', getName: () => `“${row.label}” changed` };
+    const label = option.label.toLowerCase().includes(row.label.toLowerCase())
+      ? option.label
+      : getSettingName({ row, option });
+    const name = `“${label}”${isSwitch(row) && option.id === 'off' ? ' went off' : ''}`;
+    const replaced = readOption(row, before);
+    const purpose = option.aims && isSwitch(row) ? row.against : undefined;
+    return option === replaced ? undefined : { kind: 'fix', option, replaced, purpose, getName: () => name };
+  }
+  const slider = playground.sliders.find((other) => other.readSetting?.(before) !== other.readSetting?.(after));
+  if (slider !== undefined) {
+    const value = slider.readSetting!(after);
+    const isBetter = value > slider.readSetting!(before) === Boolean(slider.isCapacity || slider.isWorseIfLower);
+    const isUsual = slider.readSetting!(before) === slider.readSetting!(scenario.parameters);
+    return isBetter && (!isUsual || slider.isCapacity || slider.isChance)
+      ? { kind: 'repair', getName: (view) => `“${slider.label}” went to ${slider.format(value, view)}` }
+      : { kind: 'fault' };
+  }
+  const [was, is, usual] = [before, after, scenario.parameters].map((all) =>
+    JSON.stringify(all[String(entry.parameter)]),
+  );
+  if (was === is) return undefined;
+  if (is !== usual) return { kind: 'fault' };
+  function getName(view: WorldView): string {
+    const broken: WorldView = Object.create(view, { parameters: { value: before } });
+    const button = playground.buttons.find(
+      (other) => other.isOn?.(broken) && other.command(broken)?.parameter === entry.parameter,
+    );
+    return button ? `“${button.getCurrentLabel!(broken)}”` : 'the repair';
+  }
+  return { kind: 'repair', getName };
+}
+
+function readCommand({ world }: Run, entry: ScenarioEntry): Meaning {
+  const repair = (name: string): Meaning => ({ kind: 'repair', getName: () => name });
+  const commands = getCommands(world);
+  if (entry.do === 'redrive') return repair('the redrive');
+  if (isNetworkRecovery(entry)) return repair('the network was restored');
+  if (!commands.some((fault) => isRecoveryOf(fault.do, entry, commands))) return { kind: 'fault' };
+  if (typeof entry.target !== 'string') return repair('the outage ended');
+  return repair(
+    `${withDisplayNames(world, entry.target)} ${entry.do === 'restart' ? 'restarted' : 'went back to normal'}`,
+  );
+}
+
+/** Whether a fault in this period has struck one process or message. A setting or an outage hits two runs alike. */
+export const isConfounded = (run: Run, fromMicros: Micros, toMicros: Micros): boolean =>
+  run.scenario.script.some(
+    (entry) =>
+      ['crash', 'pause', 'drop'].includes(entry.do) &&
+      getEntryMicros(entry) > fromMicros &&
+      getEntryMicros(entry) <= toMicros,
+  );

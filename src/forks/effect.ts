@@ -27,7 +27,12 @@ export function selectEffect(differences: readonly Difference[], asked?: Outcome
     gains.find(({ isAim }) => isAim) ??
     gains[0];
   const [price] = largestFirst(differences.filter(({ gain }) => gain < 0));
-  const leftovers = differences.filter(({ leftover }) => leftover > 0);
+  // A leftover needs naming where the reader could take it for the change's doing, or for its failure.
+  const leftovers = differences.filter((difference) => {
+    const { leftover, sharedLeftover, other, isAim } = difference;
+    const isSubject = gain ? difference === gain : isAim;
+    return leftover > (isSubject ? 0 : other + sharedLeftover);
+  });
   return { gain, price, leftover: leftovers.find((difference) => difference === gain) ?? leftovers[0] };
 }
 
@@ -42,11 +47,16 @@ export type EffectText = {
 export const describeEffect = ({ gain, price, leftover }: Effect, world: World): EffectText => ({
   gain: gain && applyTerms(world, describeDifference(gain)),
   price: price && applyTerms(world, describeDifference(price)),
-  leftover: leftover && applyTerms(world, `Already under way: ${describeFigure(leftover.outcome, leftover.leftover)}.`),
+  leftover:
+    leftover &&
+    applyTerms(
+      world,
+      `Not counted: ${describeFigure(leftover.outcome, leftover.leftover)} from work already under way.`,
+    ),
 });
 
 const describeDifference = ({ outcome, amount, other }: Difference): string =>
-  `${describeFigure(outcome, amount)} instead of ${other === 0 ? 'none' : formatOutcome(outcome, other)}`;
+  `${describeFigure(outcome, amount)} instead of ${other === 0 && !outcome.unit ? 'none' : formatOutcome(outcome, other)}`;
 
 /** The sentences that follow the gain. */
 export const listDetails = ({ price, leftover }: EffectText): readonly string[] =>

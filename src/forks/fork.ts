@@ -22,7 +22,12 @@ export function createFork(run: PlaygroundRun, fromMicros: Micros, script: reado
     start: emptyVector(),
     step: (entries, entry) => entries.append(entry),
   };
-  const simulation = history.fork(fromMicros, { folds: [...world.metrics, recorder], script, maxEvents });
+  const simulation = history.fork(fromMicros, {
+    folds: [...world.metrics, recorder],
+    script,
+    maxEvents,
+    seed: run.scenario.seed,
+  });
   const from = takeSample(world, outcomes, simulation);
   const getMoment = () => ({ view: simulation.view, fold: <S>(id: string) => simulation.foldState<S>(id) });
 

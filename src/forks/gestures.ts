@@ -21,8 +21,7 @@ export type Gesture = {
   readonly entries: readonly ScenarioEntry[];
   readonly option?: FixOption;
   readonly replaced?: FixOption | undefined;
-  /** The harm that a fix is for. */
-  readonly purpose?: string | undefined;
+  readonly limitation?: string | undefined;
   /** It follows the word "Since". */
   getName?(view: WorldView): string;
 };
@@ -81,8 +80,8 @@ function readSetting(
       : getSettingName({ row, option });
     const name = `“${label}”${isSwitch(row) && option.id === 'off' ? ' went off' : ''}`;
     const replaced = readOption(row, before);
-    const purpose = option.aims && isSwitch(row) ? row.against : undefined;
-    return option === replaced ? undefined : { kind: 'fix', option, replaced, purpose, getName: () => name };
+    const limitation = option.aims && row.limitation;
+    return option === replaced ? undefined : { kind: 'fix', option, replaced, limitation, getName: () => name };
   }
   const slider = playground.sliders.find((other) => other.readSetting?.(before) !== other.readSetting?.(after));
   if (slider !== undefined) {

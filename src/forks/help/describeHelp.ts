@@ -28,7 +28,9 @@ const describeAhead = (outcome: Outcome, forecast: Trial): string =>
 export function describeOutlook(help: Help, asked: Outcome | undefined): readonly string[] {
   const { outlook, forecast, next, tables, inVain, isComplete } = help;
   const sentence = OUTLOOKS[outlook](formatLength(forecast));
-  const isUnanswered = (outlook === 'goesOn' || outlook === 'stays') && tables.length === 0;
+  const isUnanswered =
+    (outlook === 'goesOn' || outlook === 'stays') &&
+    !tables.some(({ offers }) => offers.some(({ effect }) => effect.gain));
   const isGoodNews = outlook === 'stopped' || outlook === 'lull' || outlook === 'clears';
   return [
     sentence ?? (isUnanswered && asked && `If you do nothing: ${describeAhead(asked, forecast)}.`),
@@ -40,9 +42,9 @@ export function describeOutlook(help: Help, asked: Outcome | undefined): readonl
 }
 
 /** A table's heading, the period that its figures cover, and the name of its last row. */
-export function describeTable({ kind, untouched }: HelpTable) {
-  if (kind === 'ahead')
-    return { title: 'What helps', period: `in the next ${formatLength(untouched)}`, baseline: 'Do nothing' };
+export function describeTable({ kind, untouched, offers }: HelpTable) {
+  const title = offers.some(({ effect }) => effect.gain) ? 'What helps' : 'What a repair changes';
+  if (kind === 'ahead') return { title, period: `in the next ${formatLength(untouched)}`, baseline: 'Do nothing' };
   const end = kind === 'hindsight' ? 'now' : formatDuration(untouched.to.atMicros);
   return {
     title: 'What would have helped',

@@ -2,7 +2,7 @@ import { isFelt, listTroubles } from '../../playback/scoreboard.ts';
 import type { PlaygroundRun } from '../playgroundRun.ts';
 import type { Task } from '../task.ts';
 import { isSameRow, type Move } from './moves.ts';
-import { type Baseline, doesAsWell, getGain, helps, type Offer, toOffer, worsens } from './offers.ts';
+import { type Baseline, confirms, doesAsWell, getGain, helps, type Offer, toOffer, worsens } from './offers.ts';
 import { playTrial, type TrialTimes } from './trials.ts';
 
 /** Tries moves against one baseline: each alone, and together where that is needed. */
@@ -41,6 +41,21 @@ export class MoveSearch {
       const best = steps.reduce((a, b) => (b.score > a.score ? b : a));
       return offer === steps.find((step) => doesAsWell(step, best, this.baseline));
     });
+  }
+
+  /** Tries each setting again with other random numbers, and keeps those whose gain holds there too. */
+  *withoutLuck(offers: readonly Offer[]): Task<readonly Offer[]> {
+    const doubtful = offers.filter(({ moves }) => moves[0]!.kind !== 'repair');
+    const { scenario } = this.run;
+    const reseeded = { ...this.run, scenario: { ...scenario, seed: (scenario.seed + 1) >>> 0 } };
+    const untouched = doubtful.length > 0 ? yield* playTrial(reseeded, [], this.times) : undefined;
+    if (untouched === undefined) return offers;
+    const lucky: Offer[] = [];
+    for (const offer of doubtful) {
+      const trial = yield* playTrial(reseeded, offer.moves, this.times);
+      if (trial && !confirms(toOffer(trial, { ...this.baseline, untouched }), offer)) lucky.push(offer);
+    }
+    return offers.filter((offer) => !lucky.includes(offer));
   }
 
   /** A fix can be the cause, and taking it away may help only together with another. Call it with the result of `findSingles`. */

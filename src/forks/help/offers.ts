@@ -6,9 +6,12 @@ import { type Effect, selectEffect } from '../effect.ts';
 import type { Topic } from './outlook.ts';
 import type { Trial } from './trials.ts';
 
+/** Undoing the fault can be one more. */
 export const MAX_OFFERS = 3;
 /** A fix teaches more than undoing the fault, provided that it achieves this share of what the best move does. */
 const MIN_FIX_SHARE = 1 / 3;
+/** A move that is no fix for the asked harm needs this share to be offered at all. */
+const MIN_OFFERED_SHARE = 0.15;
 /** Fewer or smaller moves do as well if they achieve this share. */
 const MIN_EQUAL_SHARE = 0.9;
 
@@ -44,6 +47,9 @@ const findDifference = ({ differences }: Offer, outcome: Outcome | undefined) =>
 export const getGain = (offer: Offer, outcome: Outcome | undefined): number =>
   findDifference(offer, outcome)?.gain ?? 0;
 
+const isAimedAt = (offer: Offer, outcome: Outcome | undefined): boolean =>
+  getGain(offer, outcome) > 0 && findDifference(offer, outcome)!.isAim;
+
 export const isFix = ({ moves }: Trial): boolean => moves[0]!.kind === 'fix';
 
 const countDone = ({ differences }: Offer): number =>
@@ -53,8 +59,18 @@ const countDone = ({ differences }: Offer): number =>
 export function worsens(offer: Offer, outcome: Outcome | undefined): boolean {
   const difference = findDifference(offer, outcome);
   if (difference === undefined) return false;
-  const { amount, other } = difference;
-  return outcome!.kind === 'done' ? amount < other : amount > other && amount >= (outcome!.limit ?? 0);
+  // The leftovers that a repair uncovers are the fault's.
+  const uncovered = offer.moves[0]!.kind === 'repair' ? 0 : difference.leftover - difference.sharedLeftover;
+  const amount = difference.amount + uncovered;
+  if (outcome!.kind === 'done') return amount < difference.other;
+  return amount > difference.other && amount >= (outcome!.limit ?? 0);
+}
+
+/** An aim may find no harm to prevent in the second run, whereas a surprise has to repeat. */
+export function confirms(second: Offer, { effect }: Offer): boolean {
+  const { outcome, amount, other, gain, isAim } = findDifference(second, effect.gain!.outcome)!;
+  if (!isAim) return gain > 0;
+  return outcome.kind === 'done' ? amount > other : amount < Math.max(other, outcome.limit ?? 1);
 }
 
 export function doesAsWell(smaller: Offer, larger: Offer, { asked }: Topic): boolean {
@@ -66,7 +82,7 @@ export function doesAsWell(smaller: Offer, larger: Offer, { asked }: Topic): boo
 export function helps(offer: Offer, { asked, state, isHarm, outcomes, untouched }: Baseline): boolean {
   const { kind } = offer.moves[0]!;
   const improvesAsked = getGain(offer, asked) > 0;
-  const isAimed = improvesAsked && findDifference(offer, asked)!.isAim;
+  const isAimed = isAimedAt(offer, asked);
   const doesMore = offer.differences.some(servesMore);
   const leavesTrouble = listTroubles(outcomes, offer).some(isFelt);
 
@@ -86,45 +102,51 @@ export function helps(offer: Offer, { asked, state, isHarm, outcomes, untouched 
   return isOver && listTroubles(outcomes, untouched).some((outcome) => isFelt(outcome) && getGain(offer, outcome) > 0);
 }
 
-/** Of two nearly equal moves, the one with the milder kind of price comes first: a dead letter before a loss. */
-const getRank = ({ score, effect: { price } }: Offer): number =>
-  score / (1 + (price ? WEIGHTS[price.outcome.kind] : 0) / 4);
+/** Of two nearly equal moves, the one with the milder kind of price comes first, even if this trial escaped that price. */
+function getRank({ score, differences, moves }: Offer): number {
+  const knownIds = moves.flatMap(({ setting }) => setting?.option.prices ?? []);
+  const prices = differences.filter(({ outcome, gain }) => gain < 0 || knownIds.includes(outcome.id));
+  return score / (1 + maxOf(prices.map(({ outcome }) => WEIGHTS[outcome.kind])) / 4);
+}
 
-/** The best first. `undo` and the best fix keep a place, and then the best move of each other control. */
-export function selectOffers(
-  helpful: readonly Offer[],
-  undo: Offer | undefined,
-  { asked }: Topic,
-  count = MAX_OFFERS,
-): readonly Offer[] {
-  const all = [...new Set([...helpful, ...(undo ? [undo] : [])])];
+/** The answers to the question come first, and among them a good fix. The rest count only if there is no answer. */
+function rankOffers(all: readonly Offer[], undo: Offer | undefined, { asked, state }: Topic): readonly Offer[] {
+  const hasShare = (offer: Offer, read: (offer: Offer) => number, share = MIN_FIX_SHARE) =>
+    read(offer) >= share * maxOf(all.map(read));
+  const getScore = ({ score }: Offer) => score;
   const getAskedGain = (offer: Offer) => getGain(offer, asked);
-  const hasShare = (offer: Offer, read: (offer: Offer) => number) =>
-    read(offer) >= MIN_FIX_SHARE * maxOf(all.map(read));
+  const drainsBacklog = (offer: Offer) =>
+    asked?.kind === 'waiting' && !asked.unit && offer.differences.some(servesMore);
+  const isAnswer = (offer: Offer) =>
+    asked ? getAskedGain(offer) > 0 || drainsBacklog(offer) : !state || !offer.to.states.includes(state);
   const isGoodFix = (offer: Offer) =>
     offer.moves[0]!.setting !== undefined &&
     (offer.differences.some(servesMore) || hasShare(offer, countDone)) &&
-    hasShare(offer, ({ score }) => score) &&
-    hasShare(offer, getAskedGain);
-  const ranked = all.toSorted(
-    (a, b) =>
-      Math.sign(getAskedGain(b)) - Math.sign(getAskedGain(a)) ||
-      Number(isGoodFix(b)) - Number(isGoodFix(a)) ||
-      getRank(b) - getRank(a),
-  );
+    hasShare(offer, getScore) &&
+    (drainsBacklog(offer) || hasShare(offer, getAskedGain));
+  const isWorthIt = (offer: Offer) => isAimedAt(offer, asked) || hasShare(offer, getScore, MIN_OFFERED_SHARE);
+  return all
+    .filter((offer) => offer === undo || (isWorthIt(offer) && (isAnswer(offer) || !all.some(isAnswer))))
+    .sort(
+      (a, b) =>
+        Number(isAnswer(b)) - Number(isAnswer(a)) ||
+        Number(isGoodFix(b)) - Number(isGoodFix(a)) ||
+        getRank(b) - getRank(a),
+    );
+}
+
+/** The best first. `undo` and the set-up's fixes for the asked harm keep a place, and other controls share what is left. */
+export function selectOffers(helpful: readonly Offer[], undo: Offer | undefined, topic: Topic): readonly Offer[] {
+  const undos = undo ? [undo] : [];
+  const ranked = rankOffers([...new Set([...undos, ...helpful])], undo, topic);
   const getControl = ({ moves: [move] }: Offer) => move!.setting?.row ?? move!.slider ?? move!.verb;
-  const best = ranked.filter((offer) => ranked.find((other) => getControl(other) === getControl(offer)) === offer);
-  const [repairs, others] = [true, false].map((isRepair) =>
-    best.filter(({ moves }) => (moves[0]!.fault !== undefined) === isRepair),
-  );
-  const isSameAsUndo = (offer: Offer) => undo?.moves.length === 1 && getControl(offer) === getControl(undo);
-  const byPriority = [
-    undo,
-    best.find(isFix),
-    ...others!,
-    ...ranked.filter(isFix),
-    ...repairs!.filter((offer) => !isSameAsUndo(offer)),
-  ];
-  const kept = [...new Set(byPriority)].filter((offer) => offer !== undefined).slice(0, count);
-  return ranked.filter((offer) => kept.includes(offer));
+  const isBestOfControl = (offer: Offer) =>
+    [...undos.filter(({ moves }) => moves.length === 1), ...ranked].find(
+      (other) => getControl(other) === getControl(offer),
+    ) === offer;
+  const aimed = ranked.filter((offer) => isAimedAt(offer, topic.asked));
+  const kept = new Set([...undos, ...[...new Set([...aimed.filter(isBestOfControl), ...aimed])].slice(0, MAX_OFFERS)]);
+  for (const offer of [...ranked.filter(isFix).slice(0, 1), ...ranked.filter(isBestOfControl)])
+    if (kept.size < MAX_OFFERS) kept.add(offer);
+  return ranked.filter((offer) => kept.has(offer));
 }

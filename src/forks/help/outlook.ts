@@ -1,4 +1,6 @@
+import type { MetricSample } from '../../playback/metricSamples.ts';
 import { isFelt, listTroubles, readAmount, readValue } from '../../playback/scoreboard.ts';
+import { maxOf } from '../../utils/math.ts';
 import type { Outcome } from '../../worlds/shared/picture/outcome.ts';
 import type { PlaygroundAlarm } from '../../worlds/shared/picture/playground.ts';
 import type { Trial } from './trials.ts';
@@ -31,6 +33,12 @@ export type Outlook =
 
 const MAX_SHRINKING_SHARE = 0.9;
 
+/** A level has cleared if it is mostly within its limit, and never gets back to half of what it was. */
+export function hasCleared(level: Outcome, start: MetricSample, later: readonly MetricSample[]): boolean {
+  const excesses = later.map((sample) => readValue(level, sample)).filter((value) => value >= level.limit!);
+  return excesses.length <= later.length / 3 && maxOf(excesses) < readValue(level, start) / 2;
+}
+
 /** `forecast` is a trial without moves. What holds throughout its second half counts as lasting. */
 export function getOutlook(outcomes: readonly Outcome[], forecast: Trial, { asked, state, isHarm }: Topic): Outlook {
   const lateSamples = forecast.samples.slice(Math.floor((forecast.samples.length - 1) / 2));
@@ -53,14 +61,14 @@ export function getOutlook(outcomes: readonly Outcome[], forecast: Trial, { aske
   }
   // A backlog that drains by failing doesn't clear.
   if (lateTroubles.some(({ limit }) => limit === undefined)) return 'goesOn';
-  if (!lateTroubles.includes(asked)) return 'clears';
+  if (hasCleared(asked, forecast.from, lateSamples)) return 'clears';
   const [first, middle, last] = [
     readValue(asked, forecast.from),
     readValue(asked, late.from),
     readValue(asked, late.to),
   ];
   // One wait is a matter of chance, unlike the length of a backlog.
-  if (last === 0 && lateSamples.slice(-3).every((sample) => readValue(asked, sample) === 0)) return 'clears';
+
   if (asked.unit || middle > first) return 'goesOn';
   if (last < asked.limit) return 'clears';
   return last < MAX_SHRINKING_SHARE * middle ? 'shrinks' : 'goesOn';

@@ -238,7 +238,7 @@ describe('sweep', () => {
 describe('link and open', () => {
   test('a scenario round-trips through a link', async () => {
     const { stdout } = await sim(['link', 'evening', '--set', 'bells=5']);
-    expect(stdout).toBe('#/play?s=evening&r=7&set=bells:5&e=6\n');
+    expect(stdout).toBe('#/play?s=evening&r=7&set=bells:5&e=7\n');
     const opened = await sim(['open', stdout.trim()]);
     expect(opened.stdout).toBe(exportScenario(evening({ parameters: { bells: 5 } }), belfry));
   });
@@ -246,12 +246,12 @@ describe('link and open', () => {
   test('--base produces a full URL, which open accepts', async () => {
     const base = 'https://example.org/lockstep/';
     const { stdout } = await sim(['link', '-', '--base', base], { stdin: JSON.stringify(plainInput) });
-    expect(stdout.startsWith(`${base}#/play?r=42&e=6&d=1.`)).toBe(true);
+    expect(stdout.startsWith(`${base}#/play?r=42&e=7&d=1.`)).toBe(true);
     expect((await sim(['open', stdout.trim()])).json()).toMatchObject(plainInput);
   });
 
   test('link preserves the view state of a link', async () => {
-    const link = '#/play?s=evening&r=7&t=5000&sel=bell-2&theme=dark&e=6';
+    const link = '#/play?s=evening&r=7&t=5000&sel=bell-2&theme=dark&e=7';
     expect((await sim(['link', link])).stdout).toBe(`${link}\n`);
     expect((await sim(['link', link, '--until-ms', '4000'])).stdout).not.toContain('t=5000');
   });

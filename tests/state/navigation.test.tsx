@@ -19,7 +19,7 @@ test.each<[string, ResumeScope | undefined, string, boolean]>([
   [RAFT, 'world', '#/play?s=sandbox-reads', true],
   [RAFT, 'playground', '#/play?s=sandbox-counter', true],
   ['#/play?s=sandbox-uneven', 'world', '#/play?s=sandbox-uneven', true],
-  [`${RAFT}&r=7&e=6`, undefined, `${RAFT}&r=7&e=6`, false],
+  [`${RAFT}&r=7&e=7`, undefined, `${RAFT}&r=7&e=7`, false],
   ['#/play?s=naive', undefined, '#/play?s=naive', false],
   ['#/concepts', 'playground', '#/concepts', false],
 ])('%s with the scope %s leads to %s, resuming: %s', (href, scope, hash, resumes) => {

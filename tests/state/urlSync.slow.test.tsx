@@ -8,7 +8,7 @@ import { SAVE_FAILED_NOTICE, startUrlSync } from '../../src/state/urlSync.ts';
 import { createTestSession, preset } from '../features/panels/testSession.tsx';
 
 const CRASH = { do: 'crash', target: 'worker-2' };
-const LINK = '#/play?s=naive&r=3&do=crash:worker-2@2000.001&e=6';
+const LINK = '#/play?s=naive&r=3&do=crash:worker-2@2000.001&e=7';
 
 beforeAll(() => loadCatalogue('work-queue'));
 
@@ -51,10 +51,10 @@ describe('the view', () => {
   it('is written to the URL with the selected process, and leaves no draft', () => {
     const { select, setStageView } = startSync().getState();
     expect(urlAfter(() => select({ kind: 'address', id: 'worker-2' }))).toBe('#/play?s=naive');
-    expect(urlAfter(() => setStageView('states'))).toBe('#/play?s=naive&r=3&sel=worker-2&view=states&e=6');
+    expect(urlAfter(() => setStageView('states'))).toBe('#/play?s=naive&r=3&sel=worker-2&view=states&e=7');
     expect(urlAfter(() => select({ kind: 'address', id: 'producer-1' }))).toContain('&sel=producer-1&view=states&');
-    expect(urlAfter(() => select({ kind: 'item', id: 1 }))).toBe('#/play?s=naive&r=3&view=states&e=6');
-    expect(urlAfter(() => setStageView('picture'))).toBe('#/play?s=naive&r=3&e=6');
+    expect(urlAfter(() => select({ kind: 'item', id: 1 }))).toBe('#/play?s=naive&r=3&view=states&e=7');
+    expect(urlAfter(() => setStageView('picture'))).toBe('#/play?s=naive&r=3&e=7');
     expect(readDrafts()).toEqual([]);
   });
 

@@ -4,7 +4,7 @@ import type { Parameters, Scenario } from './types.ts';
  * The simulation's version, incremented whenever any scenario's trace changes. Links carry it as `e`, so that a link
  * whose run may have changed opens with a notice.
  */
-export const ENGINE_VERSION = 6;
+export const ENGINE_VERSION = 7;
 
 /**
  * Describes the runs whose results changed in engine version `since`: a whole world, or only some presets or settings.
@@ -90,6 +90,14 @@ const CORRECTIONS: readonly Correction[] = [
     commands: ['crash', 'cut', 'partition', 'drop', 'delay', 'slowLink', 'pause'],
     ...limit,
   })),
+  // A like that is retried after a serialization failure takes up a changed program.
+  {
+    since: 7,
+    world: 'shared-state',
+    settings: { task: ['count'] },
+    others: { isolation: 'readCommitted' },
+    scriptSets: 'counting',
+  },
 ];
 
 /** Whether a scenario's run may have been different in an earlier engine version. */

@@ -352,7 +352,7 @@ test.for([
 });
 
 test('a long headline fits its row on a 4:3 projector', async ({ open }) => {
-  const run = 's=kill-the-coordinator&r=7&do=crash:coordinator-1@3000&t=11000&e=6';
+  const run = 's=kill-the-coordinator&r=7&do=crash:coordinator-1@3000&t=11000&e=7';
   const { page } = await open(`#/learn/03-leader-election?step=rule&${run}&theme=projector`, PROJECTOR);
   await panel(page).getByText('Am I still the leader?').waitFor();
   await page.setViewportSize({ width: 1024, height: 768 });

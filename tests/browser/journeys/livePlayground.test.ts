@@ -111,7 +111,7 @@ test('a phone asks what helps while the wall plays, and only the wall tries a fi
   await wall.getByRole('dialog').getByText('1 here').waitFor();
   await wall.keyboard.press('Escape');
   const open = (query: string) =>
-    wall.evaluate((hash) => location.assign(hash), `#/play?s=sandbox-queue&${query}&e=6&theme=projector`);
+    wall.evaluate((hash) => location.assign(hash), `#/play?s=sandbox-queue&${query}&e=7&theme=projector`);
   const askWhy = (page: Page) =>
     page.getByRole('region', { name: 'How it is doing' }).getByRole('button', { name: 'Why?' }).click();
 

@@ -197,7 +197,7 @@ test('the status line names a harm, Why? asks about it and then resumes, and a s
 test.for([LAPTOP, PHONE])(
   'Try it chooses an option in the running run, and the harm ends',
   async (device, { open }) => {
-    const page = await openPlaying(open, 'sandbox-retries&set=workers:12&do=set:processingMs=4500@6100&e=6', device);
+    const page = await openPlaying(open, 'sandbox-retries&set=workers:12&do=set:processingMs=4500@6100&e=7', device);
     await fastForwardTo(status(page).getByText(/duplicate/));
     await readout(page).getByRole('button', { name: 'Why?' }).click();
     const titleId = await page
@@ -248,7 +248,7 @@ test.for([LAPTOP, PHONE])(
 test.for([LAPTOP, PHONE])(
   'a fix gets its twin, which fits the readout and goes with Undo',
   async (device, { open }) => {
-    const { page } = await open('#/play?s=sandbox-queue&r=3&do=set:failureProbability=0.5@9000&t=20000&e=6', device);
+    const { page } = await open('#/play?s=sandbox-queue&r=3&do=set:failureProbability=0.5@9000&t=20000&e=7', device);
     await fastForwardTo(status(page).getByText(/just lost/));
     if (device === PHONE) await page.getByRole('tab', { name: 'Fix it' }).click();
     await button(page, 'Retries').click();

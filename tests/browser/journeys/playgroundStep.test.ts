@@ -181,7 +181,7 @@ liveTest('the wall counts a solved dare, and a following phone arms a button in 
   await dares(wall).first().getByText('Solved by 1 of 1').waitFor();
 
   // Without load, the button waits for its full time.
-  await wall.evaluate(() => location.assign('#/play?s=sandbox-outbox&set=arrivalRatePerSecond:0&e=6'));
+  await wall.evaluate(() => location.assign('#/play?s=sandbox-outbox&set=arrivalRatePerSecond:0&e=7'));
   await phone.getByText('Break it!').waitFor();
   await phone.getByRole('tab', { name: 'Break it' }).click();
   await button(phone, 'Kill the web app').click();

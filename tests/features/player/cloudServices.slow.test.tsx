@@ -23,9 +23,9 @@ it.each(CLOUD_SERVICES)('a link to $service has the bet, and a verdict with its 
 
 it.each([
   ['s=transaction-retry', 'Firestore: Two transactions, one photo'],
-  ['s=transaction-retry&set=service:spanner&e=6', 'Spanner: Two transactions, one photo'],
+  ['s=transaction-retry&set=service:spanner&e=7', 'Spanner: Two transactions, one photo'],
   ['s=dynamodb-read', 'Two apps share DynamoDB'],
-  ['s=transaction-retry&set=service:rds&e=6', 'RDS: Two transactions, one photo (changed)'],
+  ['s=transaction-retry&set=service:rds&e=7', 'RDS: Two transactions, one photo (changed)'],
 ])('the title of %s is “%s”', async (link, title) => {
   open(link);
   expect(await getTitle()).toBe(title);
@@ -69,7 +69,7 @@ it('a side of DynamoDB can’t get a session token', async () => {
 });
 
 it('a playground’s controls don’t open over a service', async () => {
-  open('s=outbox&set=service:dynamodb&p=desk&e=6');
+  open('s=outbox&set=service:dynamodb&p=desk&e=7');
   await getTitle();
   expect(getRun().isPlayground).toBe(false);
 });

@@ -360,7 +360,7 @@ describe('a choice', () => {
   });
 
   it('doesn’t call the setting of a wrong option ignored, as a link to the same run does', async () => {
-    const run = 's=cron-times-three&set=isolation:repeatableRead&e=6';
+    const run = 's=cron-times-three&set=isolation:repeatableRead&e=7';
     open(run);
     await screen.findByText(/has no effect with this scenario’s other settings/);
     cleanup();

@@ -165,7 +165,7 @@ describe('a link', () => {
     await screen.findByText(/the file bad.json, line 1, column 1/i);
     expect(location.hash).toBe('');
     await user.upload(file, createFile('{"format":1,"preset":"poison","seed":99}'));
-    await waitFor(() => expect(location.hash).toBe('#/play?s=poison&r=99&e=6'));
+    await waitFor(() => expect(location.hash).toBe('#/play?s=poison&r=99&e=7'));
   });
 
   it('is replaced by a file dropped on the page', async () => {
@@ -177,7 +177,7 @@ describe('a link', () => {
     await screen.findByText(/the file bad.json, line 1, column 1/i);
     expect(location.hash).toBe('');
     drop('{"format":1,"preset":"poison","seed":99}');
-    await waitFor(() => expect(location.hash).toBe('#/play?s=poison&r=99&e=6'));
+    await waitFor(() => expect(location.hash).toBe('#/play?s=poison&r=99&e=7'));
   });
 
   it('that is invalid saves the previous edit, and links back to it', async () => {
@@ -185,10 +185,10 @@ describe('a link', () => {
     fireEvent.change(await findSetting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
     follow(rerender, 's=naiv');
     const back = await screen.findByRole('link', { name: /^Back to “Where is wedding-1.jpg/ });
-    expect(back).toHaveAttribute('href', '#/play?s=naive&r=3&set=retryStrategy:requeue&e=6');
+    expect(back).toHaveAttribute('href', '#/play?s=naive&r=3&set=retryStrategy:requeue&e=7');
     const [draft] = JSON.parse(localStorage.getItem('lockstep.drafts') ?? '[]');
     expect(draft.link).toBe(back.getAttribute('href'));
-    follow(rerender, 's=naive&r=3&set=retryStrategy:requeue&e=6');
+    follow(rerender, 's=naive&r=3&set=retryStrategy:requeue&e=7');
     expect(isChanged()).toBe(true);
   });
 
@@ -197,7 +197,7 @@ describe('a link', () => {
     fireEvent.change(await findSetting('combobox', 'Retry strategy'), { target: { value: 'requeue' } });
     follow(rerender, 's=poison');
     const drafts: { link: string }[] = JSON.parse(localStorage.getItem('lockstep.drafts') ?? '[]');
-    expect(drafts.map(({ link }) => link)).toEqual(['#/play?s=naive&r=3&set=retryStrategy:requeue&e=6']);
+    expect(drafts.map(({ link }) => link)).toEqual(['#/play?s=naive&r=3&set=retryStrategy:requeue&e=7']);
   });
 });
 
@@ -216,7 +216,7 @@ describe('a run that throws on startup', () => {
 
   it('shows an error', async () => {
     throwOnStartupIf(({ workers }) => workers === 9);
-    open('s=naive&r=3&set=workers:9&e=6');
+    open('s=naive&r=3&set=workers:9&e=7');
     expect(await screen.findByRole('alert')).toHaveTextContent(message);
     expect(screen.getByRole('alert')).toHaveTextContent('a bug');
     screen.getByRole('link', { name: 'Go to Home' });
@@ -226,7 +226,7 @@ describe('a run that throws on startup', () => {
     throwOnStartupIf(({ workers }) => workers === 9);
     const { rerender } = open('s=naive');
     await userEvent.click(revealAction('Kill a worker'));
-    follow(rerender, 's=naive&r=3&set=workers:9&e=6');
+    follow(rerender, 's=naive&r=3&set=workers:9&e=7');
     expect(screen.getByRole('alert')).toHaveTextContent(message);
     const back = screen.getByRole('link', { name: /^Back to “Where is wedding-1.jpg/ }).getAttribute('href')!;
     follow(rerender, back.slice(back.indexOf('?') + 1));

@@ -142,7 +142,7 @@ describe('Fix it', () => {
   });
 
   it('calls a switch’s third value Custom, and keeps the focus when it becomes a switch again', async () => {
-    await visit('s=sandbox-counter&set=idleTimeoutMs:7000&e=6');
+    await visit('s=sandbox-counter&set=idleTimeoutMs:7000&e=7');
     await click('button', /^Idle transaction timeout.*Custom/);
     await click('menuitemradio', 'On');
     expect(await screen.findByRole('switch', { name: /^Idle/, checked: true })).toHaveFocus();

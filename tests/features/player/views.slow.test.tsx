@@ -67,7 +67,7 @@ describe('the view switch', () => {
     await chart();
     expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(/^Where is wedding-1.jpg\?$/);
     expect(document.body).toHaveTextContent(preset('naive').question!);
-    await waitFor(() => expect(location.hash).toBe('#/play?s=naive&r=3&view=states&e=6'));
+    await waitFor(() => expect(location.hash).toBe('#/play?s=naive&r=3&view=states&e=7'));
   });
 
   it('follows the V key, from the last view back to the first', async () => {
@@ -105,11 +105,11 @@ describe('the view in a link', () => {
   it('is shared with the selected process', async () => {
     open('s=naive&sel=worker-2&view=states');
     const link = await getSharedLink();
-    expect(link).toHaveDisplayValue(/#\/play\?s=naive&r=3&sel=worker-2&view=states&e=6$/);
+    expect(link).toHaveDisplayValue(/#\/play\?s=naive&r=3&sel=worker-2&view=states&e=7$/);
   });
 
   it('is ignored by a comparison', async () => {
-    open('s=herd&vs=herd-with-jitter&view=states&e=6');
+    open('s=herd&vs=herd-with-jitter&view=states&e=7');
     const link = await getSharedLink();
     expect(link).not.toHaveDisplayValue(/view=/);
     expect(screen.queryByRole('radio', { name: 'State machine' })).toBeNull();
@@ -122,7 +122,7 @@ describe('the view in a link', () => {
     act(() => follow('s=poison&view=chart'));
     await screen.findByText(/view is "chart": expected picture, messages, states or result/);
     const back = screen.getByRole('link', { name: /as you left it/ });
-    expect(back).toHaveAttribute('href', '#/play?s=naive&r=3&view=states&e=6');
+    expect(back).toHaveAttribute('href', '#/play?s=naive&r=3&view=states&e=7');
   });
 });
 
@@ -139,7 +139,7 @@ describe('the Result view', () => {
   });
 
   it('opens from a link, lists its facts for screen readers, and is shared', async () => {
-    open('s=kill-the-leader-scripted&t=1500&view=result&e=6');
+    open('s=kill-the-leader-scripted&t=1500&view=result&e=7');
     const view = await result();
     // The run is drawn while it catches up with the link's time.
     await waitFor(() =>
@@ -154,7 +154,7 @@ describe('the Result view', () => {
   });
 
   it('is the only other view of a comparison, also for the V key', async () => {
-    open('s=at-least-once&vs=exactly-once&e=6');
+    open('s=at-least-once&vs=exactly-once&e=7');
     await radio('Result');
     expect(getRadioNames()).toEqual(['Picture', 'Result']);
     await userEvent.keyboard('v');
@@ -165,7 +165,7 @@ describe('the Result view', () => {
   });
 
   it('is shown in an embed of a comparison', async () => {
-    open('ui=stage&s=at-least-once&vs=exactly-once&view=result&e=6');
+    open('ui=stage&s=at-least-once&vs=exactly-once&view=result&e=7');
     expect(await within(await result()).findByRole('heading')).not.toBeEmptyDOMElement();
   });
 });

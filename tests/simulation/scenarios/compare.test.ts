@@ -18,7 +18,7 @@ describe('comparing two presets', () => {
     const checked = checkScenario(both, catalogue);
     expect(checked.ok && checked.value).toEqual(both);
     const link = writeLink(both, {}, catalogue);
-    expect(link).toBe(`#/play?s=${one}&vs=${other}&r=${both.seed}&e=6`);
+    expect(link).toBe(`#/play?s=${one}&vs=${other}&r=${both.seed}&e=7`);
     expect(readLink(link, catalogue)).toMatchObject({ ok: true, value: { scenario: both } });
   });
 

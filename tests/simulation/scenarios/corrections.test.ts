@@ -139,6 +139,17 @@ test.each([
   expect(opened.ok && opened.value.notice).toEqual(hasNotice ? expect.stringContaining('corrected') : undefined);
 });
 
+test.each([
+  ['s=sandbox-counter&do=set:isolation=repeatableRead@8000,set:counting=atomic@9000', true],
+  ['s=sandbox-counter&set=isolation:repeatableRead&do=set:counting=version@9000', true],
+  ['s=sandbox-counter&do=set:counting=atomic@9000', false],
+  ['s=sandbox-counter&set=counting:atomic&do=set:isolation=repeatableRead@8000', false],
+  ['s=sandbox-database&set=isolation:repeatableRead&do=set:counting=atomic@9000', false],
+])('whether the link %s of engine 6 shows a notice is %s', (query, hasNotice) => {
+  const opened = readLink(`#/play?${query}&e=6`, catalogue);
+  expect(opened.ok && opened.value.notice).toEqual(hasNotice ? expect.stringContaining('corrected') : undefined);
+});
+
 /* Each release's run digests, copied from `tests/laws/hashes.json`. Never edit a released file. */
 const RELEASED = join(import.meta.dirname, '../../laws/released');
 const readDigests = (file: string): { [preset: string]: string } => JSON.parse(readFileSync(file, 'utf8'));

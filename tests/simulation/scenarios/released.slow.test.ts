@@ -28,7 +28,7 @@ describe('every library scenario', () => {
   test.each(library.map((scenario) => [scenario.preset]))('%s has a link short enough for a QR code', (id) => {
     const scenario = catalogue.presets.find((preset) => preset.preset === id)!;
     const link = writeLink(scenario, {}, catalogue);
-    expect(link).toBe(`#/play?s=${id}&r=${scenario.seed}&e=6`);
+    expect(link).toBe(`#/play?s=${id}&r=${scenario.seed}&e=7`);
     expect(linkClass(`https://somewhere.github.io/lockstep/${link}`.length)).toBe('qr');
     expect(readLink(link, catalogue)).toMatchObject({ ok: true, value: { scenario } });
   });

@@ -40,6 +40,13 @@ it.each([
   expect(run.runUntil(30_000).metric('lostUpdates')).toBe(lost);
 });
 
+it('a like that loses every conflict takes up a changed program in its retry', () => {
+  const run = new WorldRun(world, { task: 'count', apps: 3, isolation: 'repeatableRead' }, [
+    { atMs: 10_000, do: 'set', parameter: 'counting', value: 'atomic' },
+  ]).runUntil(20_000);
+  for (const app of ['app-1', 'app-2', 'app-3']) expect((run.process(app).data as AppData).program).toContain('atomic');
+});
+
 it('an idle web app uses the outbox for its very next upload', () => {
   const run = new WorldRun(world, { task: 'upload' }, [
     { atMs: 3_000, do: 'set', parameter: 'publishing', value: 'outbox' },

@@ -62,6 +62,11 @@ const describeDifference = ({ outcome, amount, other }: Difference): string =>
 export const listDetails = ({ price, leftover }: EffectText): readonly string[] =>
   [price && `Price: ${price}.`, leftover].flatMap((sentence) => sentence ?? []);
 
+/** An offer's sentences. */
+export const listSentences = (text: EffectText): readonly string[] => [
+  `${capitalize(text.gain ?? 'no clear gain')}.`,
+  ...listDetails(text),
+];
+
 /** "No lost jobs instead of 9. Price: 9 dead letters instead of none." */
-export const formatEffect = (text: EffectText): string =>
-  [`${capitalize(text.gain ?? 'no clear gain')}.`, ...listDetails(text)].join(' ');
+export const formatEffect = (text: EffectText): string => listSentences(text).join(' ');

@@ -17,7 +17,10 @@ export function findMoves(
   commands: readonly Command[],
 ): readonly Move[] | undefined {
   const candidates = listMoves({ playground, world }, frame.view, getUsualParameters(opened));
-  return commands.length === 0 ? undefined : splitIntoMoves(commands, candidates, MAX_COMBINED_MOVES);
+  if (commands.length === 0) return undefined;
+  // One offer can undo all faults, however many they are.
+  const repairs = candidates.filter(({ fault }) => fault !== undefined);
+  return splitIntoMoves(commands, candidates, MAX_COMBINED_MOVES) ?? splitIntoMoves(commands, repairs, repairs.length);
 }
 
 function splitIntoMoves(
@@ -37,6 +40,8 @@ function splitIntoMoves(
   return undefined;
 }
 
+/** A fix is taken away only alone, or in exchange for another. */
 function canCombine(a: Move, b: Move): boolean {
-  return a !== b && !isSameRow(a, b) && a.kind !== 'rollback' && b.kind !== 'rollback';
+  const kinds = [a.kind, b.kind];
+  return a !== b && !isSameRow(a, b) && (!kinds.includes('rollback') || kinds.includes('fix'));
 }

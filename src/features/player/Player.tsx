@@ -108,7 +108,7 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
             {hasPainted && (isGame ? game : <StageOverlay link={link} isInLesson={isInLesson} />)}
           </StageArea>
         }
-        readout={<Readout hasStatus={hasStatus} figure={figure} hasLines={time !== 'track'} />}
+        readout={<Readout hasStatus={hasStatus} figure={figure} hasRoomForDare={time !== 'track'} />}
         time={<TimeRow time={time} round={game} />}
         panel={
           <SidePanel parts={parts} cover={cover} onToggleTools={toggleTools}>

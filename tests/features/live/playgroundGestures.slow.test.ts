@@ -84,7 +84,7 @@ describe.each(SETUP_NAMES)('in the %s playground', (name) => {
     }
   });
 
-  test('a participant makes up to three different moves of What helps at once, as one undo step', async () => {
+  test('a participant makes up to three different moves of What helps, or any repairs, as one undo step', async () => {
     const session = await openPlayground(name);
     const { world, opened, perform, performAll, undo } = session.getState();
     const playground = getOpenPlayground(session);
@@ -112,7 +112,9 @@ describe.each(SETUP_NAMES)('in the %s playground', (name) => {
         undo();
         expect(session.getState().scenario.script).toEqual(script);
       }
-      expect(send(session, ...take(4))).toBeUndefined();
+      const areRepairs = [...moves, ...moves].slice(start, start + 4).every(({ fault }) => fault !== undefined);
+      expect(send(session, ...take(4)) !== undefined).toBe(areRepairs);
+      if (areRepairs) undo();
       expect(send(session, ...take(2), ...take(1))).toBeUndefined();
       expect(send(session, ...take(1), { do: 'crash', target: second })).toBeUndefined();
     }

@@ -1,0 +1,84 @@
+import { useRef } from 'react';
+import { formatOutcome, isFelt } from '../../../playback/scoreboard.ts';
+import { cx, useIsPhone } from '../../../ui/index.ts';
+import { useSessionStore } from '../../panels/useSession.ts';
+import { useWhyQuery } from '../../panels/whyStore.ts';
+import { askAboutScore } from './askAboutStatus.ts';
+import styles from './Scoreboard.module.css';
+import { Sparkline } from './Sparkline.tsx';
+import type { Line, Meter } from './scoreReading.ts';
+import { useFirstFit } from './useFirstFit.ts';
+import type { Score } from './useScore.ts';
+
+/** How many meters to show, if they fit. Three are enough for the win, its price and the harm. */
+const COUNTS = { laptop: [6, 5, 4, 3], phone: [5, 4, 3] };
+
+const getFigure = (line: Line): number => line.at(-1)![1];
+
+/** A playground's meters. Each is a button that asks *Why?* about its outcome. */
+export function Meters({ score }: { readonly score: Score }) {
+  const isPhone = useIsPhone();
+  const row = useRef<HTMLDivElement>(null);
+  // After a fix went off, “without it” would read as “without the fix”.
+  const isRollback = score.twin?.change.gestures.some(({ option }) => option && !option.aims);
+  const twinLabel = isRollback ? 'otherwise' : 'without it';
+  const ranked = score.meters.toSorted((a, b) => getPriority(b, score) - getPriority(a, score));
+  const content = ranked.map((meter) => describeMeter(meter, twinLabel)).join();
+  const shown = ranked.slice(0, useFirstFit(row, COUNTS[isPhone ? 'phone' : 'laptop'], content));
+  return (
+    <div ref={row} className={styles.meters}>
+      {score.meters
+        .filter((meter) => shown.includes(meter))
+        .map((meter) => (
+          <MeterButton key={meter.outcome.label} meter={meter} twinLabel={twinLabel} hasLine={!isPhone} />
+        ))}
+    </div>
+  );
+}
+
+/** What the status names always has its meter. A total at zero gives way first, and then an internal figure. */
+function getPriority({ outcome, line, gain, isTrouble }: Meter, { win, asked }: Score): number {
+  if ([win?.gain?.outcome, win?.price?.outcome, asked].includes(outcome)) return 5;
+  if (isTrouble || outcome.kind === 'done') return 4;
+  if (gain !== 0) return 3;
+  if (outcome.limit === undefined && getFigure(line) === 0) return 0;
+  return isFelt(outcome) ? 2 : 1;
+}
+
+/** "Lost 8, 17 without it". */
+function describeMeter({ outcome, line, twinLine, gain }: Meter, twinLabel: string): string {
+  const own = `${outcome.label} ${formatOutcome(outcome, getFigure(line))}`;
+  return gain === 0 ? own : `${own}, ${formatOutcome(outcome, getFigure(twinLine))} ${twinLabel}`;
+}
+
+type MeterButtonProps = { readonly meter: Meter; readonly twinLabel: string; readonly hasLine: boolean };
+
+function MeterButton({ meter, twinLabel, hasLine }: MeterButtonProps) {
+  const session = useSessionStore();
+  const status = useWhyQuery()?.status;
+  const { outcome, line, twinLine, gain, isTrouble } = meter;
+  const figure = getFigure(line);
+  const isQuiet = !isFelt(outcome) || (figure === 0 && gain === 0 && outcome.limit === undefined);
+  return (
+    <button
+      type="button"
+      className={cx(styles.meter, isQuiet && styles.quiet, isTrouble && styles.trouble)}
+      title="Ask why"
+      aria-label={`${describeMeter(meter, twinLabel)}${isTrouble ? ', warning' : ''}`}
+      aria-current={status?.kind === 'score' && status.asked === outcome && !status.state}
+      data-meter={outcome.id}
+      data-gain={Math.sign(gain)}
+      // It takes no focus from a click, so that Space still plays.
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={() => askAboutScore(session, outcome)}
+    >
+      <span>{outcome.label}</span> <b>{formatOutcome(outcome, figure)}</b>{' '}
+      {gain !== 0 && (
+        <small>
+          {formatOutcome(outcome, getFigure(twinLine))} <span>{twinLabel}</span>
+        </small>
+      )}
+      {hasLine && <Sparkline {...meter} />}
+    </button>
+  );
+}

@@ -12,7 +12,7 @@ import type { PlaygroundRun } from './playgroundRun.ts';
 /** In viewing time. Changes this close together are one, such as a drag, or stepping through a choice. */
 const SAME_CHANGE_MS = 2_000;
 
-export type Run = Pick<PlaygroundRun, 'scenario' | 'playground' | 'world'>;
+export type Run = Pick<PlaygroundRun, 'scenario' | 'playground' | 'world' | 'tried'>;
 
 /** One use of one control. */
 export type Gesture = {

@@ -34,6 +34,7 @@ export type DerivedState = Pick<
   | 'frontier'
   | 'edited'
   | 'isPlayground'
+  | 'tried'
 >;
 
 /** While playing, time-dependent metrics refresh at least this often (wall time). */
@@ -80,6 +81,7 @@ export class DerivedStateCache {
       frontier,
       edited: before?.edited ?? isEdited(opened, current),
       isPlayground,
+      tried: current.tried,
     };
     this.last = { state, current };
     return state;

@@ -116,7 +116,8 @@ export class Recording {
   switchTo(next: EditableScenario): void {
     const before = getSideScenario(this.current.scenario, this.side);
     const after = getSideScenario(next.scenario, this.side);
-    this.current = { scenario: next.scenario, own: next.own, off: next.off, isPlayground: next.isPlayground };
+    const { scenario, own, off, isPlayground, tried } = next;
+    this.current = { scenario, own, off, isPlayground, tried };
     if (haveSameStart(before, after)) {
       const fromMicros = findFirstScriptDifference(before.script, after.script);
       if (fromMicros !== undefined) this.history.branch(fromMicros, toKernelScript(after, this.world));

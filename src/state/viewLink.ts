@@ -1,9 +1,11 @@
+import { dependsOnTriedMove } from '../forks/twin/fixChange.ts';
 import type { SessionState } from '../playback/types.ts';
 import { isAddress } from '../simulation/scenarios/addresses.ts';
 import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
 import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
 import { getShownView } from './offeredViews.ts';
 import { PLAYGROUND_PANEL_ID } from './panelIds.ts';
+import { getPlayground } from './worldModules.ts';
 
 /**
  * The link keys that reproduce the stage's view, a comparison's sides and the playground. They include the selected process where it determines
@@ -16,9 +18,15 @@ export function getViewKeys(state: SessionState): LinkView {
   return {
     ...(stageView !== 'picture' && { stageView }),
     ...getSideKeys(state),
+    ...getTwinKeys(state),
     ...(showsSelection && selection?.kind === 'address' && isAddress(world, selection.id) && { selection }),
     ...(isPlayground && !isPlaygroundPreset(scenario) && { panel: PLAYGROUND_PANEL_ID }),
   };
+}
+
+/** Most links need no key for *Try it*, because it is their latest fix anyway. */
+export function getTwinKeys({ scenario, world, tried }: SessionState): Pick<LinkView, 'tried'> {
+  return tried && dependsOnTriedMove({ scenario, world, tried, playground: getPlayground(scenario) }) ? { tried } : {};
 }
 
 /** The user's choices in a comparison, where they differ from the defaults. */

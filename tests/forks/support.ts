@@ -12,7 +12,9 @@ import { PlaygroundDriver } from '../support/playground/driver.ts';
 export function openLink(hash: string): PlaygroundDriver {
   const link = readLink(hash, catalogue);
   if (!link.ok) throw new Error(link.problem.sentence);
-  return new PlaygroundDriver(link.value.scenario, Math.round(link.value.view.viewMs! * 1_000));
+  const player = new PlaygroundDriver(link.value.scenario, Math.round(link.value.view.viewMs! * 1_000));
+  player.session.restoreTriedMove(link.value.view.tried);
+  return player;
 }
 
 export const getRun = ({ session, playground }: PlaygroundDriver) => toPlaygroundRun(session, playground);

@@ -26,6 +26,7 @@ import { toPlaygroundState } from '../../playback/playground.ts';
 import type { RemoteControl } from '../../playback/remoteControl.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
+import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
 import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
@@ -212,19 +213,19 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     sync();
   }
 
-  const scenarioCache = new Map<string, Scenario>();
+  const linkCache = new Map<string, OpenedLink>();
   /** Returns the scenario of a link from the presenter, or undefined if the link is invalid. */
   function resolveLink(link: string): Scenario | 'loading' | undefined {
-    const known = scenarioCache.get(link);
-    if (known !== undefined) return known;
+    const known = linkCache.get(link);
+    if (known !== undefined) return known.scenario;
     const opening = openLink(link);
     if (opening.ok === undefined) {
       loadWorld(opening.missingWorld.load);
       return 'loading';
     }
     if (!opening.ok) return undefined;
-    if (scenarioCache.size > MAX_CACHED_SCENARIOS) scenarioCache.clear();
-    scenarioCache.set(link, opening.value.scenario);
+    if (linkCache.size > MAX_CACHED_SCENARIOS) linkCache.clear();
+    linkCache.set(link, opening.value);
     return opening.value.scenario;
   }
 
@@ -309,7 +310,10 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (lastOwnAction !== undefined) attached.session.setState({ lastOwnAction });
     attached.show(
       isPlayground
-        ? toPlaygroundState(current, getLoadedWorld(current.world)!, getLoadedPreset(current.preset))
+        ? {
+            ...toPlaygroundState(current, getLoadedWorld(current.world)!, getLoadedPreset(current.preset)),
+            tried: linkCache.get(run.now ?? run.opened)?.view.tried,
+          }
         : toOwnedScenario(current, original),
     );
     showArmed(attached.session);

@@ -22,7 +22,7 @@ import { createLink } from '../../state/links.ts';
 import { openLink } from '../../state/openLink.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { type LessonPlace, usePositionStore } from '../../state/positionStore.ts';
-import { getSideKeys } from '../../state/viewLink.ts';
+import { getSideKeys, getTwinKeys } from '../../state/viewLink.ts';
 import { sleep } from '../../ui/sleep.ts';
 import { executeNotesCommand, getNotesUpdate, subscribeToWall } from '../presenter/notesChannel.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
@@ -125,7 +125,7 @@ export function createPresenterClient(
   let session: Session | undefined;
   let serverId = '';
   let sentClock: PresenterClock | undefined;
-  let sentRun: Pick<SessionState, 'opened' | 'scenario'> | undefined;
+  let sentRun: Pick<SessionState, 'opened' | 'scenario' | 'tried'> | undefined;
   let sentPlace: PresenterLocation | undefined;
   /** The panel's latest position, and the run that was open when the panel reported it. */
   let reported: { readonly shown: LessonPlace | undefined; readonly opened: Scenario } | undefined;
@@ -191,12 +191,12 @@ export function createPresenterClient(
       // Send now: a paused run causes no further update.
       send();
     }
-    if (sentRun?.opened !== state.opened || sentRun.scenario !== state.scenario) {
+    if (sentRun?.opened !== state.opened || sentRun.scenario !== state.scenario || sentRun.tried !== state.tried) {
       links = getRunLinks(state);
       // The link encoder is still loading.
       if (links === undefined) return;
       const isNewRun = sentRun !== undefined && sentRun.opened !== state.opened;
-      sentRun = { opened: state.opened, scenario: state.scenario };
+      sentRun = { opened: state.opened, scenario: state.scenario, tried: state.tried };
       // The recent actions belong to the previous run.
       if (isNewRun) setRecentActions([]);
       // A short link can still unpack to more than a page accepts.
@@ -446,9 +446,10 @@ const omitLongFields = (notes: ToldNotes): ToldNotes =>
   notes.do === 'follow' && notes.room ? { ...notes, room: { ...notes.room, sentences: {}, board: [] } } : notes;
 
 /** Links to the run as it was opened and, if it has changed, as it is now. */
-function getRunLinks({ opened, scenario, isPlayground }: SessionState): PresenterRun | undefined {
+function getRunLinks(state: SessionState): PresenterRun | undefined {
+  const { opened, scenario, isPlayground } = state;
   const first = createLink(opened);
-  const now = createLink(scenario);
+  const now = createLink(scenario, getTwinKeys(state));
   if (first === undefined || now === undefined) return undefined;
   return { opened: first, ...(first !== now && { now }), ...(isPlayground && { hasDesk: true }) };
 }

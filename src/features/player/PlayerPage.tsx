@@ -126,12 +126,13 @@ function PlayerPageContent({
 
   const { isFollowing } = useFollowing();
   // For a participant who follows the presenter, the link names only the run. The presenter sends the view separately.
-  const showView = useEffectEvent((target: Session, { stageView, selectedSide, showsBoth }: LinkView) => {
+  const showView = useEffectEvent((target: Session, { stageView, selectedSide, showsBoth, tried }: LinkView) => {
     const { setStageView, selectSide, setShowsBoth } = target.getState();
     if (stageView !== undefined || !isFollowing) setStageView(stageView ?? 'picture');
     if (isFollowing) return;
     selectSide(selectedSide ?? 'first');
     setShowsBoth(showsBoth);
+    target.restoreTriedMove(tried);
   });
 
   // The presenter also decides what is open and whether it plays, so the link only mirrors that.

@@ -14,6 +14,9 @@ export const MAX_LINK_LENGTH = 20_000;
 
 const THEMES = ['light', 'dark', 'projector'] as const;
 
+/** When *Try it* acted, and up to when the later actions are older than it, as they are after hindsight. */
+export type TriedMove = { readonly atMs: number; readonly keptUntilMs: number };
+
 /** A link's view state: playhead, selection, stage view, sides of a comparison, open panel and theme. */
 export type LinkView = {
   readonly viewMs?: number;
@@ -24,6 +27,8 @@ export type LinkView = {
   readonly selectedSide?: SideName;
   /** Whether a comparison shows both sides. Absent unless the user chose. */
   readonly showsBoth?: boolean;
+  /** The move that a playground's twin leaves out. */
+  readonly tried?: TriedMove;
   readonly panel?: string;
   readonly theme?: (typeof THEMES)[number];
   readonly ui?: string;
@@ -55,8 +60,8 @@ export function linkClass(characters: number): LinkClass {
 }
 
 const RUN_KEYS = ['s', 'vs', 'r', 'until', 'set', 'do'] as const;
-const COMPARISON_KEYS = ['side', 'both'] as const;
-const VIEW_KEYS = ['t', 'sel', 'view', ...COMPARISON_KEYS, 'p', 'theme', 'ui'] as const;
+const NEWER_KEYS = ['side', 'both', 'tried'] as const;
+const VIEW_KEYS = ['t', 'sel', 'view', ...NEWER_KEYS, 'p', 'theme', 'ui'] as const;
 const KEYS: readonly string[] = [...RUN_KEYS, ...VIEW_KEYS, 'e', 'd'];
 
 /** The keys that the home page's URL (`#/?…`) also accepts. */
@@ -161,9 +166,9 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
 
 const MIN_FOREIGN_KEY_LENGTH = 3;
 
-/** Sites append keys such as `sid` and `site`, so a resemblance to a comparison's keys doesn't count. */
+/** Sites append keys such as `sid`, `site` and `trid`, so a resemblance to the newer keys doesn't count. */
 function isMisspelt(key: string, known: readonly string[]): boolean {
-  const candidates = known.filter((candidate) => !COMPARISON_KEYS.some((other) => other === candidate));
+  const candidates = known.filter((candidate) => !NEWER_KEYS.some((other) => other === candidate));
   return findClosestMatch(key, candidates) !== undefined;
 }
 
@@ -259,6 +264,14 @@ export function readView(
         if (text !== 'on' && text !== 'off') return refused('on or off');
         view.showsBoth = text === 'on';
         break;
+      case 'tried': {
+        const times = text.split('~');
+        const [atMs, keptUntilMs] = [Number(times[0]), Number(times.at(-1))];
+        if (times.length > 2 || !times.every((time) => MS_PATTERN.test(time)) || keptUntilMs < atMs)
+          return refused('milliseconds, or a range such as 8000~24000');
+        view.tried = { atMs, keptUntilMs };
+        break;
+      }
       case 'p':
         if (!ID_PATTERN.test(text)) return refused('the name of a panel');
         view.panel = text;

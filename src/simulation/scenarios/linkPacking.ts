@@ -116,6 +116,7 @@ function viewParts(view: LinkView): readonly Part[] {
     ['view', view.stageView === 'picture' ? undefined : view.stageView],
     ['side', view.selectedSide === 'first' ? undefined : view.selectedSide],
     ['both', view.showsBoth === undefined ? undefined : view.showsBoth ? 'on' : 'off'],
+    ['tried', view.tried && [...new Set([view.tried.atMs, view.tried.keptUntilMs])].join('~')],
     ['p', view.panel],
     ['theme', view.theme],
     ['ui', view.ui],

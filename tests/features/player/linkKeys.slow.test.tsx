@@ -34,6 +34,7 @@ describe('the run', () => {
   it.each([
     ['s=sandbox-raft', 'Controls', { playing: true, scenario: { preset: 'sandbox-raft' } }],
     ['s=sandbox-raft&t=900', 'Controls', { playing: false, viewMicros: 900_000 }],
+    ['s=sandbox-raft&tried=900~950', 'Controls', { tried: { atMs: 900, keptUntilMs: 950 } }],
     ['s=naive', 'Guide', { playing: false, scenario: { preset: 'naive' } }],
     ['s=naive&ui=full', 'Guide', { scenario: { preset: 'naive' } }],
     ['s=naive&p=desk', 'Controls', { playing: true, scenario: { preset: 'naive' } }],

@@ -49,14 +49,14 @@ export function readPeriods(
   sampler: MetricSampler,
   nowMicros: Micros,
 ): ScorePeriods {
-  const { scenario, world, viewMicros } = session.getState();
+  const { scenario, world, viewMicros, tried } = session.getState();
   const step = getSampleMicros(scenario);
   const onGrid = (micros: Micros, size = step) => Math.floor(micros / size) * size;
   // The first election is no harm, but whatever follows an action is.
   const opensMicros = isPlaygroundPreset(scenario) ? msToMicros(scenario.opensAtMs ?? 0) : 0;
   const firstActionMicros = scenario.script[0] ? getEntryMicros(scenario.script[0]) - 1 : nowMicros;
   const opening = Math.max(0, Math.min(nowMicros, opensMicros, firstActionMicros));
-  const change = findFixChange({ scenario, world, playground }, viewMicros);
+  const change = findFixChange({ scenario, world, playground, tried }, viewMicros);
   const back = (count: number, ...limits: Micros[]) => Math.max(0, nowMicros - count * step, ...limits);
   const restart = change && change.atMicros <= back(MIN_SAMPLES) ? change.atMicros - 1 : 0;
   const afterRestart = (share: number) =>

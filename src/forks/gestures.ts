@@ -21,6 +21,7 @@ export type Gesture = {
   readonly entries: readonly ScenarioEntry[];
   readonly option?: FixOption;
   readonly replaced?: FixOption | undefined;
+  readonly isCapacity?: boolean;
   readonly limitation?: string | undefined;
   /** It follows the word "Since". */
   getName?(view: WorldView): string;
@@ -89,7 +90,11 @@ function readSetting(
     const isBetter = value > slider.readSetting!(before) === Boolean(slider.isCapacity || slider.isWorseIfLower);
     const isUsual = slider.readSetting!(before) === slider.readSetting!(scenario.parameters);
     return isBetter && (!isUsual || slider.isCapacity || slider.isChance)
-      ? { kind: 'repair', getName: (view) => `“${slider.label}” went to ${slider.format(value, view)}` }
+      ? {
+          kind: 'repair',
+          isCapacity: slider.isCapacity === true,
+          getName: (view) => `“${slider.label}” went to ${slider.format(value, view)}`,
+        }
       : { kind: 'fault' };
   }
   const [was, is, usual] = [before, after, scenario.parameters].map((all) =>

@@ -23,7 +23,11 @@ type SetupCases = {
   readonly gains: {
     readonly [setting: string]: {
       readonly steps: readonly Step[];
+      /** How long the gain takes, if more than 20 s. */
+      readonly seconds?: number;
       readonly askAt?: number;
+      /** The outcome to ask about, if the status line names another harm. */
+      readonly meter?: string;
       readonly notOffered?: string;
     };
   };

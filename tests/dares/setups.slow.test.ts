@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DareSample } from '../../src/dares/dareSample.ts';
 import { judge } from '../../src/dares/judge.ts';
-import { askWhatHelps, readTwin } from '../forks/support.ts';
+import { askWhatHelps, readScore, readTwin } from '../forks/support.ts';
 import { getPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { readCases } from './cases.ts';
 import { playSetup, type Step, type Variant } from './playSetup.ts';
@@ -54,16 +54,19 @@ describe.each(SETUP_IDS)('%s', (preset) => {
   );
 
   it.each(settings)('gain: the twin shows that of %s:%s, and What helps offers it', (rowId, optionId, option) => {
-    const { steps, askAt, notOffered } = cases.gains[`${rowId}:${optionId}`]!;
-    const twin = readTwin(open(steps, steps.at(-1)![0] + GAIN_WITHIN_SECONDS))!;
-    expect(twin.change.rows.map((changed) => changed.option)).toEqual([option]);
-    expect(option.aims).toContain(twin.gain?.tally.id);
+    const { steps, seconds = GAIN_WITHIN_SECONDS, askAt, meter, notOffered } = cases.gains[`${rowId}:${optionId}`]!;
+    const player = open(steps, steps.at(-1)![0] + seconds);
+    expect(readTwin(player)!.change.gestures.map((gesture) => gesture.option)).toEqual([option]);
+    const { win, meters } = readScore(player);
+    expect(meters.find(({ outcome }) => outcome === win!.gain?.outcome)?.gain).toBeGreaterThan(0);
+    expect(meters.some(({ outcome, gain }) => gain > 0 && option.aims!.includes(outcome.id))).toBe(true);
     if (notOffered !== undefined) return;
     const { offers, lines } = askWhatHelps(
       open(
         steps.filter(([, id, value]) => id !== rowId || value !== optionId),
         askAt!,
       ),
+      meter,
     );
     const offered = offers.flatMap(({ moves }) => moves);
     expect(

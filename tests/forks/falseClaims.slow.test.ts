@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { selectEffect } from '../../src/forks/effect.ts';
 import { askWhatHelps, openLink, readTwin } from './support.ts';
 
 const open = (preset: string, seed: number, fault: string, atMs: number) =>
@@ -31,12 +32,12 @@ it('credits or blames an irrelevant switch in at most 1% of runs', () => {
           .wait(1 + 0.37 * (seed % 12))
           .choose(rowId!, optionId);
         const [claim] = [10, 10, 20].flatMap((seconds) => {
-          const { gain, price } = readTwin(player.wait(seconds))!;
+          const { gain, price } = selectEffect(readTwin(player.wait(seconds))!.differences);
           return gain ?? price ?? [];
         });
         if (claim)
           claims.push(
-            `${preset}, seed ${seed}, ${fault}, ${id}: ${claim.amount} ${claim.tally.id}, not ${claim.other}`,
+            `${preset}, seed ${seed}, ${fault}, ${id}: ${claim.amount} ${claim.outcome.id}, not ${claim.other}`,
           );
       }
   expect(claims.length / runs, claims.join('\n')).toBeLessThanOrEqual(0.01);
@@ -54,14 +55,9 @@ it.each([
   for (let seed = 1; seed <= 4; seed++) {
     const player = open(preset, seed, fault, 9_000);
     expect(player.waitFor(() => player.status !== '', 900)).toBeLessThan(Number.POSITIVE_INFINITY);
-    const { alarm } = player.read().status!;
-    const { outlook } = askWhatHelps(player).sections[0]!;
-    const returnsAfter =
-      outlook.kind === 'ends'
-        ? player
-            .wait(outlook.endMicros / 1e6 / player.state.scenario.speed + 6)
-            .waitFor(() => player.read().raised.includes(alarm), 300)
-        : Number.POSITIVE_INFINITY;
-    expect(returnsAfter, `seed ${seed}`).toBe(Number.POSITIVE_INFINITY);
+    const { help, question } = askWhatHelps(player);
+    const isCalledOver = !question.state && ['stopped', 'ends', 'clears'].includes(help!.outlook);
+    const returns = () => player.wait(4).read().troubles.includes(question.asked!);
+    expect(isCalledOver && player.wait(40).waitFor(returns, 20) <= 20, `seed ${seed}`).toBe(false);
   }
 });

@@ -1,17 +1,19 @@
 import { describe, expect, it } from 'vitest';
+import { selectEffect } from '../../src/forks/effect.ts';
 import { tryOffer } from '../../src/forks/help/tryOffer.ts';
-import { takeSample } from '../../src/forks/samples.ts';
+import { listEntries } from '../../src/forks/twin/fixChange.ts';
 import type { TwinResult } from '../../src/forks/twin/twin.ts';
 import { getEntryMicros } from '../../src/playback/editableScenario.ts';
 import { canBePlayground, toPlayground } from '../../src/playback/playground.ts';
-import { setsRow } from '../../src/simulation/scenarios/fixRows.ts';
+import { readFigure, takeSample } from '../../src/playback/scoreboard.ts';
+
 import { readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { freshUncheckedRun } from '../support/freshRun.ts';
 import { openPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { actAtRandom, createRandom } from '../support/playground/randomAction.ts';
-import { askWhatHelps, getRun, readTwin } from './support.ts';
+import { askWhatHelps, readScore, readTwin } from './support.ts';
 
 function* playAtRandom(preset: string, subject: string, actions: number) {
   const random = createRandom(`${subject} ${preset}`);
@@ -24,26 +26,53 @@ function* playAtRandom(preset: string, subject: string, actions: number) {
 }
 
 /** Returns how many offers it has checked, and leaves the run as it was. */
-function checkOffers(player: PlaygroundDriver): number {
-  if (player.status === '') return 0;
-  const { world, viewMicros } = player.state;
-  const { offers } = askWhatHelps(player);
-  for (const offer of offers) {
-    tryOffer(player.session, offer, viewMicros);
-    const tried = offer.samples.at(-1)!;
-    const fresh = freshUncheckedRun(world, player.state.scenario, tried.atMicros);
-    expect(takeSample(getRun(player), fresh)).toEqual(tried);
-    player.state.undo();
-    player.state.seek(viewMicros);
+function checkOffers(player: PlaygroundDriver, checksTwin = false): number {
+  if (!player.read().asked && !player.read().condition) return 0;
+  const { world, viewMicros, scenario } = player.state;
+  const { offers, help, question } = askWhatHelps(player);
+  const link = `${writeLink(scenario, {}, catalogue)}&t=${viewMicros / 1_000}`;
+  for (const { kind, untouched, offers: tried } of help?.tables ?? []) {
+    if (kind === 'hindsight')
+      for (const { outcome, line } of readScore(player).meters)
+        expect(
+          readFigure(outcome, { from: question.opening, to: untouched.to }),
+          `“As you played it” equals the meters: ${link}`,
+        ).toBe(line.at(-1)![1]);
+    for (const offer of tried) {
+      const asked = offer.differences.find(({ outcome }) => outcome === question.asked);
+      expect(asked?.gain ?? 0, `no offer worsens the asked outcome: ${link}`).toBeGreaterThanOrEqual(0);
+      tryOffer(player.session, offer, viewMicros);
+      const fresh = freshUncheckedRun(world, player.state.scenario, offer.to.atMicros);
+      expect(takeSample(world, player.playground.outcomes, fresh).values, `Try it reproduces its row: ${link}`).toEqual(
+        offer.to.values,
+      );
+      if (offer === offers[0] && checksTwin) {
+        player.state.seek(offer.to.atMicros);
+        const twin = readTwin(player);
+        // The exception: in hindsight, a later fault goes to its address, but in the twin to the process with the same role.
+        const mayTranslate = kind !== 'ahead' && player.metric('leadersNow') + player.metric('leaderlessMs') > 0;
+        if (!mayTranslate) {
+          expect(twin?.twinSamples.at(-1)?.values, `the twin equals the last row: ${link}`).toEqual(
+            untouched.to.values,
+          );
+          // Undoing the fault is offered even without a gain, and says so.
+          expect(selectEffect(twin!.differences).gain !== undefined, `the first offer earns its gain: ${link}`).toBe(
+            offer.effect.gain !== undefined,
+          );
+        }
+      }
+      player.state.undo();
+      player.state.seek(viewMicros);
+    }
   }
   return offers.length;
 }
 
 describe.each(SETUP_IDS)('under random play in %s', (preset) => {
-  it('Try it reaches every metric of its trial', () => {
+  it('an offer, Try it, the twin and the meters agree', () => {
     let checked = 0;
     for (const player of playAtRandom(preset, 'offers', 60)) {
-      checked += checkOffers(player);
+      checked += checkOffers(player, true);
       if (checked >= 8) break;
     }
     expect(checked).toBeGreaterThan(0);
@@ -69,11 +98,10 @@ describe.each(SETUP_IDS)('under random play in %s', (preset) => {
       const result = readTwin(player);
       if (result === undefined) continue;
       const { scenario, world } = player.state;
-      const { atMicros, rows } = result.change;
+      const { atMicros } = result.change;
       const later = scenario.script.filter((entry) => getEntryMicros(entry) >= atMicros);
-      const script = scenario.script.filter(
-        (entry) => !later.includes(entry) || !rows.some(({ row }) => setsRow(entry, row)),
-      );
+      const omitted = listEntries(result.change).map((entry) => JSON.stringify(entry));
+      const script = scenario.script.filter((entry) => !omitted.includes(JSON.stringify(entry)));
       const last = result.twinSamples.at(-1)!;
       const fresh = freshUncheckedRun(world, { ...scenario, script }, 0);
       const haveSameLeaders = later
@@ -88,7 +116,10 @@ describe.each(SETUP_IDS)('under random play in %s', (preset) => {
         });
       if (!haveSameLeaders) continue;
       fresh.runUntil(last.atMicros);
-      expect(takeSample(getRun(player), fresh)).toEqual(last);
+      expect(takeSample(world, player.playground.outcomes, fresh).values).toEqual(last.values);
+      expect(
+        takeSample(world, player.playground.outcomes, player.session.history().peek(last.atMicros)).values,
+      ).toEqual(result.samples.at(-1)!.values);
       if (++checked === 20) break;
     }
     expect(checked).toBeGreaterThan(0);
@@ -117,5 +148,5 @@ it('has no twin after the restart until the next change, and still moves a slide
   expect(player.wait(30).state.scenario.script).toEqual([]);
   expect(readTwin(player)).toBeUndefined();
   expect(askWhatHelps(player).titles).toContain('Set “Load” to 1.5 jobs/s');
-  expect(readTwin(player.flip('workers').wait(20))!.gain).toBeDefined();
+  expect(readScore(player.flip('workers').wait(20)).win!.gain).toBeDefined();
 });

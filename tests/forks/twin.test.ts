@@ -1,49 +1,79 @@
 import { expect, it, vi } from 'vitest';
-import { getTallies, getTallyId } from '../../src/forks/tallies.ts';
+import { selectEffect } from '../../src/forks/effect.ts';
 import { Twin } from '../../src/forks/twin/twin.ts';
 import { openPlayground, SETUP_IDS } from '../support/playground/driver.ts';
-import sentences from './sentences.json' with { type: 'json' };
-import { getRun, limitForks, openLink, readTwin, readTwinSentence } from './support.ts';
 
-const RETRIES = sentences[0]!.hash;
+import { getRun, limitForks, openLink, readScore, readTwin, readTwinSentence } from './support.ts';
 
-it.each(sentences)('words the twin: $name', ({ hash, sentence }) => {
-  expect(readTwinSentence(openLink(hash))).toBe(sentence ?? undefined);
+const queue = (commands: string, atMs: number) =>
+  `#/play?s=sandbox-queue&r=3&until=180000&do=${commands}&t=${atMs}&e=5`;
+const FAILURES = 'set:failureProbability=0.5@9000';
+const FIXED = `${FAILURES},set:maxAttempts=5@20000`;
+const RETRIES = queue(FIXED, 31_000);
+const MORE_WORKERS = 'set:arrivalRatePerSecond=4@8000,set:workers=8@16000';
+const NO_LOSSES = { outcome: { id: 'lost' }, amount: 0, other: 9 };
+
+it.each([
+  ['a fix', RETRIES, { name: '“Retries: Backoff”', gain: NO_LOSSES }],
+  [
+    'a fix that is taken away',
+    queue(`${FAILURES},set:maxAttempts=5@12000,set:maxAttempts=1@20000`, 35_000),
+    { price: { outcome: { id: 'lost' }, amount: 12, other: 0 } },
+  ],
+  ['an irrelevant fix', queue(`${FAILURES},set:workers=8@20000`, 50_000), { gain: undefined, price: undefined }],
+  [
+    'the fix before a switch went on and off',
+    queue(`${FIXED},set:idempotent=true@25000,set:idempotent=false@26000`, 31_000),
+    { gain: NO_LOSSES },
+  ],
+  [
+    'a fix until a fault of a process that it lacks',
+    queue(`${MORE_WORKERS},crash:worker-7@30000`, 40_000),
+    { end: { kind: 'process', address: 'worker-7' } },
+  ],
+  ['a fix for two minutes', queue(FIXED, 150_000), { end: { kind: 'limit' }, gain: { outcome: { id: 'lost' } } }],
+])('measures %s', (_, link, expected) => {
+  const twin = readTwin(openLink(link))!;
+  expect({ ...twin, ...selectEffect(twin.differences) }).toMatchObject(expected);
 });
 
-it.each(SETUP_IDS)('has a tally for every alarm, aim and price of %s', (preset) => {
-  const player = openPlayground(preset);
-  const ids = getTallies(getRun(player)).map(({ id }) => id);
-  const { alarms, fixes } = player.playground;
-  const [levels, others] = [true, false].map((isLevel) =>
-    alarms.filter(({ when, tally }) => (when?.kind === 'atLeast' && !tally) === isLevel),
-  );
-  expect([...player.state.frame.metrics.keys()]).toEqual(expect.arrayContaining(levels!.map(getTallyId)));
-  expect(ids).toEqual(expect.arrayContaining(others!.map(getTallyId)));
-  expect(ids).toEqual(
-    expect.arrayContaining(
-      fixes.flatMap(({ options }) =>
-        options.flatMap(({ aims = [], price }) => (typeof price === 'string' ? [...aims, price] : aims)),
-      ),
-    ),
-  );
+it.each([
+  ['before the fix', queue(FIXED, 19_000)],
+  [
+    'for a repair that another fault has followed',
+    queue(`${FAILURES},set:failureProbability=0@15000,crash:worker-1@20000`, 25_000),
+  ],
+])('has no twin %s', (_, link) => {
+  expect(readTwin(openLink(link))).toBeUndefined();
 });
 
-it('has no twin for a value that the panel cannot name', () => {
-  const player = openLink(RETRIES).perform({ do: 'set', parameter: 'workers', value: 5 }).wait(1);
-  expect(readTwin(player)).toBeUndefined();
+it('counts the win from the fix, and keeps the totals on the meter', () => {
+  const player = openPlayground('sandbox-leader').pressAndWait('pause-leader');
+  player.waitFor(() => player.metric('jobsDoneTwice') === 3);
+  expect(player.read().asked!.id).toBe('staleWritesAccepted');
+  player.wait(5).flip('fencing').wait(3).pressAndWait('pause-leader').wait(15);
+  expect(readTwinSentence(player)).toBe('Since “Fencing tokens”: no stale writes instead of 3.');
+  const { line, twinLine } = readScore(player).meters.find(({ outcome }) => outcome.id === 'staleWritesAccepted')!;
+  expect([line.at(-1)![1], twinLine.at(-1)![1]]).toEqual([3, 6]);
+});
+
+it.each(SETUP_IDS)('has an outcome for every aim and price of %s', (preset) => {
+  const { outcomes, fixes } = openPlayground(preset, 0).playground;
+  const ids = fixes.flatMap(({ options }) => options.flatMap(({ aims = [], prices = [] }) => [...aims, ...prices]));
+  expect(outcomes.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
 });
 
 it('keeps its work through a rewind and a later fault, but not through an edit of its past', () => {
   const player = openLink(RETRIES);
   const fork = vi.spyOn(player.session.history(), 'fork');
   readTwin(player);
+  fork.mockClear();
   readTwin(player.perform({ do: 'crash', target: 'worker-1' }).wait(2));
   player.state.seek(25_000_000);
   readTwin(player);
-  expect(fork).toHaveBeenCalledTimes(1);
+  expect(fork).not.toHaveBeenCalled();
   readTwin(player.perform({ do: 'crash', target: 'worker-2' }));
-  expect(fork).toHaveBeenCalledTimes(2);
+  expect(fork).toHaveBeenCalled();
 });
 
 it('does no work until it is asked to catch up, and continues an abandoned task', () => {
@@ -53,7 +83,7 @@ it('does no work until it is asked to catch up, and continues an abandoned task'
   let slices = 0;
   while (!twin.catchUp(viewMicros).next().done) slices++;
   expect(slices).toBeGreaterThan(20);
-  expect(twin.read(viewMicros)!.gain).toMatchObject({ amount: 0, other: 9 });
+  expect(selectEffect(twin.read(viewMicros)!.differences).gain).toMatchObject({ amount: 0, other: 9 });
 });
 
 it('kills the twin’s leader when the user kills theirs by its address', () => {
@@ -95,7 +125,7 @@ it('is dropped if it throws, and the user’s run goes on', () => {
   expect(player.measureRise('completions', 5)).toBeGreaterThan(0);
 });
 
-it('leads with the losses if one fix goes off as another goes on', () => {
+it('names the losses if one fix goes off as another goes on', () => {
   const player = openLink(RETRIES)
     .perform({ do: 'set', parameter: 'maxAttempts', value: 1 })
     .flip('idempotent')

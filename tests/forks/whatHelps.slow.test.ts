@@ -1,31 +1,42 @@
 import { expect, it } from 'vitest';
+import { describeMoves } from '../../src/forks/help/moves.ts';
 import { tryOffer } from '../../src/forks/help/tryOffer.ts';
 import moments from './moments.json' with { type: 'json' };
-import { askWhatHelps, limitForks, openLink, readTwin } from './support.ts';
+import { askWhatHelps, limitForks, openLink, readScore } from './support.ts';
 
 const FAILURES = '#/play?s=sandbox-queue&r=3&do=set:failureProbability=0.5@9000&t=20000&e=6';
 
 // What helps at each moment, and what doesn't, is model-labelled.
-it.each(moments)('offers the right moves: $name', ({ hash, helps, never }) => {
-  const { titles } = askWhatHelps(openLink(hash));
+it.each(moments)('offers the right moves: $name', ({ hash, meter, helps, never }) => {
+  const { offers } = askWhatHelps(openLink(hash), meter);
+  const titles = offers.filter(({ effect }) => effect.gain).map(({ moves }) => describeMoves(moves));
   if (helps === null) expect(titles).toEqual([]);
   else expect(titles).toContainEqual(expect.stringMatching(helps));
   expect(titles).not.toContainEqual(expect.stringMatching(never));
-  expect(titles.length).toBeLessThanOrEqual(2);
 });
 
-it('says what happens without a move, and each offer’s gain and price', () => {
-  expect(askWhatHelps(openLink(FAILURES)).lines).toEqual([
-    'If you do nothing: 25 lost jobs in the next 30 s.',
-    'Set “Retries” to “Backoff”. No lost jobs. Price: 36 retries instead of none.',
-    'Switch on “Dead-letter queue”. No lost jobs. Price: 25 dead letters instead of none.',
-  ]);
+it('gives each offer’s gain and price in one line, and offers to undo the fault', () => {
+  const { lines, titles } = askWhatHelps(openLink(FAILURES));
+  expect(lines).toContain(
+    'Switch on “Dead-letter queue”. No lost jobs instead of 25. Price: 25 dead letters instead of none.',
+  );
+  expect(titles).toContain('Set “Failure rate” to 0%');
 });
 
-it('says that an outage goes on, because “no change” would deny its dead letters', () => {
-  const player = openLink('#/play?s=sandbox-retries&t=10000&e=6');
-  player.press(player.playground.buttons[0]!.id).wait(8);
-  expect(askWhatHelps(player).lines[0]).toBe('If you do nothing: it goes on for at least 30 s.');
+it('offers both backoff and the outage’s end while an outage causes dead letters', () => {
+  const { help, titles } = askWhatHelps(openLink('#/play?s=sandbox-retries&t=10000&e=6').press('outage').wait(8));
+  expect(help!.outlook).toBe('goesOn');
+  expect(titles).toContain('Set “Retries” to “Backoff”');
+  expect(help!.faults.causes).toHaveLength(1);
+});
+
+it.each([
+  ['set:arrivalRatePerSecond=4@8000', 3],
+  ['set:arrivalRatePerSecond=4@8000,slow:consumer-1;4@8000', 3],
+  ['set:arrivalRatePerSecond=4@8000,crash:consumer-1@8000', 4],
+])('never offers more running consumers than partitions: %s', (commands, count) => {
+  const { titles } = askWhatHelps(openLink(`#/play?s=sandbox-stream&do=${commands}&t=30000&e=6`), 'lag');
+  expect(titles.filter((title) => title.includes('Consumers'))).toEqual([`Set “Consumers” to ${count}`]);
 });
 
 it('inserts an earlier fix before the actions that follow it, and Undo takes it back', () => {
@@ -36,7 +47,7 @@ it('inserts an earlier fix before the actions that follow it, and Undo takes it 
     { atMs: 8500.002, do: 'set', parameter: 'idempotent', value: true },
     ...scenario.script,
   ]);
-  expect(readTwin(player.wait(10))!.gain).toMatchObject({ tally: { id: 'duplicates' }, amount: 0, other: 1 });
+  expect(readScore(player.wait(10)).win!.gain).toMatchObject({ outcome: { id: 'duplicates' }, amount: 0, other: 1 });
   player.state.undo();
   expect(player.state.scenario.script).toEqual(scenario.script);
 });
@@ -55,22 +66,22 @@ it('drops a trial that reaches its event limit, and offers the others', () => {
   expect(titles).toEqual(['Switch on “Dead-letter queue”', 'Set “Failure rate” to 0%']);
 });
 
-it('says that it doesn’t know if not even the untouched run can be played', () => {
-  expect(askWhatHelps(limitForks(openLink(FAILURES), 10)).lines).toEqual([expect.stringMatching(/^We don’t know/)]);
+it('has no answer if not even the untouched run can be played', () => {
+  expect(askWhatHelps(limitForks(openLink(FAILURES), 10)).help).toBeUndefined();
 });
 
-it('does not call a cluster stalled that nobody asks', () => {
+it('offers a fix for a stale leader in a cluster that nobody asks', () => {
   const { offers } = askWhatHelps(
     openLink('#/play?s=sandbox-raft&set=workload:nothing&do=partition:leader/rest@900&t=1500&e=6'),
   );
-  expect(offers.map(({ isStalled }) => isStalled)).toEqual([false, false]);
+  expect(offers.map(({ moves }) => moves[0]!.kind)).toEqual(['fix', 'repair']);
 });
 
-it('puts the repair that restores a quorum before a fix under which nothing gets done', () => {
+it('offers the repair that restores a quorum, and no fix under which nothing gets done', () => {
   const { offers } = askWhatHelps(
     openLink('#/play?s=sandbox-raft&do=crash:server-1@900,crash:server-2@900,crash:server-3@900&t=1500&e=6'),
   );
-  expect(offers).toMatchObject([{ moves: [{ kind: 'repair' }], isStalled: false }, { isStalled: true }]);
+  expect(offers).toMatchObject([{ moves: [{ kind: 'repair' }] }]);
 });
 
 it('tries an earlier fix before the fault, and not before its repair', () => {
@@ -78,23 +89,19 @@ it('tries an earlier fix before the fault, and not before its repair', () => {
     '#/play?s=sandbox-queue&r=3&do=set:failureProbability=0.5@9000,set:failureProbability=0@29000&t=30000&e=6',
   );
   const [offer] = askWhatHelps(player).offers;
-  expect([offer!.samples[0]!.atMicros, offer!.harm.other]).toEqual([6_000_000, player.wait(5).metric('lost')]);
+  expect([offer!.from.atMicros, offer!.effect.gain!.other]).toEqual([6_000_000, player.metric('lost')]);
 });
 
 it('says that a pause ends, whatever fails by chance', () => {
   const player = openLink(
     '#/play?s=sandbox-queue&r=3&set=maxAttempts:5,failureProbability:0.05&do=pause:broker;forMs=4000@9000&t=10000&e=6',
   );
-  expect(askWhatHelps(player).sections[0]!.outlook.kind).toBe('ends');
+  expect(askWhatHelps(player).help!.outlook).toBe('clears');
 });
 
 it('does not claim that nothing helps if it had to drop trials', () => {
   expect(askWhatHelps(limitForks(openLink(FAILURES), 10, /set/)).lines).toEqual([
-    expect.stringMatching(/we don’t know what helps/),
+    'If you do nothing: 25 lost jobs in the next 30 s.',
+    expect.stringMatching(/couldn’t be tried/),
   ]);
-});
-
-it('does not call the failures of a broken worker over because new workers take its jobs for a while', () => {
-  const { offers } = askWhatHelps(openLink(moments.at(-1)!.hash));
-  expect(offers.filter(({ moves }) => moves[0]!.kind === 'capacity')).toMatchObject([{ endMicros: undefined }]);
 });

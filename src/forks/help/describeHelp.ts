@@ -9,6 +9,7 @@ import type { Help, HelpTable } from './whatHelps.ts';
 
 const OUTLOOKS: Record<Outlook, (time: string) => string | undefined> = {
   goesOn: () => undefined,
+  recurs: () => 'It comes and goes.',
   stopped: () => 'It has stopped.',
   lull: (time) => `No more come in the next ${time}, but they may later.`,
   stays: () => 'That won’t clear by itself.',
@@ -29,7 +30,7 @@ export function describeOutlook(help: Help, asked: Outcome | undefined): readonl
   const { outlook, forecast, next, tables, inVain, isComplete } = help;
   const sentence = OUTLOOKS[outlook](formatLength(forecast));
   const isUnanswered =
-    (outlook === 'goesOn' || outlook === 'stays') &&
+    ['goesOn', 'recurs', 'stays'].includes(outlook) &&
     !tables.some(({ offers }) => offers.some(({ effect }) => effect.gain));
   const isGoodNews = outlook === 'stopped' || outlook === 'lull' || outlook === 'clears';
   return [

@@ -2,7 +2,7 @@ import { isFelt, listTroubles } from '../../playback/scoreboard.ts';
 import type { PlaygroundRun } from '../playgroundRun.ts';
 import type { Task } from '../task.ts';
 import { isSameRow, type Move } from './moves.ts';
-import { type Baseline, confirms, doesAsWell, getGain, helps, type Offer, toOffer, worsens } from './offers.ts';
+import { type Baseline, confirms, doesAsWell, helps, type Offer, toOffer, worsens } from './offers.ts';
 import { playTrial, type TrialTimes } from './trials.ts';
 
 /** Tries moves against one baseline: each alone, and together where that is needed. */
@@ -27,17 +27,21 @@ export class MoveSearch {
     return offer;
   }
 
-  /** The moves that help alone. Of a capacity slider's steps, that is the smallest that does as well as any. */
+  /** The moves that help alone. */
   *findSingles(moves: readonly Move[]): Task<readonly Offer[]> {
     const offers: Offer[] = [];
     for (const move of moves) {
       const offer = yield* this.play([move]);
       if (offer && helps(offer, this.baseline)) offers.push(offer);
     }
+    return this.keepSmallestSteps(offers);
+  }
+
+  /** Of offers that differ only in a capacity's step, keeps the smallest that does as well as any. */
+  private keepSmallestSteps(offers: readonly Offer[]): readonly Offer[] {
+    const isAlike = (a: Move, b: Move) => a === b || (a.kind === 'capacity' && a.slider === b.slider);
     return offers.filter((offer) => {
-      const { kind, slider } = offer.moves[0]!;
-      if (kind !== 'capacity') return true;
-      const steps = offers.filter((other) => other.moves[0]!.slider === slider);
+      const steps = offers.filter(({ moves }) => moves.every((move, index) => isAlike(move, offer.moves[index]!)));
       const best = steps.reduce((a, b) => (b.score > a.score ? b : a));
       return offer === steps.find((step) => doesAsWell(step, best, this.baseline));
     });
@@ -58,21 +62,24 @@ export class MoveSearch {
     return offers.filter((offer) => !lucky.includes(offer));
   }
 
-  /** A fix can be the cause, and taking it away may help only together with another. Call it with the result of `findSingles`. */
+  /** More capacity, or one fix less, can have a price that another fix removes. Call it after `findSingles`. */
   *findPairs(moves: readonly Move[], singles: readonly Offer[]): Task<readonly Offer[]> {
     const { asked, untouched } = this.baseline;
     if (!asked || listTroubles([asked], untouched).length === 0) return [];
-    if (singles.some((offer) => offer.moves[0]!.kind !== 'rollback' && getGain(offer, asked) > 0)) return [];
-    const settings = moves.filter(({ setting }) => setting !== undefined);
+    if (singles.some((offer) => ['fix', 'capacity'].includes(offer.moves[0]!.kind))) return [];
     const pairs: Offer[] = [];
-    for (const fix of settings.filter(({ kind }) => kind === 'fix'))
-      for (const other of settings.filter((move) => move.kind === 'rollback' && !isSameRow(move, fix))) {
+    for (const other of moves.filter(({ kind }) => kind === 'rollback' || kind === 'capacity')) {
+      const priceId = this.singles.get(other)?.effect.price?.outcome.id ?? '';
+      for (const fix of moves.filter(
+        (move) => move.setting?.option.aims?.includes(priceId) && !isSameRow(move, other),
+      )) {
         const pair = yield* this.play([fix, other]);
         const halves = [fix, other].flatMap((move) => this.singles.get(move) ?? []);
         if (pair && helps(pair, this.baseline) && !halves.some((half) => doesAsWell(half, pair, this.baseline)))
           pairs.push(pair);
       }
-    return pairs;
+    }
+    return this.keepSmallestSteps(pairs);
   }
 
   /** The fewest repairs that do as well as all. Two faults can hide each other's repair, so it starts from all of them. */

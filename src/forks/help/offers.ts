@@ -89,7 +89,7 @@ export function helps(offer: Offer, { asked, state, isHarm, outcomes, untouched 
   if (offer.effect.gain === undefined || worsens(offer, asked)) return false;
   // A move that leaves nobody served must at least save the work, as backoff does in an outage.
   if (countDone(offer) === 0 && leavesTrouble)
-    return isAimed && offer.score > 0 && WEIGHTS[asked!.kind] >= WEIGHTS.refused;
+    return isAimed && offer.score > 0 && !asked!.isOverload && WEIGHTS[asked!.kind] >= WEIGHTS.refused;
   // The price of a fix is for the user to weigh. A repair can uncover another harm, which is no reason to keep the fault.
   if ((isAimed && WEIGHTS[asked!.kind] >= WEIGHTS.failed) || (kind === 'repair' && doesMore)) return true;
   if (offer.score < 0) return false;
@@ -124,7 +124,10 @@ function rankOffers(all: readonly Offer[], undo: Offer | undefined, { asked, sta
     (offer.differences.some(servesMore) || hasShare(offer, countDone)) &&
     hasShare(offer, getScore) &&
     (drainsBacklog(offer) || hasShare(offer, getAskedGain));
-  const isWorthIt = (offer: Offer) => isAimedAt(offer, asked) || hasShare(offer, getScore, MIN_OFFERED_SHARE);
+  // Rejecting nearly every job ends an overload's timeouts too.
+  const isWorthIt = (offer: Offer) =>
+    (isAimedAt(offer, asked) || hasShare(offer, getScore, MIN_OFFERED_SHARE)) &&
+    (!asked?.isOverload || hasShare(offer, countDone, MIN_OFFERED_SHARE));
   return all
     .filter((offer) => offer === undo || (isWorthIt(offer) && (isAnswer(offer) || !all.some(isAnswer))))
     .sort(
@@ -145,8 +148,12 @@ export function selectOffers(helpful: readonly Offer[], undo: Offer | undefined,
       (other) => getControl(other) === getControl(offer),
     ) === offer;
   const aimed = ranked.filter((offer) => isAimedAt(offer, topic.asked));
-  const kept = new Set([...undos, ...[...new Set([...aimed.filter(isBestOfControl), ...aimed])].slice(0, MAX_OFFERS)]);
-  for (const offer of [...ranked.filter(isFix).slice(0, 1), ...ranked.filter(isBestOfControl)])
+  const first = new Set(
+    [...ranked.slice(0, 1), ...aimed.filter(isBestOfControl), ...aimed].filter((offer) => offer !== undo),
+  );
+  const kept = new Set([...undos, ...[...first].slice(0, MAX_OFFERS)]);
+  const fixes = ranked.filter(isFix);
+  for (const offer of [...fixes.slice(0, 1), ...ranked.filter(isBestOfControl), ...fixes])
     if (kept.size < MAX_OFFERS) kept.add(offer);
   return ranked.filter((offer) => kept.has(offer));
 }

@@ -17,6 +17,7 @@ export type Topic = {
 /** What becomes of the asked harm if the user does nothing. */
 export type Outlook =
   | 'goesOn'
+  | 'recurs'
   /** A total rises no more. In a `lull`, it may after the forecast's end. If it `stays`, its cases need an action. */
   | 'stopped'
   | 'lull'
@@ -61,7 +62,7 @@ export function getOutlook(outcomes: readonly Outcome[], forecast: Trial, { aske
   }
   // A backlog that drains by failing doesn't clear.
   if (lateTroubles.some(({ limit }) => limit === undefined)) return 'goesOn';
-  if (hasCleared(asked, forecast.from, lateSamples)) return 'clears';
+  if (hasCleared(asked, forecast.from, lateSamples.slice(lateSamples.length / 2))) return 'clears';
   const [first, middle, last] = [
     readValue(asked, forecast.from),
     readValue(asked, late.from),
@@ -69,7 +70,7 @@ export function getOutlook(outcomes: readonly Outcome[], forecast: Trial, { aske
   ];
   // One wait is a matter of chance, unlike the length of a backlog.
 
-  if (asked.unit || middle > first) return 'goesOn';
+  if (asked.unit || middle > first) return last < asked.limit ? 'recurs' : 'goesOn';
   if (last < asked.limit) return 'clears';
   return last < MAX_SHRINKING_SHARE * middle ? 'shrinks' : 'goesOn';
 }

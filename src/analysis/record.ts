@@ -71,5 +71,12 @@ export function toRecordedRun(
     broken,
     bands: getBands(simulation, world),
     end: ending.view,
+    fold: getFinalFolds(simulation, world),
   };
+}
+
+/** Copies the states, so that they don't change if the simulation goes on. */
+function getFinalFolds(simulation: Simulation, { metrics }: World): RecordedRun['fold'] {
+  const states = new Map(metrics.map(({ id }) => [id, simulation.foldState(id)]));
+  return <S>(id: string) => states.get(id) as S;
 }

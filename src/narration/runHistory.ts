@@ -32,6 +32,8 @@ export type RecordedRun<W extends WorldTypes = WorldTypes> = {
   readonly bands: readonly Band[];
   /** The final state of all processes and messages. What a process is waiting for is found here, not in the trace. */
   readonly end: WorldView<W>;
+  /** The final state of one of the world's metrics, by its id. */
+  fold<S>(id: string): S;
 };
 
 /**
@@ -67,6 +69,8 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
     readonly untilMicros: Micros = Number.POSITIVE_INFINITY,
     /** The times of the user's own actions. */
     private readonly userActionMicros: readonly Micros[] = [],
+    /** The page states the arrivals and completions itself, so no step may count them again. */
+    readonly isFlowStated = false,
   ) {
     super();
     this.events = new RunEvents<W>(recorded.scenario, recorded.world);

@@ -7,12 +7,14 @@ import type { Address, KernelEntry, TraceEntry, WorldTypes } from '../../../simu
 import { sumBy } from '../../../utils/math.ts';
 import { findSlowdown, NOW } from './faultExplanations.ts';
 
-/* Compares the arrival rate with a pool's capacity under the settings and faults in force, and finds what tipped it. */
+/*
+ * Compares the arrival rate with a pool's capacity under the settings and faults in force, and finds what tipped it. The
+ * capacity is an estimate, so it only selects the changes to name, and no sentence states it.
+ */
 
 /** The processes that share a world's jobs. */
 export type Pool<W extends WorldTypes = WorldTypes> = {
   readonly kind: 'worker' | 'app';
-  readonly precision: 'exact' | 'estimate' | 'upperBound';
   getSize(parameters: W['params']): number;
   /** How long one job occupies a process. */
   getJobMs(parameters: W['params'], slowFactor: number): number;
@@ -23,10 +25,9 @@ export type Pool<W extends WorldTypes = WorldTypes> = {
 };
 
 /** Rates are in jobs per second. */
-export type Load = {
+type Load = {
   readonly arrivalRate: number;
   readonly capacity: number;
-  readonly size: number;
   readonly availableCount: number;
   /** The crashes, pauses and slowdowns that lower the capacity. */
   readonly faults: readonly TraceEntry[];
@@ -35,13 +36,16 @@ export type Load = {
 /** Its `faults` are only those to blame. */
 export type Overload = Load & {
   readonly pool: Pool;
+  /** The entry ids of its period. */
+  readonly fromId: number;
+  readonly toId: number;
   /** The changes of settings that are in force, and add to it. */
   readonly settings: readonly KernelEntry<'parameterChanged'>[];
   /** Set if only its backlog is left: the change that ended these rates. */
   readonly end: TraceEntry | undefined;
 };
 
-/** The capacity is rounded as it is shown, so that an overload never reads as two equal rates. */
+/** A smaller excess than this rounding is no overload. */
 const roundRate = (rate: number): number => Number(rate.toFixed(rate < 1 ? 2 : 1));
 
 /** The load at an entry id, as if the `ignored` faults had not happened. */
@@ -59,7 +63,6 @@ export function getLoad(pool: Pool, run: RunHistory, atId: number, ignored: read
   return {
     arrivalRate: Number(parameters.arrivalRatePerSecond),
     capacity: roundRate(sumBy(members, ({ rate }) => rate)),
-    size: members.length,
     availableCount: members.filter(({ rate }) => rate > 0).length,
     faults: members.flatMap(({ fault }) => fault ?? []),
   };
@@ -96,7 +99,7 @@ export function findOverload(pool: Pool, run: RunHistory, atId = NOW, holder?: A
   return { ...past, faults: [...past.faults, ...newer] };
 }
 
-export const hasSameRates = (a: Load, b: Load): boolean => a.arrivalRate === b.arrivalRate && a.capacity === b.capacity;
+const hasSameRates = (a: Load, b: Load): boolean => a.arrivalRate === b.arrivalRate && a.capacity === b.capacity;
 
 /** A job's way to a free process can take this long. */
 const MAX_TRANSIT_MS = 1_000;
@@ -123,6 +126,8 @@ function attributeOverload(pool: Pool, run: RunHistory, atId: number, end?: Trac
   return {
     ...load,
     pool,
+    fromId: onset?.id ?? 0,
+    toId: atId,
     faults: load.faults.filter((fault) => !absorbed.includes(fault)),
     settings: isOutage ? [] : findHarmfulSettings(pool, run, onset?.id ?? 0, atId),
     end,

@@ -57,7 +57,7 @@ function findOpenBreaker(worker: Address, run: DistributionHistory, atId: number
 }
 
 /** The start of a worker that is still warming up. */
-function findWarmUp(worker: Address, run: DistributionHistory, atId: number): AnyEntry | undefined {
+export function findWarmUp(worker: Address, run: DistributionHistory, atId: number): AnyEntry | undefined {
   const last = run.last(
     ['started', 'restarted', 'workerReady', 'left'],
     ({ address, id }) => address === worker && id <= atId,
@@ -228,6 +228,8 @@ export function explainMissingWorkers(run: DistributionHistory, atId: number): S
   const faults = missing.flatMap((worker) => findDowntime(worker, run, atId) ?? []).sort((a, b) => a.id - b.id);
   const fault = faults.at(-1);
   const names = capitalize(formatProcesses(missing, run.name));
+  if (missing.every((worker) => !findDowntime(worker, run, atId) && findWarmUp(worker, run, atId)))
+    return [cite(`${names} had not finished starting.`)];
   const summary = cite(`${names} ${atId === NOW ? 'can’t' : 'could not'} take jobs.`, ...faults);
   if (fault !== undefined) return [missing.length > 1 ? summary : undefined, run.explainFault(fault)];
   const [stop] = missing.flatMap((worker) => findKnownStop(worker, run, atId) ?? []);

@@ -9,6 +9,7 @@ import { type DistributionHistory, isAboutJob } from './queries.ts';
 import { explainReplacement, findReplacement } from './restarts.ts';
 import { explainKill, explainStopFailure } from './stopFailures.ts';
 import { explainScaleIn, explainStopEntry } from './stops.ts';
+import { getBacklog } from './waitGroups.ts';
 import { explainDispatch, explainSteal, explainUndispatched } from './waits.ts';
 
 /** Explains the most significant thing that has happened to a job. */
@@ -71,4 +72,9 @@ export const reasons: Reasons<Distribution> = {
   job: explainJob,
   address: explainProcess,
   promise: ({ id, atMicros }, run) => (id === 'noIdleBesideQueue' ? explainIdleViolation(run, atMicros) : undefined),
+  backlog: getBacklog,
+  latestCase: (metricId, run) =>
+    metricId === 'workersUp'
+      ? run.last(['scaled', 'crashed'], ({ kind, address }) => kind === 'scaled' || address.startsWith('worker-'))
+      : undefined,
 };

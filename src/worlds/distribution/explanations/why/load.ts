@@ -2,11 +2,10 @@ import { joinSentences } from '../../../../narration/lostContact.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
-import { round1 } from '../../../../utils/math.ts';
 import { NOW, type Sentences } from '../../../shared/explanations/faultExplanations.ts';
 import { withFaults } from '../../../shared/explanations/jobImpediments.ts';
 import { findOverload, getLoad, type Pool } from '../../../shared/explanations/overload.ts';
-import { describeCauses, describeRates, formatCapacity } from '../../../shared/explanations/overloadSentences.ts';
+import { describeCauses, describeFlow, toArrivalPeriod } from '../../../shared/explanations/overloadSentences.ts';
 import type { AnyEntry, Distribution } from '../../model/types.ts';
 import { isAvailable } from './availability.ts';
 import { type DistributionHistory, getNowMs } from './queries.ts';
@@ -15,7 +14,6 @@ const RETRY_WINDOW_MS = 4_000;
 
 const pool: Pool<Distribution> = {
   kind: 'worker',
-  precision: 'exact',
   getSize: ({ workers }) => workers,
   getJobMs({ processingMs, bigJobEvery, bigJobFactor, dispatchPolicy, linkMs }, slowFactor) {
     const meanSize = bigJobEvery > 0 ? (bigJobEvery - 1 + bigJobFactor) / bigJobEvery : 1;
@@ -27,21 +25,21 @@ const pool: Pool<Distribution> = {
   readyKind: 'workerReady',
 };
 
-/** The calls per second before an entry or now, if retries were among them. Otherwise zero. */
-function getCallRate(run: DistributionHistory, entry: AnyEntry | undefined): number {
+/** Undefined unless retries, just before an entry or now, brought more calls than the workers could take. */
+function explainRetryStorm(run: DistributionHistory, entry: AnyEntry | undefined): ExplanationSentence | undefined {
   const fromMicros = (entry?.atMicros ?? msToMicros(getNowMs(run))) - msToMicros(RETRY_WINDOW_MS);
   const isRecent = (upload: AnyEntry) => upload.id <= (entry?.id ?? NOW) && upload.atMicros > fromMicros;
-  const retryCount = run.all('jobRetried', isRecent).length;
-  if (retryCount === 0) return 0;
-  return round1(((retryCount + run.all('itemCreated', isRecent).length) * 1_000) / RETRY_WINDOW_MS);
-}
-
-function explainRetryStorm(run: DistributionHistory, entry: AnyEntry | undefined): ExplanationSentence | undefined {
-  const load = getLoad(pool, run, entry?.id ?? NOW);
-  const callRate = getCallRate(run, entry);
-  if (callRate <= Math.max(load.capacity, load.arrivalRate)) return undefined;
-  const calls = callRate === 1 ? '1 call' : `${callRate} calls`;
-  return cite(`Clients kept retrying: ${calls} arrived each second, but ${formatCapacity(pool, load, 'could')}.`);
+  const retries = run.all('jobRetried', isRecent);
+  const calls = [...retries, ...run.all('itemCreated', isRecent)].sort((a, b) => a.id - b.id);
+  const { capacity, arrivalRate } = getLoad(pool, run, entry?.id ?? NOW);
+  const isStorm = retries.length > 0 && (calls.length * 1_000) / RETRY_WINDOW_MS > Math.max(capacity, arrivalRate);
+  const period = toArrivalPeriod(calls);
+  if (!isStorm || period === undefined) return undefined;
+  if (run.isFlowStated) return cite('Clients kept retrying, which added to the load.');
+  const count = (kind: 'itemCreated' | 'jobRetried' | 'workFinished') => run.all(kind, period.includes).length;
+  return cite(
+    `Clients kept retrying. ${period.text}, ${count('itemCreated') + count('jobRetried')} calls arrived and the workers finished ${count('workFinished') || 'none'}.`,
+  );
 }
 
 type Wait = {
@@ -66,7 +64,7 @@ export function explainWait(
   const storm = explainRetryStorm(run, entry);
   const overload = findOverload(pool, run, entry?.id, holder);
   if (overload === undefined) return withFaults([...lead, storm, ...otherwise], faults, run);
-  const rates = storm ?? describeRates(overload, run);
+  const rates = storm ?? describeFlow(overload, run);
   const causes = describeCauses(overload, run, faults, lead);
   const [first, ...details] = lead.filter((sentence) => sentence !== undefined);
   if (details.length > 0) return [first, joinSentences(...details), joinSentences(rates, causes)];

@@ -8,10 +8,11 @@ import { isAboutJob } from '../entries.ts';
 import { explainCoordinator } from './coordinators.ts';
 import { explainDuplicate } from './duplicates.ts';
 import { explainJobProgress, explainLostJob } from './jobs.ts';
-import { explainGapAfter, explainNoLeader } from './noLeader.ts';
+import { explainGapAfter, explainLockServiceOutage, explainNoLeader } from './noLeader.ts';
 import { explainJobBoard, explainLockService, explainStorage, explainWorker } from './services.ts';
 import { explainStepDown } from './stepDown.ts';
 import { explainOverlap } from './twoLeaders.ts';
+import { getBacklog } from './waitGroups.ts';
 import { explainRefusedWrite, explainStaleWrite } from './writes.ts';
 
 /** The answers to "Why?" in the leader election world. */
@@ -50,7 +51,9 @@ export const reasons: Reasons<LeaderElection> = {
     if (process?.kind === 'producer') return explainProducer(process, run, SUBMIT_ATTEMPTS);
     return process?.kind === 'result-store' ? explainResultStore(process, run) : undefined;
   },
+  inactive: explainLockServiceOutage,
   noLeader: explainNoLeader,
   // The violation's entry is only the latest disturbance, which need not have caused the gap.
   promise: ({ id, atMicros }, run) => (id === 'someoneLeadsEventually' ? explainNoLeader(run, atMicros) : undefined),
+  backlog: getBacklog,
 };

@@ -5,11 +5,20 @@ import { findNetworkObstacle, findProcessObstacle } from '../../../../narration/
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import type { PartialReason, Reason } from '../../../../narration/why.ts';
 import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
+import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../../simulation/kernel/values.ts';
 import { capitalize } from '../../../../utils/text.ts';
 import { getCoordinators, LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import type { ElectionHistory, Entry, LeaderElection } from '../../model/types.ts';
-import { findGapAt, getGapMs, getLeaderlessGaps, isDuringGap, type LeaderlessGap } from './leadershipHistory.ts';
+import {
+  findActingLeader,
+  findGapAt,
+  getGapMs,
+  getLeaderlessGaps,
+  isDuringGap,
+  type LeaderlessGap,
+} from './leadershipHistory.ts';
+import { findGrant } from './lockState.ts';
 import { explainLeadershipEnd } from './stepDown.ts';
 import { usesLockService } from './strategy.ts';
 import { explainOverdueElection, explainTakeoverDelay } from './takeoverDelay.ts';
@@ -108,5 +117,28 @@ export function explainBlockedElection(run: ElectionHistory): PartialReason<Lead
   const text = `${names} ${running.length === 1 ? 'gets' : 'get'} no answer from the lock service, so nobody can be elected.`;
   return {
     sentences: [describeImpediments(cuts, run), cite(text), describeImpediments(outages, run)],
+  };
+}
+
+/** Undefined unless the lock service is down, and a coordinator leads all the same. */
+export function explainLockServiceOutage(
+  fault: Entry<'crashed' | 'paused'>,
+  run: ElectionHistory,
+): PartialReason<LeaderElection> | undefined {
+  const leader = findActingLeader(run)?.address;
+  if (leader === undefined || run.setting('strategy') !== 'lease' || findProcessFault(LOCK_SERVICE, run) !== fault)
+    return undefined;
+  const grant = findGrant(run);
+  const endMicros = grant && grant.atMicros + msToMicros(run.setting('leaseDurationMs', grant.id));
+  const lease =
+    endMicros !== undefined && endMicros < run.recorded.end.nowMicros
+      ? 'its lease has run out'
+      : 'it can’t renew its lease';
+  return {
+    sentences: [
+      run.explainFault(fault),
+      cite(`${run.capitalisedName(leader)} still acts as leader, although ${lease}.`, grant),
+      cite('Without the lock service, nobody can be elected.'),
+    ],
   };
 }

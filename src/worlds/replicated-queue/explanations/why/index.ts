@@ -1,6 +1,6 @@
 import { explainEntry, type Reasons } from '../../../../narration/why.ts';
 import type { ReplicatedQueue } from '../../model/types.ts';
-import { isServer } from './clusterHistory.ts';
+import { isServer, isVote } from './clusterHistory.ts';
 import { explainElection, explainLeaderElected, explainStepDown } from './elections.ts';
 import { explainFailedWork, explainFinishedWork, explainStartedWork, findLastJobEntry } from './jobs.ts';
 import { explainCommit, explainDiscardedEntries, explainDroppedMessage } from './logs.ts';
@@ -9,6 +9,7 @@ import { explainReply, explainRequester, explainRetry, explainUnknownOutcome } f
 import { explainServer } from './servers.ts';
 import { explainViolation } from './violations.ts';
 import { explainRefusedVote, explainVote } from './votes.ts';
+import { getBacklog } from './waitGroups.ts';
 
 /** The answers to "Why?" in the replicated queue world. */
 export const reasons: Reasons<ReplicatedQueue> = {
@@ -35,4 +36,9 @@ export const reasons: Reasons<ReplicatedQueue> = {
   address: (address, run, atMicros) => (isServer(address) ? explainServer : explainRequester)(address, run, atMicros),
   noLeader: explainNoLeader,
   promise: explainViolation,
+  backlog: getBacklog,
+  latestCase(metricId, run) {
+    if (metricId === 'highestTerm') return run.last('electionStarted', isVote);
+    return metricId === 'leadersNow' ? run.last('leaderElected') : undefined;
+  },
 };

@@ -147,9 +147,18 @@ function explainDuplicateSubmission(work: Work, run: RaftHistory): RaftReason | 
         resent,
         work,
       ),
-      cause,
+      joinSentences(cause, explainMissingKey(submission, run)),
     ],
   };
+}
+
+/** Undefined unless idempotency keys are on now, but were off for this request. */
+function explainMissingKey(
+  submission: RaftTraceEntry<'operationInvoked'>,
+  run: RaftHistory,
+): ExplanationSentence | undefined {
+  if (!run.setting('idempotencyKeys') || run.setting('idempotencyKeys', submission.id)) return undefined;
+  return cite('The request began before idempotency keys were switched on, so it had none.', submission);
 }
 
 export const isSameRequest =

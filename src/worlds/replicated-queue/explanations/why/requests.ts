@@ -102,13 +102,15 @@ function explainUnhelpfulReply(
   const name = run.capitalisedName(reply.address);
   const { message } = reply.data;
   const status = message.kind === 'reply' ? message.status : undefined;
-  if (status === 'refused') {
+  const drop = run.last('messageDropped', ({ id, data }) => data.messageId === reply.id && id <= untilId);
+  const hasArrived = run.last('messageDelivered', ({ id, causeId }) => causeId === reply.id && id <= untilId);
+  // A refusal tells the sender nothing until it arrives.
+  if (status === 'refused' && drop === undefined && (hasArrived || !isOver)) {
     if (findLeadership(reply.address, run, reply.id) !== undefined)
       return [cite(`${name} turned its request away.`, sent, reply)];
     return [cite(`${name} didn’t lead, and turned its request away.`, sent, reply), explainGapAt(run, reply.atMicros)];
   }
   if (status === 'unknown') return [cite(`${name} stepped down before it could commit the request.`, sent, reply)];
-  const drop = run.last('messageDropped', ({ id, data }) => data.messageId === reply.id && id <= untilId);
   if (drop !== undefined)
     return [
       cite(`${name} answered, but the reply got lost ${timeLink(drop)}.`, reply, drop),

@@ -142,3 +142,17 @@ function end(state: RecentOperations, key: string, how: OperationEnd): RecentOpe
   const ended = updateOperation(state, key, (item) => ({ ...item, end: how }));
   return ended === state ? state : { ...ended, open: ended.open.delete(key) };
 }
+
+/** An answered request counts for this long, so that the wait doesn't drop to zero between two requests. */
+const RECENT_MICROS = 250_000;
+
+/** Of the open and the recently ended operations, the one that has taken longest. */
+export function findSlowestOperation(
+  { bySerial }: RecentOperations,
+  nowMicros: Micros,
+): { readonly request: ClientOperation; readonly ms: number } | undefined {
+  return [...bySerial.values()]
+    .filter(({ end }) => end === undefined || end.atMicros > nowMicros - RECENT_MICROS)
+    .map((request) => ({ request, ms: ((request.end?.atMicros ?? nowMicros) - request.invokedMicros) / 1_000 }))
+    .sort((a, b) => b.ms - a.ms)[0];
+}

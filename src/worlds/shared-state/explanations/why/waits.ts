@@ -10,7 +10,7 @@ import { NOW, type Sentences } from '../../../shared/explanations/faultExplanati
 import { findSubmissionImpediments } from '../../../shared/explanations/jobExplanations.ts';
 import { withFaults } from '../../../shared/explanations/jobImpediments.ts';
 import { findOverload, type Pool } from '../../../shared/explanations/overload.ts';
-import { describeCauses, describeRates } from '../../../shared/explanations/overloadSentences.ts';
+import { describeCauses, describeFlow } from '../../../shared/explanations/overloadSentences.ts';
 import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
 import { hasReplica, hasRestartPolicy, isCounting } from '../../model/parameters.ts';
 import { DATABASE, RELAY, WEB_APP, WORKER } from '../../model/protocol/constants.ts';
@@ -85,7 +85,7 @@ function describeApp({ address, state, data }: App, run: History): Sentences {
   return [cite(`${name} runs its next line ${run.setting('byHand') ? 'when you step it' : 'in a moment'}.`)];
 }
 
-const getUploadTarget = (run: History): Address => (run.setting('task') === 'upload' ? WEB_APP : DATABASE);
+export const getUploadTarget = (run: History): Address => (run.setting('task') === 'upload' ? WEB_APP : DATABASE);
 
 function describeDatabase(run: History): Sentences {
   const { end } = run.recorded;
@@ -160,8 +160,6 @@ function locateJob(itemId: number, run: History): readonly [place: string, ...ne
 
 const pool: Pool<SharedState> = {
   kind: 'app',
-  // Apps that race for the same job do fewer.
-  precision: 'upperBound',
   getSize: ({ apps }) => apps,
   getJobMs: (parameters, slowFactor) =>
     getCycleMs({ ...parameters, processingMs: parameters.processingMs * slowFactor }),
@@ -182,7 +180,7 @@ function explainBacklog(itemId: number, run: History): Sentences | undefined {
     locks.some(({ holder }) => findProcessObstacle(holder, run));
   if (!isSteady || isHeld || isBlocked || getRow(committed, 'photos', itemId)?.status !== 'new') return undefined;
   const overload = findOverload(pool, run);
-  return overload && [describeRates(overload, run), describeCauses(overload, run)];
+  return overload && [describeFlow(overload, run), describeCauses(overload, run)];
 }
 
 export function explainUnfinished(itemId: number, run: History): Explanation | undefined {

@@ -104,6 +104,9 @@ function findLoops(sinceId: number, run: StreamsHistory): readonly Cause[] {
   return causes;
 }
 
+export const findOngoingLoop = (run: StreamsHistory): ExplanationSentence | undefined =>
+  findLoops(0, run).find(({ toId }) => toId === undefined)?.sentence;
+
 export type BacklogCauses = {
   /** Overloads, rebalance loops and poison messages that go on. */
   readonly present: readonly ExplanationSentence[];

@@ -27,6 +27,7 @@ import { describePlace, explainOvertaking, explainPartition, findOvertaking } fr
 import { explainInactive, explainProcess } from './processes.ts';
 import { explainRebalance, findRebalance } from './rebalances.ts';
 import { explainFailedCommit, explainMissedPoll, explainRefusal, explainRemoved, findRemoval } from './removals.ts';
+import { getBacklog } from './waitGroups.ts';
 import { explainUnsent, explainWait } from './waits.ts';
 
 /** Explains the most significant thing that has happened to a record, or is about to. */
@@ -211,4 +212,5 @@ export const reasons: Reasons<Streams> = {
   address: explainProcess,
   inactive: explainInactive,
   promise: explainViolation,
+  backlog: getBacklog,
 };

@@ -1,5 +1,5 @@
 import { formatExactMs } from '../../../../format/duration.ts';
-import { formatCounted, formatRate } from '../../../../format/format.ts';
+import { formatRate } from '../../../../format/format.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import { timeLink } from '../../../../narration/wording.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
@@ -11,6 +11,7 @@ import {
   findScaleIn,
   type Impediments,
 } from '../../../shared/explanations/jobImpediments.ts';
+import { toArrivalPeriod } from '../../../shared/explanations/overloadSentences.ts';
 import type { Params } from '../../model/parameters.ts';
 import { COLD_RECORD_EVERY, getCustomer, getCustomers, getPartition } from '../../model/protocol/partitioner.ts';
 import { findOffset, listPartitions, type Partition } from '../../model/protocol/records.ts';
@@ -123,16 +124,27 @@ export function findOverloadCauses({ load }: Overload, run: StreamsHistory): Imp
   return [...changes, ...findAbsences(load, latestChangeId, run)];
 }
 
+/** Counts from the trace. The computed capacity only finds the period. */
+function describeFlow({ fromId, end, load }: Overload, run: StreamsHistory): ExplanationSentence | undefined {
+  const appends = run.all('recordAppended', ({ data }) => load.partitions.includes(data.partition));
+  const period = toArrivalPeriod(appends.filter(({ id }) => id >= fromId && id <= (end?.id ?? NOW)));
+  if (period === undefined) return undefined;
+  const itemIds = new Set(appends.map(({ data }) => data.itemId));
+  const results = run.all('effectApplied', ({ data }) => data.times === 1 && itemIds.has(data.itemId));
+  const arrived = appends.filter(period.includes).length;
+  const done = results.filter(period.includes).length;
+  return arrived > done
+    ? cite(`${period.text}, ${arrived} records arrived there and ${done || 'none'} got done.`)
+    : undefined;
+}
+
 export function describeOverload(overload: Overload, run: StreamsHistory): ExplanationSentence {
-  const { owner, partitions, arrivalRate, capacity } = overload.load;
-  const digits = arrivalRate.toPrecision(2) === capacity.toPrecision(2) ? 3 : 2;
-  const [arriving, processed] = [arrivalRate, capacity].map((rate) => Number(rate.toPrecision(digits)));
-  const source = partitions.length > 3 ? formatCounted(partitions.length, 'partition') : formatPartitions(partitions);
-  const records = `${arriving} ${arriving === 1 ? 'record' : 'records'} per second from ${source}`;
-  const name = run.capitalisedName(owner);
-  const text =
-    overload.end === undefined
-      ? `${name} gets ${records}, but can process only ${processed}.`
-      : `${name} got ${records}, but could process only ${processed}. The overload ended at {${overload.end.atMicros}}, and left a backlog.`;
-  return joinSentences(describeFaults(findOverloadCauses(overload, run), run), cite(text));
+  const { end, load } = overload;
+  const verb = end === undefined ? 'can’t' : 'could not';
+  return joinSentences(
+    describeFaults(findOverloadCauses(overload, run), run),
+    cite(`${run.capitalisedName(load.owner)} ${verb} keep up with ${formatPartitions(load.partitions)}.`),
+    describeFlow(overload, run),
+    end && cite(`The overload ended at {${end.atMicros}}, and left a backlog.`),
+  );
 }

@@ -5,7 +5,7 @@ import { power } from '../../../../simulation/kernel/mathematics.ts';
 import type { Sentences } from '../../../shared/explanations/faultExplanations.ts';
 import { describeFaults, type Impediments } from '../../../shared/explanations/jobImpediments.ts';
 import { findOverload, type Pool } from '../../../shared/explanations/overload.ts';
-import { describeCauses, describeRates, isPoolFault } from '../../../shared/explanations/overloadSentences.ts';
+import { describeCauses, describeFlow, isPoolFault } from '../../../shared/explanations/overloadSentences.ts';
 import { BROKER } from '../../../shared/model/addresses.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { WorkQueue } from '../../model/types.ts';
@@ -35,7 +35,6 @@ function estimateDeliveries(parameters: Params): number {
 
 const pool: Pool<WorkQueue> = {
   kind: 'worker',
-  precision: 'estimate',
   getSize: ({ workers }) => workers,
   getJobMs(parameters, slowFactor) {
     const { processingMs, failAfterMs, failureProbability, retryStrategy } = parameters;
@@ -78,7 +77,8 @@ export function explainBacklog(impediments: Impediments, run: WorkQueueHistory):
   const others = impediments.filter((fault) => !isLoss(fault) && !isPoolFault(pool, fault.evidence[0]));
   const stall = loss && cite('After a lost message, a worker waits in vain for an answer, and takes no job.');
   if (overload === undefined) return loss && [loss, stall, describeFaults(others, run)];
-  const shortage = [describeRates(overload, run), describeCauses(overload, run, others)];
+  const shortage = [describeFlow(overload, run), describeCauses(overload, run, others)];
   const lostTime = joinSentences(loss, stall);
+  if (!lostTime && !shortage.some(Boolean)) return undefined;
   return overload.end === undefined ? [...shortage, lostTime] : [lostTime, ...shortage];
 }

@@ -10,6 +10,7 @@ import { explainExpiry } from './leases.ts';
 import { explainLoss } from './losses.ts';
 import { explainProcess } from './processes.ts';
 import { explainInterruption, explainKill, explainRelease, explainSignalIgnored } from './stops.ts';
+import { getBacklog } from './waitGroups.ts';
 
 /** The work queue's answers to "Why?". */
 export const reasons: Reasons<WorkQueue> = {
@@ -35,4 +36,6 @@ export const reasons: Reasons<WorkQueue> = {
     return lastMove?.kind === 'itemDeadLettered' ? explainDeadLetter(lastMove, run) : explainJobStatus(itemId, run);
   },
   address: explainProcess,
+  backlog: getBacklog,
+  latestCase: (metricId, run) => (metricId === 'leasesExpired' ? run.last('visibilityExpired') : undefined),
 };

@@ -12,7 +12,7 @@ import { explainNoToken } from './limits.ts';
 import type { WorkQueueHistory } from './types.ts';
 
 /** The process whose reply a worker waits for, by the worker's state. */
-const AWAITED_BY_STATE: { readonly [state: string]: Address } = {
+export const AWAITED_BY_STATE: { readonly [state: string]: Address } = {
   'working.deleting': BROKER,
   'working.calling': DEPENDENCY,
   'working.storing': RESULT_STORE,

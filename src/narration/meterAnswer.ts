@@ -1,0 +1,53 @@
+import { applyTerms } from '../simulation/scenarios/terms.ts';
+import type { RunHistory } from './runHistory.ts';
+import { type Backlog, describeWaits, groupWaits, type MeterQuestion, type Wait } from './waits.ts';
+import { type Answer, answerFromTrace, type Question, type Reasons, type WhyStep } from './why.ts';
+
+/** The steps for a playground's meter or status line. The page adds the flow and the faults, and joins them into three. */
+export function answerMeter(
+  question: Question,
+  meter: MeterQuestion,
+  run: RunHistory,
+  reasons: Reasons,
+): Answer | undefined {
+  if (meter.kind === 'backlog' || meter.kind === 'age') {
+    const backlog = reasons.backlog?.(run, meter);
+    return backlog && { kind: 'wait', question: 'Why?', steps: explainBacklog(backlog, meter, run) };
+  }
+  const latest = question.about.kind === 'run' ? reasons.latestCase?.(meter.metricId, run) : undefined;
+  const about = latest ? ({ kind: 'entry', id: latest.id } as const) : question.about;
+  const gap = about.kind === 'noLeader' ? run.recorded.bands.findLast(({ kind }) => kind === 'nobody') : undefined;
+  const answer = answerFromTrace(
+    { ...question, about, atMicros: gap?.fromMicros ?? question.atMicros },
+    run,
+    reasons,
+  )?.answer;
+  if (answer === undefined || meter.kind !== 'outage') return answer;
+  const backlog = reasons.backlog?.(run, meter);
+  if (!backlog?.waits.some(({ reason }) => reason !== 'inProgress')) return answer;
+  const traced = joinSteps(answer.steps);
+  const [groups, ...mechanism] = explainBacklog(backlog, meter, run);
+  const unsaid = mechanism.filter(({ text }) => !traced.text.includes(text));
+  return { ...answer, steps: [traced, groups!, ...unsaid] };
+}
+
+const joinSteps = (steps: readonly WhyStep[]): WhyStep => ({
+  text: steps.map(({ text }) => text).join(' '),
+  entryIds: steps.flatMap(({ entryIds }) => entryIds),
+});
+
+function explainBacklog(backlog: Backlog, { kind }: MeterQuestion, run: RunHistory): readonly WhyStep[] {
+  const toStep = (text: string): WhyStep => ({ text: applyTerms(run.recorded.world, text), entryIds: [] });
+  const groups = groupWaits(backlog.waits);
+  // An old job that has just got its turn says nothing about its wait.
+  const [oldest] = backlog.waits;
+  const isAboutOldest = kind === 'age' && oldest?.reason !== 'inProgress' && oldest?.plural !== groups[0]?.plural;
+  const explained: Wait | undefined = isAboutOldest ? oldest : groups[0];
+  const mechanism = ((backlog.explain ?? explained?.explain)?.() ?? []).flatMap((sentence) =>
+    sentence ? toStep(typeof sentence === 'string' ? sentence : sentence.text) : [],
+  );
+  const summary = describeWaits(backlog.noun, backlog.waits);
+  if (summary === undefined) return mechanism;
+  const text = isAboutOldest ? `${summary} The oldest ${oldest!.singular}.` : summary;
+  return [{ ...toStep(text), groups: groups.map(({ reason, count }) => ({ reason, count })) }, ...mechanism];
+}

@@ -1,0 +1,175 @@
+import { formatExactMs, formatMs } from '../../../../format/duration.ts';
+import { formatCounted } from '../../../../format/format.ts';
+import { findArrival } from '../../../../narration/impediments.ts';
+import {
+  type Backlog,
+  describeWaits,
+  findStoppedWait,
+  findUnreachableWait,
+  IN_PROGRESS,
+  inState,
+  LOST_MESSAGE,
+  type Mechanism,
+  type MeterQuestion,
+  type Wait,
+  waitsFor,
+} from '../../../../narration/waits.ts';
+import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
+import type { Address } from '../../../../simulation/kernel/types.ts';
+import { formatList } from '../../../../utils/text.ts';
+import { findStoppedWorker, toBusyWorker } from '../../../shared/explanations/jobWaits.ts';
+import {
+  type ClientOperation,
+  findSlowestOperation,
+  type RecentOperations,
+  recentOperations,
+} from '../../model/metrics/operations.ts';
+import { isFollowed, listLeaders } from '../../model/protocol/clusterStatus.ts';
+import type { Requester } from '../../model/protocol/requester.ts';
+import type { RaftHistory, RaftTraceEntry } from '../../model/types.ts';
+import { findGapAt } from './gaps.ts';
+import { explainNoLeader } from './noLeader.ts';
+import { explainReply } from './requests.ts';
+
+type Sent = RaftTraceEntry<'messageSent'>;
+
+/** The queue's jobs for the meters that count those, and otherwise the clients' requests. */
+export function getBacklog(run: RaftHistory, { metricId }: MeterQuestion): Backlog {
+  const jobs = { noun: 'queued job', waits: listJobWaits(run) };
+  if (metricId === 'jobsOpen' || (metricId === 'jobsDone' && jobs.waits.length > 0)) return jobs;
+  const noun = 'open request';
+  if (metricId === 'readLatencyLastMs') return { noun, waits: [], explain: () => explainLastRead(run) };
+  const { end } = run.recorded;
+  const [, onlyClient] = metricId?.split(':') ?? [];
+  const waits = getProcesses(end, 'client')
+    .filter(({ address }) => address === (onlyClient ?? address))
+    .flatMap(({ address, data }) => data?.asker.open.map((request) => getRequestWait(address, request, run)) ?? []);
+  const slowest = findSlowestOperation(run.recorded.fold<RecentOperations>(recentOperations.id), end.nowMicros);
+  if (metricId !== 'clientWaitMs' || slowest === undefined) return { noun, waits };
+  // The meter may show a request that has just ended, of which the open ones say nothing.
+  return { noun, waits: slowest.request.end ? [] : waits, explain: () => explainRequest(slowest.request, run) };
+}
+
+function findLeaderWait(run: RaftHistory): Wait | undefined {
+  const { nowMicros } = run.recorded.end;
+  if (findGapAt(nowMicros, run) === undefined) return undefined;
+  return waitsFor('leader', 'a leader with a quorum', () => explainNoLeader(run, nowMicros)?.sentences ?? []);
+}
+
+function getRequestWait(sender: Address, { number, to, isPausing }: Requester['open'][number], run: RaftHistory): Wait {
+  const { end } = run.recorded;
+  const stopped = findStoppedWait(sender, run) ?? findLeaderWait(run);
+  if (stopped) return stopped;
+  if (isPausing) return waitsFor('retry', 'a retry’s backoff');
+  const unreachable = findUnreachableWait(sender, to, run);
+  if (unreachable) return unreachable;
+  const sent = listAttempts(sender, number, run).at(-1);
+  const reply = sent && findReply(sent, number, run);
+  const arrival = sent && findArrival(reply ?? sent, run);
+  if (arrival?.kind === 'messageDropped') return LOST_MESSAGE;
+  if (reply || arrival === undefined || !listLeaders(end).includes(to)) return IN_PROGRESS;
+  return waitsFor('quorum', isFollowed(end, to) ? 'a quorum’s confirmation' : `${run.name(to)} (no quorum)`);
+}
+
+const listAttempts = (sender: Address, number: number, run: RaftHistory): readonly Sent[] =>
+  run.all(
+    'messageSent',
+    ({ address, data: { message } }) => address === sender && message.kind === 'request' && message.number === number,
+  );
+
+const findReply = (sent: Sent, number: number, run: RaftHistory): Sent | undefined =>
+  run.first('messageSent', ({ id, address, data: { to, message } }) => {
+    const isBack = id > sent.id && address === sent.data.to && to === sent.address;
+    return isBack && message.kind === 'reply' && message.number === number;
+  });
+
+/** Where the time of one request went: into a time without a leader, into failed attempts, or into its round trips. */
+function explainRequest(request: ClientOperation, run: RaftHistory): ReturnType<Mechanism> {
+  const { client, number, invokedMicros, end } = request;
+  const endMicros = end?.atMicros ?? run.recorded.end.nowMicros;
+  const gap = run.recorded.bands.findLast(({ kind, fromMicros, toMicros = endMicros }) => {
+    const overlapMicros = Math.min(toMicros, endMicros) - Math.max(fromMicros, invokedMicros);
+    return kind === 'nobody' && 2 * overlapMicros > endMicros - invokedMicros;
+  });
+  if (gap) return explainNoLeader(run, gap.fromMicros)?.sentences ?? [];
+  const attempts = listAttempts(client, number, run);
+  const failed = end === undefined || end.kind === 'ok' ? attempts.slice(0, -1) : attempts;
+  const name = run.capitalisedName(client);
+  // The answer to the first attempt may arrive after a retry.
+  const roundTrip = end?.kind === 'ok' ? describeRoundTrip(attempts[0]!, request, run) : undefined;
+  if (roundTrip !== undefined || failed.length === 0) return [roundTrip];
+  const fates = failed.map((sent, index) =>
+    describeFate(sent, number, attempts[index + 1]?.atMicros ?? endMicros, run),
+  );
+  const clauses = [...new Set(fates)].map((fate) => `${fates.filter((other) => other === fate).length} ${fate}`);
+  const timeout = formatExactMs(run.setting('clientTimeoutMs'));
+  return [
+    failed.length === 1
+      ? `${name}’s first attempt ${fates[0]}.`
+      : `${name} made ${formatCounted(failed.length, 'attempt')} in vain: ${formatList(clauses)}.`,
+    fates.every((fate) => fate === REFUSED) ? undefined : `It waits ${timeout} for each answer.`,
+  ];
+}
+
+const REFUSED = 'got turned away';
+
+function describeFate(sent: Sent, number: number, untilMicros: number, run: RaftHistory): string {
+  const reply = findReply(sent, number, run);
+  const [there, back] = [sent, reply].map((message) => message && findArrival(message, run));
+  if (there?.kind === 'messageDropped') {
+    if (there.data.reason === 'recipientDown') return 'went to a crashed server';
+    return ['lost', 'byHand'].includes(there.data.reason) ? 'got lost' : 'hit a broken link';
+  }
+  if (back === undefined || back.atMicros > untilMicros) return 'got no answer in time';
+  return back.kind === 'messageDropped' ? 'lost the reply' : REFUSED;
+}
+
+/** Undefined unless the reply to this attempt ended the request. */
+function describeRoundTrip(sent: Sent, { number, end }: ClientOperation, run: RaftHistory): string | undefined {
+  const [arrival, reply] = [findArrival(sent, run), findReply(sent, number, run)];
+  if (arrival?.kind !== 'messageDelivered' || reply === undefined) return undefined;
+  if (findArrival(reply, run)?.atMicros !== end!.atMicros) return undefined;
+  const heldMs = (reply.atMicros - arrival.atMicros) / 1_000;
+  const travelMs = (end!.atMicros - sent.atMicros) / 1_000 - heldMs;
+  const trip = `The slowest recent request spent ${formatMs(travelMs)} on the way to ${run.name(reply.address)} and back`;
+  return heldMs === 0 ? `${trip}.` : `${trip}, and waited ${formatMs(heldMs)} there for a quorum.`;
+}
+
+function explainLastRead(run: RaftHistory): ReturnType<Mechanism> {
+  const isRead = ({ address, data }: RaftTraceEntry<'operationReturned'>) =>
+    run.last('operationInvoked', (entry) => entry.address === address && entry.data.number === data.number)?.data
+      .operation.op === 'read';
+  const read = run.last('operationReturned', (entry) => entry.data.status === 'ok' && isRead(entry));
+  return (read && explainReply(read, run)?.sentences) ?? [];
+}
+
+/** According to the server that has applied the most entries. */
+function listJobWaits(run: RaftHistory): readonly Wait[] {
+  const { end } = run.recorded;
+  const [furthest] = getProcesses(end, 'server')
+    .flatMap(({ data }) => data ?? [])
+    .sort((a, b) => b.lastApplied - a.lastApplied);
+  if (furthest === undefined) return [];
+  const { waiting, inFlight } = furthest.machine.queue;
+  const workers = getProcesses(end, 'worker');
+  const states = workers.map(({ address, data }) => {
+    const request = data?.asker.open[0];
+    const wait = request && getRequestWait(address, request, run);
+    const normal = data?.held ? toBusyWorker(address, run) : inState('inProgress', 'between two jobs');
+    return findStoppedWorker(address, run) ?? (wait && wait !== IN_PROGRESS ? wait : normal);
+  });
+  const leader = findLeaderWait(run);
+  const freeWorker = waitsFor('freeWorker', 'a free worker', () => [
+    describeWaits('worker', states),
+    states.every(({ reason }) => reason === 'stoppedProcess')
+      ? undefined
+      : 'A worker needs two answers from the cluster for each job: to take it, and to report it.',
+  ]);
+  const held = [...inFlight.values()].map(({ holder, receipt }) => {
+    const worker = workers.find(({ address, status }) => address === holder && status === 'up');
+    const isOnItsWay = end.inFlight().some(({ to }) => to === holder);
+    const isActive = worker !== undefined && (worker.data?.held?.receipt === receipt || isOnItsWay);
+    return isActive ? IN_PROGRESS : inState('visibilityTimeout', 'hidden by the visibility timeout');
+  });
+  return [...held, ...waiting.toArray().map(() => freeWorker)].map((wait) => leader ?? wait);
+}

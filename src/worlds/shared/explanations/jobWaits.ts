@@ -1,0 +1,53 @@
+import type { RunHistory } from '../../../narration/runHistory.ts';
+import {
+  type Backlog,
+  findLostMessageWait,
+  findStoppedState,
+  findUnreachableWait,
+  inState,
+  type Wait,
+  waitsFor,
+} from '../../../narration/waits.ts';
+import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+import type { JobsWorld } from '../model/world.ts';
+import { listUnfinishedIds } from '../picture/outcome.ts';
+
+/* The waits that several worlds' jobs and workers share. */
+
+/** The jobs that the meter "Unfinished" counts. */
+export const toUnfinishedJobs = (
+  openIds: readonly number[],
+  run: RunHistory,
+  getWait: (jobId: number) => Wait,
+): Backlog => ({
+  noun: 'unfinished job',
+  waits: listUnfinishedIds(run.recorded.end, openIds)
+    .toSorted((a, b) => a - b)
+    .map(getWait),
+});
+
+/** Undefined unless a producer has trouble submitting the job. */
+export function findUploadWait(jobId: number, recipient: Address, run: RunHistory<JobsWorld>): Wait | undefined {
+  for (const { address, data } of getProcesses(run.recorded.end, 'producer')) {
+    const upload = data?.pending.find(({ item }) => item.id === jobId);
+    if (upload === undefined) continue;
+    const retry = upload.tries > 1 ? waitsFor('retry', 'the producer’s retry') : undefined;
+    return findUnreachableWait(address, recipient, run) ?? retry;
+  }
+  return undefined;
+}
+
+/** Undefined if a pending call can still get its answer. */
+export const findCallWait = (caller: Address, callee: Address, run: RunHistory): Wait | undefined =>
+  findUnreachableWait(caller, callee, run) ?? findLostMessageWait(caller, callee, run);
+
+export function findStoppedWorker(address: Address, run: RunHistory): Wait | undefined {
+  const state = findStoppedState(address, run);
+  return state && inState('stoppedProcess', state);
+}
+
+export function toBusyWorker(address: Address, run: RunHistory): Wait {
+  const { slowFactor } = run.recorded.end.process(address)!;
+  return slowFactor > 1 ? inState('slowProcess', `${slowFactor}× slower`) : inState('inProgress', 'busy');
+}

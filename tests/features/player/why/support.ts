@@ -1,0 +1,17 @@
+import { readQuestion } from '../../../../src/features/player/readout/scoreQuestion.ts';
+import { arrangeSteps, describeFaults } from '../../../../src/features/player/why/scoreSteps.ts';
+import type { Help } from '../../../../src/forks/help/whatHelps.ts';
+import { plainText } from '../../../../src/narration/wording.ts';
+import { getRun } from '../../../forks/support.ts';
+import { getPlaygroundPreset, type PlaygroundDriver } from '../../../support/playground/driver.ts';
+
+/** The steps as the page shows them, at an outcome's meter or else at the status line. */
+export function readSteps(player: PlaygroundDriver, outcomeId?: string, tested?: Help['faults']) {
+  const { session, playground, state } = player;
+  const outcome = playground.outcomes.find(({ id }) => id === outcomeId);
+  const question = readQuestion(session, playground, outcome);
+  const phases = describeFaults(getRun(player), state, getPlaygroundPreset(state.scenario.preset!).parameters);
+  const { steps, footnote } = arrangeSteps(question, player.askWhy(undefined, outcome)?.steps ?? [], phases, tested);
+  const texts = steps.map(({ text }) => plainText(text));
+  return { question, texts, text: texts.join(' '), groups: steps.flatMap(({ groups = [] }) => groups), footnote };
+}

@@ -39,7 +39,7 @@ export class WindowNarrator {
     private scenario: Scenario,
     world: World,
   ) {
-    this.world = { ...world, metrics: [] };
+    this.world = { ...world, metrics: world.metrics.filter(({ isNarrated }) => isNarrated) };
     this.script = toKernelScript(scenario, world);
     this.simulation = startRun(scenario, this.world, { onEntry: (entry) => this.trace.push(entry) });
     this.context = new CaptionContext(scenario, world, this.simulation.view);

@@ -1,4 +1,5 @@
 import type { Address, EntryKind, TraceEntry, WorldTypes, WorldView } from '../simulation/kernel/types.ts';
+import type { Band } from '../simulation/metrics/metric.ts';
 import type { ScenarioOf, World } from '../simulation/scenarios/types.ts';
 import { sumBy } from '../utils/math.ts';
 import { capitalize } from '../utils/text.ts';
@@ -18,6 +19,8 @@ class JobEntries<W extends WorldTypes> extends EntryIndex<W> {
 
 /** What a caption rule can read: the trace so far, and the current state of the processes. */
 export class CaptionContext<W extends WorldTypes = WorldTypes> extends RunEvents<W> {
+  /** The timeline's bands, to the end of the recording. */
+  bands: readonly Band[] = [];
   private readonly entriesByJob = new Map<unknown, JobEntries<W>>();
 
   constructor(

@@ -47,6 +47,7 @@ export function collectCandidates(
     fromMicros = msToMicros(scenario.opensAtMs ?? 0),
     silentTimes = findSilentInstants(recorded),
   } = options;
+  run.bands = recorded.bands;
   const scriptedTimes = new Set(scenario.script.map(({ atMs }) => msToMicros(atMs)));
   const rulesByKind = new Map<string, CaptionRule[]>();
   for (const rule of rules) for (const kind of rule.on) rulesByKind.set(kind, [...(rulesByKind.get(kind) ?? []), rule]);

@@ -86,6 +86,8 @@ export interface Metric<S = unknown, W extends WorldTypes = WorldTypes, Kind ext
   series?(state: S, nowMicros?: Micros): readonly ChartSeries[];
   /** For the timeline and the list of leaders, the oldest first. Later ones are drawn over earlier ones. */
   bands?(state: S): readonly Band[];
+  /** Captions quote its bands, so a playground's narrator runs it too. */
+  readonly isNarrated?: true;
   /** Where the jobs are at an instant, in the order in which jobs pass through the locations. */
   jobPlaces?(view: WorldView<W>, state: S): readonly JobLocation[];
 }

@@ -8,7 +8,6 @@ import {
   unchanged,
 } from '../../../../narration/captionRule.ts';
 import { createFaultRules } from '../../../../narration/faultCaptions.ts';
-import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { formatOrdinal } from '../../../../narration/wording.ts';
 import { getDataOrDisk, getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
@@ -16,6 +15,7 @@ import { BROKER } from '../../../shared/model/addresses.ts';
 import { hasLockService } from '../../model/protocol/addresses.ts';
 import type { Entry, LeaderElection } from '../../model/types.ts';
 import { getJobId, getToken } from '../entries.ts';
+import { getGapMs, getLeaderlessGaps } from '../why/leadershipHistory.ts';
 
 type ElectionCaptionContext = CaptionContext<LeaderElection>;
 const rule = createRuleBuilder<LeaderElection>();
@@ -42,13 +42,8 @@ function wasLeader(address: Address, run: ElectionCaptionContext): boolean {
 
 /** For how long nobody had led when a leadership began. */
 function getLeaderlessMs(began: Entry<'leadershipBegan'>, run: ElectionCaptionContext): number | undefined {
-  const ends = run
-    .all('leadershipBegan', ({ id }) => id < began.id)
-    .map((earlier) =>
-      run.first(['leadershipEnded', 'crashed'], ({ address, id }) => address === earlier.address && id > earlier.id),
-    );
-  const gapMs = getEntryMs(began) - Math.max(...ends.map((end) => (end ? getEntryMs(end) : Number.POSITIVE_INFINITY)));
-  return ends.length > 0 && gapMs > 0 ? gapMs : undefined;
+  const gap = getLeaderlessGaps(run).findLast(({ ended }) => ended?.id === began.id);
+  return gap?.began && getGapMs(gap);
 }
 
 /** The sentence for a leader that was replaced during its pause. */

@@ -40,7 +40,7 @@ export function getLeadershipStarts(
  * All periods without a leader. A paused leader doesn't count, nor does one that resumes and steps down in the same
  * instant.
  */
-export function getLeaderlessGaps(run: ElectionHistory): readonly LeaderlessGap[] {
+export function getLeaderlessGaps(run: Pick<ElectionHistory, 'all'>): readonly LeaderlessGap[] {
   const gaps: LeaderlessGap[] = [{ began: undefined, ended: undefined }];
   const leading = new Set<Address>();
   const paused = new Set<Address>();

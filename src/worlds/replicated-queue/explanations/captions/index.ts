@@ -5,6 +5,7 @@ import { createFaultRules } from '../../../../narration/faultCaptions.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { formatProcesses } from '../../../../narration/wording.ts';
 import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
+import { microsToMs } from '../../../../simulation/kernel/time.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import { canDecide, getRunningServer, listLeaders, type Operation, reachedBy } from '../../model/protocol/index.ts';
 import { IS_COMMITTED } from '../../model/protocol/rules.ts';
@@ -68,7 +69,11 @@ function describeGap(elected: RaftTraceEntry<'leaderElected'>, run: RaftCaptionC
   const transfer = run.last('transferStarted', ({ id }) => id > before.id);
   if (transfer?.data.to === elected.address && end.kind !== 'crashed')
     return `The transfer took ${formatMs(getEntryMs(elected) - getEntryMs(transfer))}.`;
-  return `There was no leader for ${formatMs(getEntryMs(elected) - getEntryMs(end))}.`;
+  // A leader can lose its quorum long before it steps down.
+  const gap = run.bands.findLast(({ kind, toMicros }) => kind === 'nobody' && toMicros === elected.atMicros);
+  if (gap === undefined) return undefined;
+  const duration = formatMs(microsToMs(elected.atMicros - gap.fromMicros));
+  return gap.hasStaleLeader ? `No leader had a quorum for ${duration}.` : `There was no leader for ${duration}.`;
 }
 
 /** Why a server asks for votes, from the current state. */

@@ -29,6 +29,7 @@ export const termTimeline: Metric<LeadershipTimeline, ReplicatedQueue> = {
   start: EMPTY_LEADERSHIP_TIMELINE,
   step,
   getValues: () => [],
+  isNarrated: true,
   bands: ({ periods }) => {
     const all = periods.toArray();
     return all.map(({ fromMicros, leader, term, because, hasStaleLeader }, k): Band => {

@@ -1,10 +1,41 @@
+import type { Parameters } from '../simulation/kernel/types.ts';
+import { sortedJson } from '../simulation/scenarios/json.ts';
 import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
+import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import type { Playground } from '../worlds/shared/picture/playground.ts';
 
-/** Which of a world's playgrounds a run has. A set-up that is no longer listed gets the first. */
+/** Outcomes are compared by identity, so runs with the same start share them, however they were edited or opened. */
+const playgroundsByStart = new Map<string, Playground>();
+/** The page asks on every frame. */
+const playgroundsByScenario = new WeakMap<Scenario, Playground>();
+
+/** Which of a world's playgrounds a run has, with outcomes that fit the parameters that it starts with. */
 export function selectPlayground(playgrounds: readonly Playground[], scenario: Scenario): Playground {
-  const matches = ({ preset, suits }: Playground) =>
-    isPlaygroundPreset(scenario) ? preset === scenario.preset : suits?.(scenario.parameters);
-  return playgrounds.find(matches) ?? playgrounds[0]!;
+  const known = playgroundsByScenario.get(scenario);
+  if (known !== undefined) return known;
+  const key = sortedJson([scenario.world, isPlaygroundPreset(scenario) && scenario.preset!, scenario.parameters]);
+  const playground = playgroundsByStart.get(key) ?? createPlayground(playgrounds, scenario);
+  playgroundsByStart.set(key, playground);
+  playgroundsByScenario.set(scenario, playground);
+  return playground;
+}
+
+function createPlayground(playgrounds: readonly Playground[], scenario: Scenario): Playground {
+  const { parameters } = scenario;
+  const isSetup = isPlaygroundPreset(scenario);
+  const matches = ({ preset, suits }: Playground) => (isSetup ? preset === scenario.preset : suits?.(parameters));
+  // A set-up that is no longer listed gets the first.
+  const playground = playgrounds.find(matches) ?? playgrounds[0]!;
+  const outcomes = playground.outcomes
+    .filter(({ appliesTo }) => appliesTo?.(parameters) ?? true)
+    .map((outcome) => ({ ...outcome, ...outcome.adapt?.(parameters) }))
+    // A set-up restarts with the user's sliders as its parameters, and those must not become the norm.
+    .map((outcome) => (isSetup ? outcome : withScaledLimit(outcome, parameters)));
+  return { ...playground, outcomes };
+}
+
+function withScaledLimit(outcome: Outcome, parameters: Parameters): Outcome {
+  const { limit = 0, getLimit } = outcome;
+  return getLimit ? { ...outcome, limit: Math.max(limit, getLimit(parameters)) } : outcome;
 }

@@ -58,7 +58,7 @@ it('ignores a time at which nothing was done', () => {
   expect(listOmitted(openLink(`${LINK}&tried=5~30000`))).toMatchObject([{ parameter: 'workers' }]);
 });
 
-it.each(['soon', '9~8', '1~2~3', '1~'])('refuses tried=%s', (text) => {
+it.each(['soon', '9~8', '1~2~3', '~1'])('refuses tried=%s', (text) => {
   expect(readLink(`${LINK}&tried=${text}`, catalogue)).toMatchObject({
     problem: { sentence: expect.stringContaining('expected milliseconds, or a range') },
   });

@@ -8,7 +8,7 @@ import type { Params } from '../model/parameters.ts';
 import type { LeaderElection } from '../model/types.ts';
 
 /** How many jobs are on their way in a healthy run (Little's law). A job takes five messages to reach its result. */
-function getJobsInProgress(parameters: Params): number {
+export function getJobsInProgress(parameters: Params): number {
   const { arrivalRatePerSecond, assignIntervalMs, prepareMs, linkMs, workers } = parameters;
   return (
     workers + (arrivalRatePerSecond * (Math.max(assignIntervalMs, prepareMs) + prepareMs + 5 * linkMs)) / SECOND_MS

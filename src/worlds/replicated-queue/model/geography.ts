@@ -32,3 +32,7 @@ export function getBaseLatencyMs(from: Address, to: Address, parameters: Params)
   if (parameters.geography !== 'threeContinents' || source === destination) return parameters.linkMs;
   return INTERCONTINENTAL_LATENCY_MS[source < destination ? `${source} ${destination}` : `${destination} ${source}`]!;
 }
+
+/** The base latency of the slowest link. */
+export const getMaxLatencyMs = ({ geography, linkMs }: Params): number =>
+  Math.max(linkMs, ...(geography === 'threeContinents' ? Object.values(INTERCONTINENTAL_LATENCY_MS) : []));

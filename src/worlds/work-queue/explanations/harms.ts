@@ -21,7 +21,7 @@ const MANY_DELIVERIES = 10;
 export const blocksGroupForLong = ({ fifoGroups, maxReceiveCount, maxAttempts }: Params): boolean =>
   fifoGroups > 0 && Math.min(maxReceiveCount, maxAttempts || Infinity) >= MANY_DELIVERIES;
 
-const getWaitFloorMs = (parameters: Parameters): number =>
+export const getWaitFloorMs = (parameters: Parameters): number =>
   2 * sumOf(parameters, ['processingMs', 'linkMs', 'storeLinkMs', 'dependencyMs']);
 
 /** A FIFO group stands still for all deliveries of its poison message. Beyond a few, that is worse than the dead letter. */

@@ -7,6 +7,8 @@ export type PeriodStats = {
   readonly sinceMicros: Micros | undefined;
   readonly totalMicros: Micros;
   readonly longestMicros: Micros;
+  /** The duration of the period with which the run began, once that has ended. */
+  readonly firstMicros?: Micros;
   /** The duration of the latest finished period. */
   readonly lastMicros: Micros | undefined;
   readonly count: number;
@@ -50,7 +52,7 @@ export function updateLeadershipStats(before: LeadershipStats, entry: Entry, vie
   return {
     acting,
     leaderless: isFirst
-      ? { ...EMPTY_PERIOD_STATS, totalMicros: atMicros }
+      ? { ...EMPTY_PERIOD_STATS, totalMicros: atMicros, firstMicros: atMicros }
       : updatePeriods(before.leaderless, acting.length === 0, atMicros),
     split: updatePeriods(before.split, acting.length > 1, atMicros),
   };
@@ -65,6 +67,7 @@ function updatePeriods(periods: PeriodStats, isActive: boolean, atMicros: Micros
   const micros = atMicros - sinceMicros;
   if (micros === 0) return { ...periods, sinceMicros: undefined };
   return {
+    ...periods,
     sinceMicros: undefined,
     totalMicros: periods.totalMicros + micros,
     longestMicros: Math.max(periods.longestMicros, micros),

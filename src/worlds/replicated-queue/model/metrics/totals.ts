@@ -54,6 +54,8 @@ type Counts = typeof counters.zero;
 
 /** Statistics on the periods without a leader (see `getLeaderStatus`). The first period starts with the run. */
 type LeaderlessStats = {
+  /** The duration of the first period, once it has ended. */
+  readonly firstMicros?: Micros;
   readonly sinceMicros: Micros | undefined;
   readonly totalMicros: Micros;
   /** The longest and the latest finished period, excluding the one before the first leader. */
@@ -342,6 +344,7 @@ function endLeaderlessPeriod(leaderless: LeaderlessStats, sinceMicros: Micros, a
     sinceMicros: undefined,
     totalMicros: leaderless.totalMicros + periodMicros,
     longestMicros: isFirst ? 0 : Math.max(leaderless.longestMicros, periodMicros),
+    firstMicros: leaderless.firstMicros ?? periodMicros,
     lastMicros: isFirst ? undefined : periodMicros,
   };
 }

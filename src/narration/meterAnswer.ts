@@ -1,6 +1,6 @@
 import { applyTerms } from '../simulation/scenarios/terms.ts';
 import type { RunHistory } from './runHistory.ts';
-import { type Backlog, describeWaits, groupWaits, type MeterQuestion, type Wait } from './waits.ts';
+import { type Backlog, describeWaits, groupWaits, type Mechanism, type MeterQuestion, type Wait } from './waits.ts';
 import { type Answer, answerFromTrace, type Question, type Reasons, type WhyStep } from './why.ts';
 
 /** The steps for a playground's meter or status line. The page adds the flow and the faults, and joins them into three. */
@@ -43,9 +43,12 @@ function explainBacklog(backlog: Backlog, { kind }: MeterQuestion, run: RunHisto
   const [oldest] = backlog.waits;
   const isAboutOldest = kind === 'age' && oldest?.reason !== 'inProgress' && oldest?.plural !== groups[0]?.plural;
   const explained: Wait | undefined = isAboutOldest ? oldest : groups[0];
-  const mechanism = ((backlog.explain ?? explained?.explain)?.() ?? []).flatMap((sentence) =>
-    sentence ? toStep(typeof sentence === 'string' ? sentence : sentence.text) : [],
-  );
+  const toSteps = (explain: Mechanism | undefined) =>
+    (explain?.() ?? []).flatMap((sentence) =>
+      sentence ? toStep(typeof sentence === 'string' ? sentence : sentence.text) : [],
+    );
+  const overall = toSteps(backlog.explain);
+  const mechanism = overall.length > 0 ? overall : toSteps(explained?.explain);
   const summary = describeWaits(backlog.noun, backlog.waits);
   if (summary === undefined) return mechanism;
   const text = isAboutOldest ? `${summary} The oldest ${oldest!.singular}.` : summary;

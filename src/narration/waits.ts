@@ -42,7 +42,7 @@ export type Backlog = {
   readonly noun: string;
   /** The oldest first. */
   readonly waits: readonly Wait[];
-  /** Replaces the mechanism of the waits. */
+  /** Replaces the mechanism of the waits, unless it is empty. */
   readonly explain?: Mechanism | undefined;
 };
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { findTroubleshootPage } from '../../src/analysis/troubleshootPage.ts';
-import { findAlarmSubject } from '../../src/features/player/readout/meters.ts';
+import { readQuestion } from '../../src/features/player/readout/scoreQuestion.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
@@ -12,11 +12,8 @@ import cases from './troubleshootLinks.json' with { type: 'json' };
 function findPage(hash: string, ...switchIds: readonly string[]) {
   const link = readLink(hash, catalogue);
   if (!link.ok) throw new Error(link.problem.sentence);
-  const { session, playground, state, read } = new PlaygroundDriver(
-    link.value.scenario,
-    msToMicros(link.value.view.viewMs!),
-  );
-  const about = findAlarmSubject(session, read().status!.alarm);
+  const { session, playground, state } = new PlaygroundDriver(link.value.scenario, msToMicros(link.value.view.viewMs!));
+  const about = readQuestion(session, playground).about ?? { kind: 'run' };
   const fixIds = switchIds
     .flatMap((id) => playground.fixes.find((fix) => fix.id === id)!.options)
     .flatMap((option) => option.fixIds ?? []);

@@ -9,7 +9,7 @@ import { faultVerifiers, hadSetting } from './whyFaults.ts';
 import { placement } from './whyInDistributionPlacement.ts';
 import { plannedStops } from './whyInDistributionStops.ts';
 import { submissionVerifiers } from './whyInWorkQueue.ts';
-import { CAPACITY, findPoolStates, RATE } from './whyOverload.ts';
+import { DONE, hasCounts, PERIOD } from './whyOverload.ts';
 import {
   type AnswerContext,
   findMatchingEntries,
@@ -30,7 +30,6 @@ const UNFINISHED = '(?:no|(?<n>\\d+)) unfinished jobs?';
 const getCopyKey = ({ itemId, attempt = 1 }: TraceEntry['data'] | Message): string => `${itemId}:${attempt}`;
 const extractIds = (words: string | undefined): readonly number[] => (words!.match(/\d+/g) ?? []).map(Number);
 const setting = (name: string, { view }: AnswerContext) => view.parameters[name];
-const isClose = (one: number, other: string | undefined): boolean => Math.abs(one - Number(other)) < 0.051;
 
 /** The dispatcher's count of a worker's unfinished jobs just before an entry, rebuilt from the trace. */
 function unfinished(worker: Address, { id: now }: TraceEntry, { entries }: AnswerContext): number {
@@ -145,24 +144,21 @@ const isMeant = (worker: Address, { asked, entries }: AnswerContext): boolean =>
 
 const readings: Vocabulary['readings'] = [
   // Overload.
-  templateVerifier(
-    `Clients kept retrying: (?<n>${RATE}) calls? arrived each second, but ${CAPACITY}`,
-    (context, groups) => {
-      const { n, m = 0 } = groups;
-      const calls = context.entries.filter(({ kind }) => kind === 'itemCreated' || kind === 'jobRetried');
-      const windowEnds = [
-        ...calls,
-        ...findMatchingEntries(['jobRefused', 'jobHeldBack'], context),
-        { id: Infinity, atMicros: context.view.nowMicros },
-      ];
-      const getRate = (end: { id: number; atMicros: Micros }) =>
-        calls.filter(({ id, atMicros }) => id <= end.id && atMicros > end.atMicros - 4_000_000).length / 4;
-      return (
-        windowEnds.some((end) => isClose(getRate(end), n)) &&
-        findPoolStates(context, groups).length > 0 &&
-        Number(n) > Number(m)
-      );
-    },
+  templateVerifier('Clients kept retrying', ({ entries }) => entries.some(({ kind }) => kind === 'jobRetried')),
+  templateVerifier(`${PERIOD}, {n} calls arrived and the workers finished ${DONE}`, (context, groups) =>
+    hasCounts(
+      context,
+      groups,
+      ({ kind }) => kind === 'itemCreated' || kind === 'jobRetried',
+      ({ kind }) => kind === 'workFinished',
+    ),
+  ),
+  templateVerifier('{who} had not finished starting', (context, { who }) =>
+    parseAddresses(who!, context).every((worker) =>
+      context.entries.some(
+        ({ kind, address, atMicros }) => /started$/.test(kind) && address === worker && atMicros > 0,
+      ),
+    ),
   ),
 
   // Why this worker was chosen.

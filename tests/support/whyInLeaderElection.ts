@@ -187,6 +187,26 @@ const readings: Vocabulary['readings'] = [
         (data.message as { kind: string }).kind !== 'heartbeat',
     ),
   ),
+  templateVerifier(
+    '{who} still acts as leader, although (?:(?<isOver>its lease has run out)|it can’t renew its lease)',
+    (context, { who, isOver }) => {
+      const { view, entries } = context;
+      const renewal = entries.findLast(({ kind }) => kind === 'leaseGranted' || kind === 'leaseRenewed');
+      const hasRunOut = view.nowMicros - (renewal?.atMicros ?? 0) > 1_000 * Number(view.parameters.leaseDurationMs);
+      return (
+        leads(parseAddresses(who!, context)[0]!, context) &&
+        view.process('lock-service')!.status !== 'up' &&
+        (!isOver || hasRunOut)
+      );
+    },
+  ),
+  templateVerifier(
+    'The lease of {span} last went to {who} {at}, and keeps the others out until it expires',
+    (context, { who, at }) => {
+      const last = context.entries.findLast(({ kind }) => kind === 'leaseGranted' || kind === 'leaseRenewed');
+      return last?.atMicros === Number(at) && last.data.holder === parseAddresses(who!, context)[0];
+    },
+  ),
   templateVerifier('Without the lock service, {who} can’t lead', (context, { who }) =>
     parseAddresses(who!, context).every((one) => !leads(one, context)),
   ),

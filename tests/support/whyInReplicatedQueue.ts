@@ -82,6 +82,11 @@ const matchesParameter = (span: string | undefined, name: string, context: Answe
   getParameterValues(name, context).some((ms) => matchesDuration(span, Number(ms) * 1_000));
 
 const readings: Vocabulary['readings'] = [
+  templateVerifier('The request began before idempotency keys were switched on, so it had none', ({ entries }) =>
+    entries.some(
+      ({ kind, data }) => kind === 'parameterChanged' && data.name === 'idempotencyKeys' && data.value === true,
+    ),
+  ),
   ...lostContactVerifiers,
 
   // Disks.

@@ -11,6 +11,7 @@ import type { Entry, Kind, View } from '../../src/worlds/streams/model/types.ts'
 import { DURATION_PATTERN, isRoundingOf } from './durations.ts';
 import { faultVerifiers, getSettingsOverTime, hadSetting } from './whyFaults.ts';
 import { lostContactVerifiers } from './whyLostContact.ts';
+import { DONE, hasCounts, isFirstResult, PERIOD } from './whyOverload.ts';
 import {
   type AnswerContext,
   matchesJobs,
@@ -409,21 +410,22 @@ const leases: readonly SentenceVerifier[] = [
 ];
 
 /** Some settings of the run must allow for both rates. In the present tense, it must be the present ones. */
-function isTrueOverload({ who, verb, arriving, processed }: PatternGroups, context: AnswerContext): boolean {
-  const slowdowns = getEntries('slowed', context).filter(({ address }) => address === getAddress(who, context));
-  const factors = [1, ...slowdowns.map(({ data }) => data.factor)];
-  const isPresent = verb === 'gets';
-  const recordMs = 1_000 / Number(processed);
-  // The rates are rounded to two digits. A record needs one round trip, and at most two more for its batch.
-  const isPossible = (isPresent ? [context.view.parameters] : getSettingsOverTime(context)).some(
-    ({ arrivalRatePerSecond, processingMs, linkMs }) =>
-      Number(arriving) <= 1.05 * Number(arrivalRatePerSecond) &&
-      factors.slice(isPresent ? -1 : 0).some((factor) => {
-        const getMs = (roundTrips: number) => factor * Number(processingMs) + 2 * roundTrips * Number(linkMs);
-        return recordMs >= 0.95 * getMs(1) && recordMs <= 1.05 * getMs(3);
-      }),
+/** The counts can be checked only where the sentence names the partitions. */
+function isTrueOverload(groups: PatternGroups, context: AnswerContext): boolean {
+  const { who, logs, from } = groups;
+  const assigned = getEntries('partitionsAssigned', context)
+    .filter(({ address }) => address === getAddress(who, context))
+    .flatMap(({ data }) => data.offsets.map(({ partition }) => partition));
+  if (logs === undefined) return assigned.length > 0;
+  const partitions = toPartitions(logs);
+  if (!partitions.every((partition) => assigned.includes(partition))) return false;
+  const isArrival = ({ kind, data }: TraceEntry) =>
+    kind === 'recordAppended' && partitions.includes(data.partition as Partition);
+  const itemIds = new Set(context.entries.filter(isArrival).map(({ data }) => data.itemId));
+  return (
+    from === undefined ||
+    hasCounts(context, groups, isArrival, (entry) => isFirstResult(entry) && itemIds.has(entry.data.itemId))
   );
-  return isPossible && Number(arriving) >= Number(processed);
 }
 
 const backlogs: readonly SentenceVerifier[] = [
@@ -438,7 +440,7 @@ const backlogs: readonly SentenceVerifier[] = [
     ({ data }, { duration }) => data.name === 'processingMs' && data.value === toMs(duration),
   ),
   claim(
-    String.raw`{who} (?<verb>gets|got) (?<arriving>[\d.]+) records? per second from (?:{logs}|{n} partitions), but (?:can|could) process only (?<processed>\d+(?:\.\d+)?)`,
+    String.raw`{who} (?:can’t|could not) keep up with (?:{logs}|{m} partitions)(?:\. ${PERIOD}, {n} records arrived there and ${DONE} got done)?`,
     isTrueOverload,
   ),
   fact('The overload ended {at}, and left a backlog', [

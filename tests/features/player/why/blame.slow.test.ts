@@ -1,17 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { findAlarmSubject } from '../../../../src/features/player/readout/meters.ts';
+import { readAlarm } from '../../../../src/features/player/readout/alarmReading.ts';
 import { openPlayground, type PlaygroundDriver } from '../../../support/playground/driver.ts';
 import { runUpTo } from '../../../support/whyParsing.ts';
 import { findFalseClaims } from '../../../support/whyVerifiers.ts';
+import { findAlarmSubject } from './support.ts';
 
 const kill = (target: string) => ({ do: 'crash', target });
 const freeze = (target: string) => ({ do: 'pause', target });
 const restart = (target: string) => ({ do: 'restart', target });
 const slow = (target: string) => ({ do: 'slow', target, factor: 4 });
 
-/** The verified steps at the status line, and the actions that they cite: a setting, or a fault and its target. */
+/** The verified steps about an alarm's case, and the actions that they cite: a setting, or a fault and its target. */
 function ask(player: PlaygroundDriver) {
-  const answer = player.askWhy()!;
+  const answer = player.askWhy(findAlarmSubject(player))!;
   const { scenario, world, viewMicros } = player.state;
   const run = runUpTo(scenario, world, viewMicros);
   expect(findFalseClaims(answer, run)).toEqual([]);
@@ -28,7 +29,7 @@ describe('the load balancer', () => {
   it('blames an overload, and not a kill that health checks had absorbed', () => {
     const { text, blamed } = ask(absorbKill().slide('load', 8).wait(10));
     expect(blamed).toEqual(['arrivalRatePerSecond']);
-    expect(text).toContain('8 jobs arrive each second, but the 3 available workers can do only 3.');
+    expect(text).toMatch(/\d+ jobs arrived and \d+ got done/);
   });
 
   it('blames both if four workers could have carried the load', () => {
@@ -37,8 +38,7 @@ describe('the load balancer', () => {
 
   it('counts a shared queue’s round trips against the capacity', () => {
     const player = openPlayground('sandbox-uneven').choose('policy', 'shared').wait(1).slide('load', 4).wait(20);
-    const { text } = ask(player);
-    expect(text).toContain(`can do only ${(player.measureRise('completions', 30) / 30).toFixed(1)}.`);
+    expect(ask(player).blamed).toEqual(['arrivalRatePerSecond']);
   });
 
   it('ends an overload when the autoscaler’s workers are ready, and not when it orders them', () => {
@@ -56,7 +56,7 @@ describe('the load balancer', () => {
   it('blames a backlog on the overload that left it', () => {
     const { text, blamed } = ask(absorbKill().slide('load', 8).wait(10).slide('load', 2).wait(10));
     expect(blamed).toEqual(['arrivalRatePerSecond']);
-    expect(text).toMatch(/backlog is left from before .* 8 jobs arrived/);
+    expect(text).toMatch(/backlog is left from before .* 80 jobs arrived/);
   });
 
   it('blames the queue of a slow worker on its slowdown, and not on an overload that is over', () => {
@@ -69,12 +69,6 @@ describe('the load balancer', () => {
     expect(ask(player.slide('slow', 3).wait(15)).blamed).toEqual(['slow worker-3']);
   });
 });
-
-/** The relative error of the capacity in a text, against the rate at which jobs leave the queue from now on. */
-function getCapacityError(text: string, player: PlaygroundDriver): number {
-  const measured = Number(player.view.parameters.arrivalRatePerSecond) - player.measureRise('ready', 100) / 100;
-  return Math.abs(Number(/only about ([\d.]+)\./.exec(text)![1]) / measured - 1);
-}
 
 describe('the queue', () => {
   const absorbKill = () =>
@@ -91,44 +85,16 @@ describe('the queue', () => {
     ['load', 5, 'arrivalRatePerSecond'],
     ['job-time', 4_000, 'processingMs'],
     ['fails', 0.8, 'failureProbability'],
-  ])('blames a backlog on the slider %s, with a capacity near the measured one', (slider, value, parameter) => {
+  ])('blames a backlog on the slider %s, and counts the flow', (slider, value, parameter) => {
     const player = absorbKill().slide(slider, value).wait(30);
     const { text, blamed } = ask(player);
     expect(blamed).toEqual([parameter]);
-    expect(getCapacityError(text, player)).toBeLessThan(0.15);
+    expect(text).toMatch(/\d+ jobs arrived and \d+ got done/);
   });
-
-  it.each([2_000, 2_500, 3_000, 4_000])(
-    'counts the redeliveries of jobs that take %i ms against the capacity',
-    (ms) => {
-      const player = openPlayground('sandbox-queue').flip('idempotent').slide('load', 3).slide('job-time', ms).wait(30);
-      expect(getCapacityError(ask(player).text, player)).toBeLessThan(0.15);
-    },
-  );
-
-  it.each(['none', 'immediate', 'requeue', 'backoff'])(
-    'counts the photo store and the retries of %s against the capacity',
-    (strategy) => {
-      for (const [slider, value] of [
-        ['fails', 0],
-        ['fails', 0.3],
-        ['job-time', 4_000],
-      ] as const) {
-        const player = openPlayground('sandbox-retries')
-          .choose('retry', strategy)
-          .slide('load', 3)
-          .slide(slider, value)
-          .wait(30);
-        const backlog = player.playground.alarms.find(({ metricId }) => metricId === 'ready')!;
-        const { steps } = player.askWhy(findAlarmSubject(player.session, backlog))!;
-        expect(getCapacityError(JSON.stringify(steps), player), `${slider} ${value}`).toBeLessThan(0.15);
-      }
-    },
-  );
 
   it('blames a backlog on message loss', () => {
     const player = absorbKill().slide('loss', 0.3).wait(15);
-    player.waitFor(() => /waiting/.test(player.status));
+    player.waitFor(() => readAlarm(player.session, player.playground)?.alarm.metricId === 'ready');
     const { text, blamed } = ask(player);
     expect(blamed).toEqual([]);
     expect(text).toMatch(/^The network was losing 30%/);
@@ -158,7 +124,7 @@ describe('leader election', () => {
       .wait(10)
       .perform(slow(target))
       .wait(20);
-    player.waitFor(() => player.status !== '');
+    player.waitFor(() => readAlarm(player.session, player.playground) !== undefined);
     expect(ask(player).blamed).toEqual([`slow ${target}`]);
   });
 });

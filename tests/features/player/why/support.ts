@@ -1,6 +1,8 @@
+import { getRecentMicros, readAlarm, replaySince } from '../../../../src/features/player/readout/alarmReading.ts';
 import { readQuestion } from '../../../../src/features/player/readout/scoreQuestion.ts';
 import { arrangeSteps, describeFaults } from '../../../../src/features/player/why/scoreSteps.ts';
 import type { Help } from '../../../../src/forks/help/whatHelps.ts';
+import type { WhySubject } from '../../../../src/narration/why.ts';
 import { plainText } from '../../../../src/narration/wording.ts';
 import { getRun } from '../../../forks/support.ts';
 import { getPlaygroundPreset, type PlaygroundDriver } from '../../../support/playground/driver.ts';
@@ -14,4 +16,9 @@ export function readSteps(player: PlaygroundDriver, outcomeId?: string, tested?:
   const { steps, footnote } = arrangeSteps(question, player.askWhy(undefined, outcome)?.steps ?? [], phases, tested);
   const texts = steps.map(({ text }) => plainText(text));
   return { question, texts, text: texts.join(' '), groups: steps.flatMap(({ groups = [] }) => groups), footnote };
+}
+
+/** The case behind the alarm that is raised, as a scenario's status line would ask about it. */
+export function findAlarmSubject({ session, playground, state }: PlaygroundDriver): WhySubject {
+  return readAlarm(session, playground)!.alarm.findSubject(replaySince(session, getRecentMicros(state)), state.frame);
 }

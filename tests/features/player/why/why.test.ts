@@ -4,6 +4,7 @@ import { harmRules } from '../../../../src/worlds/distribution/explanations/harm
 import { WORLD_IDS, type WorldId } from '../../../../src/worlds/registry/ids.ts';
 import type { AppData } from '../../../../src/worlds/shared-state/model/protocol/app.ts';
 import { openPlayground, type PlaygroundDriver } from '../../../support/playground/driver.ts';
+import { findAlarmSubject, readSteps } from './support.ts';
 
 it.each([
   [
@@ -17,7 +18,8 @@ it.each([
   (worldId, loseJobs) => {
     const player = loseJobs(openPlayground(worldId)).wait(70);
     expect(player.metric('lost')).toBeGreaterThan(200);
-    const [, jobId] = /^Why is job (\d+) lost\?$/.exec(player.askWhy()!.question)!;
+    const lost = player.playground.outcomes.find(({ id }) => id === 'lost');
+    const [, jobId] = /^Why is job (\d+) lost\?$/.exec(player.askWhy(undefined, lost)!.question)!;
     expect(Number(jobId)).toBeGreaterThan(player.metric('lost') - 5);
   },
 );
@@ -27,7 +29,7 @@ it('a job that a claim timeout has freed waits again', () => {
   player.waitFor(() => player.view.process('app-1')!.state === 'working');
   player.press('kill-working-app').wait(10).flip('claim-timeout').wait(1).perform({ do: 'restart', target: 'app-1' });
   expect(player.wait(0.25).status).toMatch(/jobs are unfinished/);
-  expect(player.askWhy()!.question).toMatch(/^Why does job \d+ wait\?$/);
+  expect(player.askWhy(findAlarmSubject(player))!.question).toMatch(/^Why does job \d+ wait\?$/);
 });
 
 it.each([
@@ -48,7 +50,7 @@ it.each([
 it('*Why?* about a backlog in the database asks about a job that no app works on', () => {
   const player = openPlayground('shared-state').slide('job-time', 6_000);
   player.waitFor(() => /unfinished/.test(player.status));
-  const [, jobId] = /^Why does job (\d+) wait\?$/.exec(player.askWhy()!.question)!;
+  const [, jobId] = /^Why does job (\d+) wait\?$/.exec(player.askWhy(findAlarmSubject(player))!.question)!;
   expect(Number(jobId)).toBeGreaterThan((player.view.process('app-1')!.data as AppData).variables.itemId!);
 });
 
@@ -58,8 +60,8 @@ it('names what the user did to the network, while a client retries on another se
     .flip('pre-vote')
     .flip('check-quorum');
   for (let seconds = 0; seconds < 20; seconds++)
-    if (/Nothing has been committed/.test(player.wait(1).status))
-      expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/network split|partition/);
+    if (/A client has had to wait/.test(player.wait(1).status))
+      expect(readSteps(player).text).toMatch(/network split|partition|broken link/);
   expect.hasAssertions();
 });
 

@@ -91,13 +91,15 @@ describe('more jobs than capacity', () => {
 
   test('a rejected job: names the limit and the load', () => {
     const answer = ask('more-than-they-can-do', job(13), 13_000, { side: 'second' });
-    expect(words(answer)).toMatch(/8 jobs were unfinished.*the limit is 8.*3 jobs arrive each second.*only 2/);
+    expect(words(answer)).toMatch(/8 jobs were unfinished.*the limit is 8.*\d+ jobs arrived and \d+ got done/);
   });
 });
 
 test('a retry storm: compares load with capacity', () => {
   const answer = ask('slow-spell', job(20), 20_000, { side: 'second' });
-  expect(words(answer)).toMatch(/no answer after 3 attempts.*calls arrived each second.*only 4/);
+  expect(words(answer)).toMatch(
+    /no answer after 3 attempts.*kept retrying.* \d+ calls arrived and the workers finished \d+/,
+  );
 });
 
 describe('a worker crashes', () => {

@@ -53,7 +53,7 @@ export function explainGap(gap: LeaderlessGap, run: ElectionHistory): Reason<Lea
   // What began a long gap no longer explains why it goes on.
   const isStartOutdated = ended === undefined && delay !== undefined && delay === overdue;
   const lastLeader = cite(`Nobody has led since {${began.atMicros}}.`, began);
-  if (isStartOutdated) return { kind: 'trouble', question, sentences: [lastLeader, delay] };
+  if (isStartOutdated) return { kind: 'trouble', question, sentences: [lastLeader, delay, explainUnusedLease(run)] };
   const length = ms === undefined ? undefined : cite(`In all, nobody led for ${formatMs(ms)}.`);
   const [cause, ...consequences] = start;
   return {
@@ -62,6 +62,18 @@ export function explainGap(gap: LeaderlessGap, run: ElectionHistory): Reason<Lea
     sentences: [cause, joinSentences(...consequences), joinSentences(delay, length)],
   };
 }
+
+/** Undefined unless the lease is still valid, although nobody leads. */
+function explainUnusedLease(run: ElectionHistory): ExplanationSentence | undefined {
+  const grant = run.setting('strategy') === 'lease' ? findGrant(run) : undefined;
+  if (grant === undefined || hasRunOut(grant, run)) return undefined;
+  const duration = formatMs(run.setting('leaseDurationMs', grant.id));
+  const text = `The lease of ${duration} last went to ${run.name(grant.data.holder)} ${timeLink(grant)}, and keeps the others out until it expires.`;
+  return cite(text, grant);
+}
+
+const hasRunOut = (grant: Entry, run: ElectionHistory): boolean =>
+  grant.atMicros + msToMicros(run.setting('leaseDurationMs', grant.id)) < run.recorded.end.nowMicros;
 
 function explainGapStart(gap: LeaderlessGap, began: Entry, run: ElectionHistory): readonly ExplanationSentence[] {
   // A paused leader may crash before it leads again.
@@ -129,11 +141,7 @@ export function explainLockServiceOutage(
   if (leader === undefined || run.setting('strategy') !== 'lease' || findProcessFault(LOCK_SERVICE, run) !== fault)
     return undefined;
   const grant = findGrant(run);
-  const endMicros = grant && grant.atMicros + msToMicros(run.setting('leaseDurationMs', grant.id));
-  const lease =
-    endMicros !== undefined && endMicros < run.recorded.end.nowMicros
-      ? 'its lease has run out'
-      : 'it can’t renew its lease';
+  const lease = grant && hasRunOut(grant, run) ? 'its lease has run out' : 'it can’t renew its lease';
   return {
     sentences: [
       run.explainFault(fault),

@@ -16,7 +16,7 @@ import { describeImpediments, getPeriodMs, joinSentences, unknownCause } from '.
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
-import type { Micros } from '../../../../simulation/kernel/values.ts';
+import type { Address, Micros } from '../../../../simulation/kernel/values.ts';
 import { capitalize } from '../../../../utils/text.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getCoordinators, LOCK_SERVICE } from '../../model/protocol/addresses.ts';
@@ -113,10 +113,16 @@ export function explainOverdueElection(gap: LeaderlessGap, run: ElectionHistory)
     const clocks = (isByService ? [LOCK_SERVICE] : candidates).map((judge) =>
       explainSkew(judge, 'slow', 'it waited longer', period, run),
     );
-    const faults = candidates.flatMap((address) => findRoundTripImpediments(address, LOCK_SERVICE, period, run));
-    const cause =
-      describeImpediments([...faults, ...clocks, ...findSlowLockService(period, run)], run) ??
-      candidates.flatMap((address) => explainFailedRenewals(address, period, run) ?? [])[0];
+    const findFaults = (address: Address) => findRoundTripImpediments(address, LOCK_SERVICE, period, run);
+    // A fault of one candidate doesn't explain why the others fail.
+    const unimpeded = candidates.filter((address) => findFaults(address).length === 0);
+    const shared = [...clocks, ...findSlowLockService(period, run)];
+    const cause = joinSentences(
+      describeImpediments([...candidates.flatMap(findFaults), ...shared], run),
+      shared.some(Boolean)
+        ? undefined
+        : unimpeded.flatMap((address) => explainFailedRenewals(address, period, run) ?? [])[0],
+    );
     if (cause !== undefined) return cause;
   }
   return unknownCause(ended === undefined ? 'it takes this long' : 'it took this long');

@@ -121,7 +121,7 @@ function explainRepeatedWork(work: Work, other: Work, run: StreamsHistory): Sent
   // Whatever kept the first owner from committing its work.
   const faults = describeFaults(findBatchImpediments(address, run, Math.min(id, endId), endId), run, [handover]);
   const loop = end?.kind === 'memberRemoved' ? explainRebalanceLoop(end, run) : undefined;
-  return [joinSentences(twice, faults, handover), start, loop];
+  return loop ? [joinSentences(twice, faults), handover, loop] : [joinSentences(twice, faults, handover), start];
 }
 
 /** The work whose result is in the album, if the group is bound to read its record again. */

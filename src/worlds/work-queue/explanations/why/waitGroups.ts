@@ -7,7 +7,6 @@ import {
   findSlowWait,
   findStoppedWait,
   findUnreachableWait,
-  groupWaits,
   IN_PROGRESS,
   inState,
   type Mechanism,
@@ -92,7 +91,8 @@ function explainWorkers(run: WorkQueueHistory, sinceMicros: Micros): ReturnType<
     const normal = getHeldJob(worker) ? toBusyWorker(address, run) : inState('inProgress', 'between two jobs');
     return findStoppedWorker(address, run) ?? trouble ?? normal;
   });
-  const stall = groupWaits(states).find(({ explain }) => explain !== undefined);
+  const stall =
+    states.find(({ reason }) => reason === 'hangingCall') ?? states.find(({ explain }) => explain !== undefined);
   return [describeWaits('worker', states), ...(stall?.explain?.() ?? [describeFailures(run, sinceMicros)])];
 }
 

@@ -42,7 +42,7 @@ async function playLoop(page) {
   const readout = page.getByRole('region', { name: 'How it is doing' });
   await click(page.getByRole('button', { name: 'Kill a worker' }));
   await readout
-    .getByText(/jobs were just lost/)
+    .getByText(/jobs lost/)
     .first()
     .waitFor();
   await delay(1_000);
@@ -56,10 +56,10 @@ async function playLoop(page) {
   overlay.step++;
   await click(tryIt);
   await page.keyboard.press(SPEED_UP_KEY);
-  await readout.locator('[data-line="gain"]').first().waitFor();
+  await readout.locator('[data-line="gap"]').first().waitFor();
 
   overlay.step++;
-  await readout.locator('[data-status="twin"]').getByText('Price:').waitFor();
+  await readout.locator('[data-status] [data-twin]').getByText('instead of').waitFor();
   await delay(1_500);
 }
 
@@ -108,7 +108,7 @@ try {
   const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: 'light', serviceWorkers: 'block' });
   page.setDefaultTimeout(TIMEOUT_MS);
   await page.goto(server.resolvedUrls?.local[0] + LINK);
-  await page.getByText('No harm right now.').first().waitFor();
+  await page.locator('[data-status="calm"]').waitFor();
   const frames = await record(page);
   await page.close();
   const gif = await encode(await browser.newPage(), frames);

@@ -17,11 +17,11 @@ const WALL_UNIT = 1.22;
 
 /** The space that the playground leaves for the picture. */
 export const PLAYGROUND_SCREENS = {
-  laptop: { ...createViewport(1_020, 445), leastPx: 14, discPx: 64 },
-  'beside the pane': { ...createViewport(720, 445), leastPx: 12, discPx: 50 },
-  '1280 × 720': { ...createViewport(935, 515), leastPx: 14, discPx: 64 },
+  laptop: { ...createViewport(1_020, 433), leastPx: 14, discPx: 64 },
+  'beside the pane': { ...createViewport(720, 433), leastPx: 12, discPx: 50 },
+  '1280 × 720': { ...createViewport(935, 503), leastPx: 14, discPx: 64 },
   projector: { ...createViewport(935, 515), unit: WALL_UNIT, leastPx: 12 * WALL_UNIT, discPx: 60 },
-  phone: { ...createViewport(390, 307), isPhone: true, isUpright: true, leastPx: 12, discPx: 40 },
+  phone: { ...createViewport(390, 294), isPhone: true, isUpright: true, leastPx: 12, discPx: 40 },
 } as const satisfies { readonly [name: string]: Screen };
 
 /** A set-up with a script, and the moments at which to look at it. */

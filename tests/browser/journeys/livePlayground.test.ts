@@ -127,9 +127,7 @@ test('a phone asks what helps while the wall plays, and only the wall tries a fi
   await wall.getByRole('switch', { name: 'Everyone may break it' }).click();
   await wall.keyboard.press('Escape');
   // The order of the offers depends on the moment at which the phone asked.
-  const offer = phone
-    .locator('[data-what-helps] *', { hasText: 'Dead-letter queue', has: button(phone, 'Try it') })
-    .last();
+  const offer = phone.locator('[data-offer]', { hasText: 'Dead-letter queue', has: button(phone, 'Try it') }).last();
   await offer.getByRole('button', { name: 'Try it' }).tap();
   await expect.poll(() => latestAction(wall).innerText()).toMatch(/switched on “Dead-letter queue”\.$/);
   await slider(phone, 'Failure rate').waitFor();

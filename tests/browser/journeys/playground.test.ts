@@ -182,16 +182,18 @@ test('a finger that misses a process hits it and not its link, and a swipe cuts 
 
 test('the status line names a harm, Why? asks about it and then resumes, and a switch ends it', async ({ open }) => {
   const page = await openPlaying(open, 'sandbox-queue', LAPTOP);
-  await status(page).getByText('No harm right now.').waitFor();
+  await status(page)
+    .getByText(/jobs done/)
+    .waitFor();
   await slider(page, 'Failure rate').press('End');
-  await fastForwardTo(status(page).getByText(/just lost/));
+  await fastForwardTo(status(page).getByText(/jobs? lost/));
   await readout(page).getByRole('button', { name: 'Why?' }).click();
   await page.getByRole('heading', { name: /^Why is job \d+ lost/ }).waitFor();
   await button(page, 'Play').waitFor();
   await page.keyboard.press('Escape');
   await expectPlaying(page);
   await fix(page, 'Dead-letter queue').click();
-  await fastForwardTo(status(page).getByText(/dead-letter/));
+  await fastForwardTo(status(page).getByText(/^Since “Dead-letter queue”: no lost jobs/));
 });
 
 test.for([LAPTOP, PHONE])(
@@ -220,9 +222,9 @@ test.for([LAPTOP, PHONE])(
   async (device, { open }) => {
     const page = await openPlaying(open, 'sandbox-balancer', device);
     await button(page, 'Kill a worker').click();
-    await fastForwardTo(status(page).getByText(/just lost/));
+    await fastForwardTo(status(page).getByText(/jobs? lost/));
     await page.keyboard.press('w');
-    const tryIt = button(page, 'Try it');
+    const tryIt = button(page, 'Try it').first();
     const { y, height } = (await tryIt.boundingBox())!;
     expect(y + height).toBeLessThanOrEqual(page.viewportSize()!.height);
     expect(await findAccessibilityViolations(page)).toEqual([]);
@@ -249,15 +251,17 @@ test.for([LAPTOP, PHONE])(
   'a fix gets its twin, which fits the readout and goes with Undo',
   async (device, { open }) => {
     const { page } = await open('#/play?s=sandbox-queue&r=3&do=set:failureProbability=0.5@9000&t=20000&e=7', device);
-    await fastForwardTo(status(page).getByText(/just lost/));
+    await fastForwardTo(status(page).getByText(/jobs? lost/));
     if (device === PHONE) await page.getByRole('tab', { name: 'Fix it' }).click();
     await button(page, 'Retries').click();
     await page.getByRole('menuitemradio', { name: 'Backoff' }).click();
     await page.getByRole('button', { name: 'Play', exact: true }).click();
-    await readout(page).locator('dd svg').first().waitFor();
+    await expectPlaying(page);
     const box = (await readout(page).boundingBox())!;
     await fastForwardTo(status(page).getByText(/^Since “Retries: Backoff”: no lost jobs instead of \d+\.$/));
-    await readout(page).locator('[data-line="gain"]').waitFor();
+    await readout(page)
+      .getByRole('button', { name: /^Lost \d+, \d+ without it/ })
+      .waitFor();
     expect(await readout(page).boundingBox()).toEqual(box);
     expect((await status(page).locator('..').boundingBox())!.y).toBeGreaterThanOrEqual(box.y);
     await page.keyboard.press('Control+z');
@@ -361,9 +365,9 @@ test('Share opens the same moment with the same playground, paused, and rewindin
   await button(other, 'Play').waitFor();
   await other.getByRole('complementary', { name: /^State machine/ }).waitFor();
   expect(await getPositionMicros(other)).toBe(await getPositionMicros(page));
-  await readout(other).getByRole('definition').first().waitFor();
-  expect(await readout(other).getByRole('definition').evaluateAll(toMarkup)).toEqual(
-    await readout(page).getByRole('definition').evaluateAll(toMarkup),
+  await readout(other).locator('[data-meter]').first().waitFor();
+  expect(await readout(other).locator('[data-meter]').evaluateAll(toMarkup)).toEqual(
+    await readout(page).locator('[data-meter]').evaluateAll(toMarkup),
   );
   expect(await status(other).innerText()).toBe(await status(page).innerText());
   expect(await fix(other, 'Pre-vote').isChecked()).toBe(true);

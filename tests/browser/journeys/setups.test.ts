@@ -16,6 +16,7 @@ import {
   PROJECTOR,
   speedUpPlayback,
   test,
+  waitForSeek,
 } from '../../support/journey.ts';
 import { liveTest } from '../../support/liveSession.ts';
 import { getPlayground, getPlaygroundPreset, SETUP_IDS } from '../../support/playground/driver.ts';
@@ -32,7 +33,7 @@ const findOverflows = (page: Page) =>
     const found = scrollWidth > innerWidth || scrollHeight > innerHeight ? ['the page'] : [];
     for (const region of document.querySelectorAll('[data-panel], [aria-label="How it is doing"]')) {
       const bounds = region.getBoundingClientRect();
-      for (const element of region.querySelectorAll('div, fieldset, section, button, label, dt, dd, p')) {
+      for (const element of region.querySelectorAll('div, fieldset, section, button, label, p')) {
         if (element.clientWidth <= 1 || !element.checkVisibility()) continue;
         const { top, bottom, right } = element.getBoundingClientRect();
         const excess = Math.max(
@@ -45,6 +46,9 @@ const findOverflows = (page: Page) =>
         if (excess > 1) found.push(`${element.textContent.slice(0, 50)}: ${Math.round(excess)} px`);
       }
     }
+    const status = document.querySelector('[data-status]')!.parentElement!;
+    const fontPx = Number.parseFloat(getComputedStyle(status).fontSize);
+    if (fontPx < 14 || status.scrollHeight >= 3 * fontPx) found.push(`not two readable lines: ${status.textContent}`);
     return found;
   });
 
@@ -61,6 +65,19 @@ function playSolutionWithFix(preset: string) {
     cases.find(({ solution }) => rowIds.includes(solution.at(-1)![1])) ??
     cases.find(({ solution }) => solution.some(([, control]) => rowIds.includes(control)))!;
   return playSetup(preset, solution, seconds);
+}
+
+/** A run at a moment when one of its set-up's fixes would help. */
+function toHarmLink(preset: string): Promise<string> {
+  const { steps, askAt } = Object.values(readCases(preset).gains).find(({ askAt }) => askAt !== undefined)!;
+  const rowIds = getPlayground(preset).fixes.map(({ id }) => id);
+  const fix = steps.findLast(([, control]) => rowIds.includes(control));
+  const { scenario, endMicros } = playSetup(
+    preset,
+    steps.filter((step) => step !== fix),
+    askAt!,
+  );
+  return toLink(scenario, Math.floor(endMicros / 1_000), 'light');
 }
 
 /** Those with the most controls and the longest labels. */
@@ -94,7 +111,7 @@ describe.each([
       await measure(state);
     }
 
-    await page.locator('dl dd').nth(3).waitFor();
+    await page.locator('[data-meter]').nth(3).waitFor();
     await page.evaluate(() => document.fonts.ready);
     await measureTabs('paused');
     for (const index of [2, 1, 0]) {
@@ -114,10 +131,24 @@ describe.each([
     await measureTabs('solved');
     if (name === 'laptop' || preset === SETUP_IDS[0]) expect(await findAccessibilityViolations(page)).toEqual([]);
     await button(page, 'Play$').dispatchEvent('click');
-    await page.locator('dd svg').first().waitFor({ state: 'attached' });
+    await button(page, 'Pause').waitFor();
     await measureTabs('playing');
     expect(overflows, [...new Set(overflows)].join(' | ')).toEqual([]);
   });
+});
+
+test('on a phone, the first Try it needs no scrolling in any set-up, or in a workshop', async ({ open }) => {
+  const { page } = await open('#/', PHONE);
+  const links = await Promise.all(SETUP_IDS.map(toHarmLink));
+  for (const link of [...links, links[0]!.replace('#/play?', '#/learn/01-work-queues?step=sandbox&')]) {
+    await page.goto(new URL(link, page.url()).href);
+    await page.locator('[data-why]').waitFor({ state: 'detached' });
+    await waitForSeek(page);
+    await page.getByRole('region', { name: 'How it is doing' }).getByRole('button', { name: 'Why?' }).tap();
+    await page.locator('[data-why] ol').waitFor();
+    const { y, height } = (await button(page, 'Try it').first().boundingBox())!;
+    expect.soft(y + height, link).toBeLessThanOrEqual(page.viewportSize()!.height);
+  }
 });
 
 test('a dare solved by keyboard stays solved after a reload, and the front page counts it', async ({ open }) => {

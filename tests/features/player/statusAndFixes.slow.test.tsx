@@ -61,7 +61,8 @@ describe('the status line', () => {
     await loseQuorum();
     await expectStatus(/no leader|no quorum/i);
     seekTo(900);
-    await expectStatus('No harm right now.');
+    await expectStatus(/^\d+ jobs confirmed in the last /);
+    expect(document.querySelector('[data-tone="calm"]')).toBeNull();
   });
 
   it.each(['', '&p=desk'])('reads the same as a scenario and as a playground (%s)', async (key) => {
@@ -108,7 +109,7 @@ describe('the status line', () => {
     seekTo(20_000);
     await expectStatus(/lost/);
     act(() => getRun().selectSide('second'));
-    await expectStatus('No harm right now.');
+    await expectStatus(/^\d+ jobs done in the last 10 s/);
     expect(await findReadout()).toHaveTextContent(/^Reliable:/);
   });
 

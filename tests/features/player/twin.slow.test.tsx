@@ -1,17 +1,18 @@
-import { act, cleanup, render, waitFor } from '@testing-library/react';
+import { act, cleanup, render, screen, waitFor } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { readTwin } from '../../../src/features/panels/twin/useTwin.ts';
 import { SessionContext } from '../../../src/features/panels/useSession.ts';
 import { Readout } from '../../../src/features/player/readout/Readout.tsx';
-import { harmFinders } from '../../../src/features/player/readout/status.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { openLink } from '../../forks/support.ts';
 import { emulatePhone } from './player.tsx';
 
 const FAILURES = 'set:failureProbability=0.5@9000';
 const RETRIES = `${FAILURES},set:maxAttempts=5@20000`;
-const WIN = 'Since “Retries: Backoff”: no lost jobs instead of 9. Price: 9 retries instead of none.';
+const WIN = 'Since “Retries: Backoff”: no lost jobs instead of 9.';
 
-beforeAll(() => Promise.all([loadCatalogue('work-queue'), harmFinders.get('work-queue')!.load()]));
+beforeAll(() => loadCatalogue('work-queue'));
 afterEach(() => {
   cleanup();
   vi.unstubAllGlobals();
@@ -21,15 +22,14 @@ const getText = (selector: string) => document.querySelector(selector)?.textCont
 const getStatus = () => getText('[data-status]');
 const getSentence = () => getText('[data-twin]');
 const hasTick = () => document.querySelector('[data-tone="calm"]') !== null;
-const getGreenMeter = () =>
-  document.querySelector('[data-line="gain"]')?.closest('div')?.querySelector('dt')?.firstChild;
+const getLostMeter = () => screen.getByRole('button', { name: /^Lost/ });
 const waitForTwin = () => waitFor(() => expect(getSentence()).toBeDefined());
 
 function show(actions: string, seconds: number) {
   const player = openLink(`#/play?s=sandbox-queue&r=3&until=1800000&do=${actions}&t=${seconds * 1_000}&e=6`);
   render(
     <SessionContext value={player.session}>
-      <Readout hasStatus figure="meters" hasLines />
+      <Readout hasStatus figure="meters" hasRoomForDare />
     </SessionContext>,
   );
   return player;
@@ -38,38 +38,41 @@ function show(actions: string, seconds: number) {
 it('shows a win in place of an old harm, with a tick and a green gap', async () => {
   show(RETRIES, 31);
   await waitForTwin();
-  expect([getStatus(), hasTick(), getGreenMeter()?.textContent]).toEqual([WIN, true, 'Lost']);
+  expect([getStatus(), hasTick(), getLostMeter().dataset.gain]).toEqual([WIN, true, '1']);
+  expect(getLostMeter()).toHaveAccessibleName('Lost 8, 17 without it');
 });
 
-it('gives no tick to a fix that changes nothing', async () => {
+it('doesn’t lead with a fix that changes nothing', async () => {
   show('set:idempotent=true@9000', 15);
   await waitForTwin();
-  expect([getStatus(), hasTick()]).toEqual(['Since “Idempotent workers”: no difference yet.', false]);
+  expect(getStatus()).toMatch(/^\d+ jobs done/);
+  expect(getSentence()).toBe('Since “Idempotent workers”: no clear gain so far.');
 });
 
 it('puts an alarm first, and draws no gain for a fix that went off', async () => {
   show(`${FAILURES},set:maxAttempts=5@12000,set:maxAttempts=1@20000`, 35);
   await waitForTwin();
-  expect(getStatus()).toMatch(/just lost\.$/);
-  expect(getSentence()).toMatch(/“Retries: None”: 12 lost jobs instead of none/);
-  expect(getGreenMeter()).toBeUndefined();
+  expect(getStatus()).toMatch(/^\d+ jobs lost/);
+  expect(getText('p')).toMatch(/“Retries: None”: .*12 lost jobs instead of none/);
+  expect(getLostMeter()).toHaveAttribute('data-gain', '-1');
+  expect(getLostMeter()).toHaveTextContent(/\d otherwise$/);
 });
 
 it('doesn’t hide a harm that came after the twin ended', async () => {
   const later = 'set:failureProbability=1@15000,set:failureProbability=0@20000';
-  show(`set:workers=8@8000,crash:worker-7@12000,${later}`, 40);
-  await waitForTwin();
-  expect(getStatus()).toMatch(/^\d+ jobs were lost\.$/);
+  const { session } = show(`set:workers=8@8000,crash:worker-7@12000,${later}`, 40);
+  await waitFor(() => expect(readTwin(session)?.end).toBeDefined());
+  expect(getText('p')).toMatch(/Earlier: \d+ lost jobs/);
 });
 
 it('on a phone, gives way to an alarm, but not to the fix’s intended effect', async () => {
   emulatePhone();
   const player = show(`${FAILURES},set:maxReceiveCount=5@20000`, 31);
   await waitForTwin();
-  expect(player.read().status!.alarm.isIntended).toBe(true);
+  screen.getByRole('button', { name: /^Dead letters \d+, 0 without it/ });
   expect(getStatus()).toMatch(/^Since “Dead-letter queue”: no lost jobs/);
   act(() => player.state.seek(21_000_000));
-  expect([getStatus(), getSentence()]).toEqual([expect.stringMatching(/just lost/), undefined]);
+  expect(getStatus()).toMatch(/^\d+ jobs lost/);
 });
 
 it('never shows the sentence of another moment or change', async () => {
@@ -110,6 +113,17 @@ it('keeps its sentence on a following phone that hears of a fault late', async (
   act(() => session.follow(leader, Number.POSITIVE_INFINITY, 100));
   expect(session.getState().scenario.script).toHaveLength(3);
   expect(getSentence()).toMatch(/^Since “Retries: Backoff”/);
+});
+
+it('announces a harm and its end, and keeps a focused Why? after it', async () => {
+  const player = show('crash:broker@9000', 10);
+  await waitFor(() => expect(screen.getByRole('status')).toHaveTextContent('Now: The queue is not running.'));
+  await userEvent.tab();
+  act(() => player.state.seek(8_000_000));
+  expect(screen.getByRole('button', { name: 'Why?' })).toHaveFocus();
+  await waitFor(() => expect(screen.getByRole('status')).toHaveTextContent(/^The warning has ended/));
+  await userEvent.tab();
+  expect(screen.queryByRole('button', { name: 'Why?' })).toBeNull();
 });
 
 it('has no twin after the restart, until the next change', async () => {

@@ -4,7 +4,7 @@ import { type RefObject, useEffect, useLayoutEffect, useReducer, useState } from
 const TOLERANCE_PX = 3;
 
 const overflows = ({ scrollWidth, clientWidth, scrollHeight, clientHeight }: Element): boolean =>
-  Math.max(scrollWidth - clientWidth, scrollHeight - clientHeight) > TOLERANCE_PX;
+  scrollWidth > clientWidth || scrollHeight > clientHeight + TOLERANCE_PX;
 
 /**
  * The first variant that doesn't overflow the element, or else the last. They are rendered in turn before the paint,

@@ -1,10 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { beforeAll, expect, it, vi } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { playToVerdict } from '../../../../src/features/panels/playToVerdict.ts';
 import { harmFinders, readStatus } from '../../../../src/features/player/readout/status.ts';
-import { isSwitch } from '../../../../src/simulation/scenarios/fixRows.ts';
 import { loadCatalogue } from '../../../../src/state/catalogues.ts';
-import { WORLD_IDS } from '../../../../src/worlds/registry/ids.ts';
 import { openPlayground } from '../../../support/playground/driver.ts';
 import { createTestSession } from '../../panels/testSession.tsx';
 
@@ -28,27 +26,13 @@ it.each([...new Set(cases.map(([preset]) => preset!))])('names the harms of %s',
   }
 });
 
-it.each(WORLD_IDS)('finds no harm in the untouched playground of %s', (worldId) => {
-  const player = openPlayground(worldId, 0);
-  for (let sample = 0; sample < 100; sample++)
-    expect(readStatus(player.wait(0.73).session, false)).toEqual({ kind: 'calm' });
-});
-
-it.each(WORLD_IDS)('needs the harm rules of %s only after the first action', (worldId) => {
-  const getRules = vi.spyOn(harmFinders.get(worldId)!, 'get').mockReturnValue(undefined);
-  const player = openPlayground(worldId);
-  const before = readStatus(player.session, false);
-  const after = readStatus(player.flip(player.playground.fixes.findLast(isSwitch)!.id).session, false);
-  getRules.mockRestore();
-  expect([before.kind, after.kind]).toEqual(['calm', 'loading']);
-});
-
 it('draws a total cumulatively, so that its line stays up after the harm has ended', () => {
   const player = openPlayground('sandbox-queue');
   const failureRate = player.playground.sliders[0]!.id;
-  const { line, value } = player.slide(failureRate, 1).wait(5).slide(failureRate, 0).wait(10).read().meters[0]!;
-  expect(value).toBeGreaterThan(0);
-  expect(line.at(-1)).toBe(value);
+  const { meters } = player.slide(failureRate, 1).wait(5).slide(failureRate, 0).wait(10).read();
+  const line = meters.find(({ outcome }) => outcome.id === 'lost')!.line.map(([, value]) => value);
+  expect(line.at(-1)).toBeGreaterThan(0);
+  expect(line.at(-1)).toBe(player.metric('lost'));
   expect(line).toEqual(line.toSorted((a, b) => a - b));
 });
 
@@ -58,6 +42,23 @@ it.each(['poison', 'slow-disk', 'six-consumers', 'lock-convoy'])(
     const session = createTestSession(preset);
     const { world, scenario, seek } = session.getState();
     seek(playToVerdict(world, scenario, undefined).atMicros);
-    expect(readStatus(session, false).kind).toBe('unmeasured');
+    expect(readStatus(session, false)).toEqual({
+      kind: 'calm',
+      text: expect.stringMatching(/^\d+ \w+ \w+ in the last /),
+    });
   },
 );
+
+it('counts a scenario’s recent work, and leaves an idle run to its headline', () => {
+  const session = createTestSession('delete-after');
+  const [before, after] = [10_000_000, 20_000_000].map((micros) => {
+    session.getState().seek(micros);
+    return session.getState().frame.metrics.get('completions')!.value!;
+  });
+  expect(readStatus(session, false)).toMatchObject({
+    text: expect.stringMatching(`^${after! - before!} jobs done in the last 10 s`),
+  });
+  const idle = createTestSession('herd');
+  idle.getState().seek(idle.getState().untilMicros);
+  expect(readStatus(idle, false)).toEqual({ kind: 'calm', text: '' });
+});

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import type { Win } from '../../../../src/features/player/readout/scoreReading.ts';
+import { listWordings } from '../../../../src/features/player/readout/scoreWordings.ts';
+
+const WIN: Win = {
+  name: '“A long name”',
+  result: 'gain',
+  details: ['Price: cost.'],
+  text: { gain: 'gain', price: 'cost', leftover: undefined },
+  isFirst: true,
+  gain: undefined,
+  price: undefined,
+  leftover: undefined,
+};
+
+const listTexts = (win: Win) =>
+  listWordings({ facts: ['Harm.'], win, tone: 'open' }).map((lines) =>
+    lines
+      .flat()
+      .map(({ text }) => text)
+      .join(' '),
+  );
+
+test('a leading win drops the fact, then its price, and then its name', () => {
+  expect(listTexts(WIN)).toEqual([
+    'Since “A long name”: gain. Price: cost. Harm.',
+    'Since “A long name”: gain. Price: cost.',
+    'Since “A long name”: gain.',
+    'Since the change: gain.',
+  ]);
+});
+
+test('a worsening harm outlasts the win', () => {
+  expect(listTexts({ ...WIN, isFirst: false }).slice(-2)).toEqual(['Harm. Since the change: gain.', 'Harm.']);
+});
+
+test('a change without a gain keeps its price', () => {
+  const loss = { ...WIN, result: 'no clear gain so far', text: { ...WIN.text, gain: undefined } };
+  expect(listTexts(loss).at(-1)).toBe('Since the change: cost.');
+});

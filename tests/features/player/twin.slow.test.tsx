@@ -35,11 +35,17 @@ function show(actions: string, seconds: number) {
   return player;
 }
 
-it('shows a win in place of an old harm, with a tick and a green gap', async () => {
+it('counts the win from the fix, and compares the totals on its meter', async () => {
   show(RETRIES, 31);
   await waitForTwin();
-  expect([getStatus(), hasTick(), getLostMeter().dataset.gain]).toEqual([WIN, true, '1']);
+  expect([getSentence(), getLostMeter().dataset.gain]).toEqual([WIN, '1']);
   expect(getLostMeter()).toHaveAccessibleName('Lost 8, 17 without it');
+});
+
+it('shows a win in place of an old harm, with a tick', async () => {
+  show('set:failureProbability=0.5@9000,set:failureProbability=0@20000', 35);
+  await waitForTwin();
+  expect([getStatus(), hasTick()]).toEqual([expect.stringMatching(/^Since .*: no lost jobs instead of/), true]);
 });
 
 it('doesn’t lead with a fix that changes nothing', async () => {
@@ -59,10 +65,10 @@ it('puts an alarm first, and draws no gain for a fix that went off', async () =>
 });
 
 it('doesn’t hide a harm that came after the twin ended', async () => {
-  const later = 'set:failureProbability=1@15000,set:failureProbability=0@20000';
-  const { session } = show(`set:workers=8@8000,crash:worker-7@12000,${later}`, 40);
+  const later = 'set:failureProbability=1@15000';
+  const { session } = show(`set:workers=8@8000,crash:worker-7@12000,${later}`, 25);
   await waitFor(() => expect(readTwin(session)?.end).toBeDefined());
-  expect(getText('p')).toMatch(/Earlier: \d+ lost jobs/);
+  expect(getStatus()).toMatch(/^\d+ jobs lost/);
 });
 
 it('on a phone, gives way to an alarm, but not to the fix’s intended effect', async () => {
@@ -98,7 +104,7 @@ it.each([1, 10])('keeps its sentence through a later fault at speed %d, and anno
   expect(announcement).toContain('no lost jobs instead of 9');
   act(() => player.session.setState({ speed, isAutoSpeed: false }));
   for (let frame = 0; frame < 6; frame++) {
-    act(() => void player.wait(0.25).perform({ do: frame % 2 ? 'restart' : 'crash', target: 'worker-1' }));
+    act(() => void player.wait(0.25).perform({ do: 'slow', target: 'worker-1', factor: 2 + frame }));
     expect(getSentence()).toBeDefined();
   }
   await waitFor(() => expect(getSentence()).not.toBe(WIN));

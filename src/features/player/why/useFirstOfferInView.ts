@@ -2,7 +2,7 @@ import { type RefObject, useLayoutEffect } from 'react';
 
 const MIN_STEPS_PX = 56;
 /** For the arrow that shows that there is more. */
-const MARGIN_PX = 16;
+const MARGIN_PX = 24;
 
 /** Shortens the answer's list of steps, which then scrolls, until the first offer needs no scrolling. */
 export function useFirstOfferInView(help: RefObject<HTMLElement | null>): void {

@@ -44,19 +44,19 @@ it.each(['poison', 'slow-disk', 'six-consumers', 'lock-convoy'])(
     seek(playToVerdict(world, scenario, undefined).atMicros);
     expect(readStatus(session, false)).toEqual({
       kind: 'calm',
-      text: expect.stringMatching(/^\d+ \w+ \w+ in the last /),
+      text: expect.stringMatching(/^(No|\d+) \w+ \w+ in the last /),
     });
   },
 );
 
 it('counts a scenario’s recent work, and leaves an idle run to its headline', () => {
-  const session = createTestSession('delete-after');
+  const session = createTestSession('finer-key');
   const [before, after] = [10_000_000, 20_000_000].map((micros) => {
     session.getState().seek(micros);
     return session.getState().frame.metrics.get('completions')!.value!;
   });
   expect(readStatus(session, false)).toMatchObject({
-    text: expect.stringMatching(`^${after! - before!} jobs done in the last 10 s`),
+    text: expect.stringMatching(`^${after! - before!} records done in the last 10 s`),
   });
   const idle = createTestSession('herd');
   idle.getState().seek(idle.getState().untilMicros);

@@ -70,6 +70,18 @@ it('follows an outage with the flow if no work waits', () => {
   expect(readSteps(player).texts).toEqual([expect.stringMatching(/crashed/), expect.stringMatching(/no job done/)]);
 });
 
+it.each([
+  ['be-the-dispatcher', 10_000, 'oldestWaitMs', /you to pick a worker/],
+  ['rebalance-loop', 40_000, 'lag', /repeat their work/],
+])('explains a meter of %s after *Keep playing*', (preset, ms, outcomeId, wanted) => {
+  expect(readSteps(openLink(`#/play?s=${preset}&t=${ms}`), outcomeId).text).toMatch(wanted);
+});
+
+it('explains the time before the first leader, if an action has made it count', () => {
+  const player = openLink('#/play?s=sandbox-leader&r=7&do=pause:lock-service;forMs=3000@1&t=8000');
+  expect(readSteps(player, 'leaderlessMs').text).toMatch(/No coordinator had led yet/);
+});
+
 describe('a fault', () => {
   const [crash, failures] = ['worker 3 is down', '“Failure rate” is 55%'];
 

@@ -60,8 +60,10 @@ it('names what the user did to the network, while a client retries on another se
     .flip('pre-vote')
     .flip('check-quorum');
   for (let seconds = 0; seconds < 20; seconds++)
-    if (/A client has had to wait/.test(player.wait(1).status))
-      expect(readSteps(player).text).toMatch(/network split|partition|broken link/);
+    if (/A client has had to wait/.test(player.wait(1).status)) {
+      const { text, footnote } = readSteps(player);
+      expect(`${text} ${footnote}`).toMatch(/network split|partition/);
+    }
   expect.hasAssertions();
 });
 

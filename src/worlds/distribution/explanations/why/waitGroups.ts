@@ -41,6 +41,7 @@ export function getBacklog(run: DistributionHistory, { metricId }: MeterQuestion
 
   function getWait(worker: Address | undefined): Wait {
     if (worker === undefined) {
+      if (run.setting('dispatchPolicy') === 'byHand') return waitsFor('blocked', 'you to pick a worker');
       const explain = () => [describeWorkers(busy, run), explainStaleCount(run, NOW)];
       return findStoppedWait(DISPATCHER, run) ?? waitsFor('freeWorker', 'a free worker at the load balancer', explain);
     }

@@ -6,10 +6,12 @@ import {
   findUnreachableWait,
   IN_PROGRESS,
   inState,
+  type MeterQuestion,
   type Wait,
   waitsFor,
 } from '../../../../narration/waits.ts';
 import { formatProcesses } from '../../../../narration/wording.ts';
+import type { Micros } from '../../../../simulation/kernel/types.ts';
 import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
 import { type StreamsTotals, streamsTotals } from '../../model/metrics/totals.ts';
 import { getLog } from '../../model/protocol/broker.ts';
@@ -35,7 +37,7 @@ const UNCOMMITTED = inState('commit', 'processed but uncommitted', () => [
 ]);
 
 /** The records of the lag: from each partition's committed offset to its end. */
-export function getBacklog(run: StreamsHistory): Backlog {
+export function getBacklog(run: StreamsHistory, { sinceMicros }: MeterQuestion): Backlog {
   const { end } = run.recorded;
   const { open } = run.recorded.fold<StreamsTotals>(streamsTotals.id).tracker;
   const currentIds = getLiveConsumers(end).map(({ data }) => data && getCurrentRecord(data)?.itemId);
@@ -52,8 +54,18 @@ export function getBacklog(run: StreamsHistory): Backlog {
     });
   });
   // A loop undoes the work, whatever each record waits for at this instant.
-  const loop = findOngoingLoop(run);
-  return { noun: 'lagging record', waits, explain: loop && (() => [loop]) };
+  const explain = () => [findOngoingLoop(run) ?? describeRepeats(run, sinceMicros)];
+  return { noun: 'lagging record', waits, explain };
+}
+
+/** Undefined unless most of the recent work was done before. */
+function describeRepeats(run: StreamsHistory, sinceMicros: Micros): string | undefined {
+  const finished = run.all('workFinished');
+  const firstIds = new Map(finished.toReversed().map(({ id, data }) => [data.itemId, id]));
+  const recent = finished.filter(({ atMicros }) => atMicros > sinceMicros);
+  const repeatCount = recent.filter(({ id, data }) => firstIds.get(data.itemId) !== id).length;
+  if (repeatCount < 2 || 2 * repeatCount <= recent.length) return undefined;
+  return `The consumers repeat their work: ${repeatCount} of their last ${recent.length} records had been processed before.`;
 }
 
 function getPartitionWait(partition: Partition, run: StreamsHistory): Wait {

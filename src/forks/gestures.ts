@@ -27,14 +27,18 @@ export type Gesture = {
   getName?(view: WorldView): string;
 };
 
-const gesturesByScenario = new WeakMap<object, { readonly count: number; readonly gestures: readonly Gesture[] }>();
+const gesturesByScenario = new WeakMap<
+  object,
+  { readonly count: number; readonly triedMs: number | undefined; readonly gestures: readonly Gesture[] }
+>();
 
-/** They are read from the script alone, so a link has the same ones. */
+/** They are read from the script and the latest *Try it*, so a link has the same ones. */
 export function listGestures(run: Run, viewMicros: Micros): readonly Gesture[] {
   const { scenario, playground } = run;
   const script = scenario.script.filter((entry) => getEntryMicros(entry) <= viewMicros);
+  const triedMs = run.tried?.atMs;
   const cached = gesturesByScenario.get(scenario);
-  if (cached?.count === script.length) return cached.gestures;
+  if (cached?.count === script.length && cached.triedMs === triedMs) return cached.gestures;
   const groups: { control: unknown; entries: ScenarioEntry[]; before: Parameters; after: Parameters }[] = [];
   let parameters = scenario.parameters;
   for (const entry of script) {
@@ -42,7 +46,9 @@ export function listGestures(run: Run, viewMicros: Micros): readonly Gesture[] {
     if (entry.do === 'set') parameters = { ...before, [String(entry.parameter)]: entry.value! };
     const control = playground.fixes.find((row) => setsRow(entry, row)) ?? entry.parameter ?? entry;
     const group = groups.findLast((other) => other.control === control);
-    if (group && isSoonAfter(run, group.entries, getEntryMicros(entry))) {
+    // A *Try it* is a change of its own, however soon it follows the user's.
+    const beginsTry = entry.atMs === triedMs && group?.entries[0]?.atMs !== triedMs;
+    if (group && !beginsTry && isSoonAfter(run, group.entries, getEntryMicros(entry))) {
       group.entries.push(entry);
       if (entry.do === 'set') group.after = { ...group.after, [String(entry.parameter)]: entry.value! };
     } else groups.push({ control, entries: [entry], before, after: parameters });
@@ -53,10 +59,11 @@ export function listGestures(run: Run, viewMicros: Micros): readonly Gesture[] {
     const meaning =
       entries[0]!.do === 'set' ? readSetting(run, entries[0]!, before, after) : readCommand(run, entries[0]!);
     // While nothing is broken, more instances are an experiment, and no repair.
-    const kind = meaning?.kind === 'repair' && !hasFault ? 'fault' : meaning?.kind;
+    const isExperiment = meaning?.isCapacity && !hasFault && entries[0]!.atMs !== triedMs;
+    const kind = isExperiment ? 'fault' : meaning?.kind;
     if (kind) gestures.push({ ...meaning, kind, entries, atMicros: getEntryMicros(entries[0]!) });
   }
-  gesturesByScenario.set(scenario, { count: script.length, gestures });
+  gesturesByScenario.set(scenario, { count: script.length, triedMs, gestures });
   return gestures;
 }
 

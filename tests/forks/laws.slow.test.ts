@@ -47,6 +47,7 @@ function checkOffers(player: PlaygroundDriver, checksTwin = false): number {
         offer.to.values,
       );
       if (offer === offers[0] && checksTwin) {
+        while (player.state.untilMicros < offer.to.atMicros) player.wait(5);
         player.state.seek(offer.to.atMicros);
         const twin = readTwin(player);
         // The exception: in hindsight, a later fault goes to its address, but in the twin to the process with the same role.

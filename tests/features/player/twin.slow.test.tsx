@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { readTwin } from '../../../src/features/panels/twin/useTwin.ts';
 import { SessionContext } from '../../../src/features/panels/useSession.ts';
+import { scoreboardParts } from '../../../src/features/player/readout/lazyScoreboard.ts';
 import { Readout } from '../../../src/features/player/readout/Readout.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { openLink } from '../../forks/support.ts';
@@ -12,7 +13,7 @@ const FAILURES = 'set:failureProbability=0.5@9000';
 const RETRIES = `${FAILURES},set:maxAttempts=5@20000`;
 const WIN = 'Since “Retries: Backoff”: no lost jobs instead of 9.';
 
-beforeAll(() => loadCatalogue('work-queue'));
+beforeAll(() => Promise.all([loadCatalogue('work-queue'), scoreboardParts.load()]));
 afterEach(() => {
   cleanup();
   vi.unstubAllGlobals();

@@ -3,7 +3,7 @@ import { formatOutcome, isFelt } from '../../../playback/scoreboard.ts';
 import { cx, useIsPhone } from '../../../ui/index.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
 import { useWhyQuery } from '../../panels/whyStore.ts';
-import { askAboutScore } from './askAboutStatus.ts';
+import { askAboutScore } from './askAboutScore.ts';
 import styles from './Scoreboard.module.css';
 import { Sparkline } from './Sparkline.tsx';
 import type { Line, Meter } from './scoreReading.ts';

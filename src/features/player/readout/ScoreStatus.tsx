@@ -2,7 +2,7 @@ import { Fragment, useRef, useState } from 'react';
 import { CheckIcon, InfoIcon, VisuallyHidden, WarningIcon } from '../../../ui/index.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
 import { useWhyQuery } from '../../panels/whyStore.ts';
-import { askAboutScore } from './askAboutStatus.ts';
+import { askAboutScore } from './askAboutScore.ts';
 import { EffectSentence } from './EffectSentence.tsx';
 import styles from './Scoreboard.module.css';
 import { describeWin, listWordings, type Sentence } from './scoreWordings.ts';

@@ -1,0 +1,2 @@
+export { askAboutHarm } from './askAboutScore.ts';
+export { Scoreboard } from './Scoreboard.tsx';

@@ -49,3 +49,6 @@ export function getQueue(view: View): Queue {
   const process = getProcess(view, BROKER);
   return process?.data?.queue ?? process?.disk ?? EMPTY_QUEUE;
 }
+
+/** An app that has crashed or left has abandoned its like, also once it is back. */
+export const holdsLike = (view: View, app: Address): boolean => getApp(view, app)?.data?.variables.itemId !== undefined;

@@ -23,7 +23,7 @@ import { BROKER } from '../../../shared/model/addresses.ts';
 import { isConflict, type SharedStateTotals, sharedStateTotals } from '../../model/metrics/totals.ts';
 import { isCounting } from '../../model/parameters.ts';
 import { DATABASE, RELAY, WEB_APP, WORKER } from '../../model/protocol/constants.ts';
-import { type App, getApp, getApps, getDatabase, getQueue } from '../../model/queries.ts';
+import { type App, getApp, getApps, getDatabase, getQueue, holdsLike } from '../../model/queries.ts';
 import { getRow } from '../../model/sql/tables.ts';
 import type { History } from './history.ts';
 import { describeKeptLock, getUploadTarget } from './waits.ts';
@@ -36,7 +36,7 @@ export function getBacklog(run: History): Backlog {
     .sort(([, a], [, b]) => a - b)
     .flatMap(([address, startMicros]) => {
       const app = getApp(end, address);
-      return app === undefined || app.status === 'crashed' ? [] : getLikeWait(app, startMicros, run);
+      return app && holdsLike(end, address) ? getLikeWait(app, startMicros, run) : [];
     });
   return { noun: 'open like', waits };
 }

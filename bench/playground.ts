@@ -1,11 +1,15 @@
 import { cpus } from 'node:os';
 import process from 'node:process';
 import { setTimeout } from 'node:timers/promises';
+import { shallow } from 'zustand/shallow';
 import { WindowNarrator } from '../src/analysis/windowNarrator.ts';
 import { getBands } from '../src/features/panels/bands.ts';
 import { createSceneController } from '../src/features/panels/Stage/sceneController.ts';
-import { createPlaygroundReader } from '../src/features/player/readout/meters.ts';
+import { findRaisedAlarm } from '../src/features/player/readout/alarmReading.ts';
+import { createScoreReader } from '../src/features/player/readout/scoreReading.ts';
 import { getCaptionWindows } from '../src/narration/captionWindow.ts';
+import { getScoreMicros } from '../src/playback/scoreboard.ts';
+import { selectPlayground } from '../src/playback/selectPlayground.ts';
 import { createSession } from '../src/playback/session.ts';
 import { layoutTimelineBands } from '../src/scene/charts/timelineBands.ts';
 import { readLink } from '../src/simulation/scenarios/link.ts';
@@ -52,8 +56,8 @@ function measureCpuMs(work: () => void): number {
 /** A running playground, with what the page and its worker compute for it. */
 async function openPlayground(worldId: string) {
   const { catalogue, stage, playgrounds } = await getLoaders(worldId).play();
-  const playground = playgrounds[0]!;
   const base = catalogue.presets.find(isPlaygroundPreset)!;
+  const playground = selectPlayground(playgrounds, base);
   const session = createSession({ world: catalogue.worlds[0]!, scenario: base, getPreset: () => base });
   const { world, play, advance, performAll } = session.getState();
   const finishSeek = () => {
@@ -64,15 +68,18 @@ async function openPlayground(worldId: string) {
   const routine = createRoutine(playground, world, session.getState().frame.view);
   const scene = createSceneController(session, stage, VIEWPORT);
   scene.setShapesOnCanvasGetter(() => true);
-  const readPlayground = createPlaygroundReader(session, playground);
+  const readScore = createScoreReader(session, playground);
+  const states = playground.alarms.filter(({ isState }) => isState);
   let narrator = new WindowNarrator(base, world);
 
-  let shownFrame = session.getState().frame;
-  /** The picture and the meters follow every frame that differs. */
+  let shownInputs: readonly unknown[] = [];
+  /** The picture follows every frame that differs, and the scoreboard every edit, sample and state, as on the page. */
   function updateStage(): void {
     scene.renew();
-    if (session.getState().frame !== shownFrame) readPlayground();
-    shownFrame = session.getState().frame;
+    const state = session.getState();
+    const inputs = [state.scenario, getScoreMicros(state), findRaisedAlarm(states, state)?.alarm];
+    if (!shallow(inputs, shownInputs)) readScore();
+    shownInputs = inputs;
   }
 
   function updatePanels() {

@@ -1,4 +1,4 @@
-import { createPlaygroundReader, type PlaygroundStatus } from '../../src/features/player/readout/meters.ts';
+import { createScoreReader } from '../../src/features/player/readout/scoreReading.ts';
 import { selectPlayground } from '../../src/playback/selectPlayground.ts';
 import { createSession, type Session } from '../../src/playback/session.ts';
 import { draw } from '../../src/simulation/kernel/random.ts';
@@ -26,7 +26,7 @@ const REPAIR_SHARE = 0.7;
 export type PlaygroundCase = {
   readonly session: Session;
   readonly playground: Playground;
-  readonly status: PlaygroundStatus;
+  readonly status: string;
 };
 
 /** An action, and the one that takes it back. */
@@ -111,11 +111,11 @@ export async function createPlaygroundCase(seed: number, index: number, isLong: 
 }
 
 /** People don't ask at the first sign, but some seconds later. */
-function waitForStatus(session: Session, playground: Playground, random: Random): PlaygroundStatus | undefined {
-  const read = createPlaygroundReader(session, playground);
+function waitForStatus(session: Session, playground: Playground, random: Random): string | undefined {
+  const read = createScoreReader(session, playground);
   for (let watchedMs = 0; watchedMs < MAX_WATCH_MS; watchedMs += 1_000) {
-    const { status } = read();
-    if (status !== undefined && random() < 0.3) return status;
+    const { tone, facts } = read(undefined, session.getState().viewMicros);
+    if (tone === 'alarm' && random() < 0.3) return facts[0];
     play(session, 1_000);
   }
   return undefined;

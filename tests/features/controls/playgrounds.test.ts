@@ -31,9 +31,11 @@ describe.each(SETUP_IDS)('the playground of %s', (preset) => {
     }
   });
 
-  it('gives every fix a price', () => {
-    const fixes = playground.fixes.flatMap(({ options }) => options).filter(({ aims }) => aims !== undefined);
-    expect(fixes.filter(({ price }) => price === undefined)).toEqual([]);
+  it('has an outcome for every aim and price of a fix, each under its own label', () => {
+    const { outcomes, fixes } = playground;
+    const ids = fixes.flatMap(({ options }) => options).flatMap(({ aims = [], prices = [] }) => [...aims, ...prices]);
+    expect(outcomes.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
+    expect(new Set(outcomes.map(({ label }) => label)).size).toBe(outcomes.length);
   });
 
   it('has dares that name only its controls, and whose texts fit their card', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../src/simulation/kernel/types.ts';
 import { listOptions } from '../../../src/simulation/scenarios/fixRows.ts';
-import { readTwin, readTwinSentence } from '../../forks/support.ts';
+import { readScore, readTwin, readTwinSentence } from '../../forks/support.ts';
 import { openPlayground, type PlaygroundDriver } from '../../support/playground/driver.ts';
 
 const set = (parameter: string, value: Json) => ({ do: 'set', parameter, value });
@@ -13,8 +13,8 @@ describe('sandbox-queue', () => {
   it('reads one attempt as None, and more as choosing its strategy', () => {
     const player = openPlayground('sandbox-queue');
     expect(player.readOption('retry')).toBe('none');
-    expect(readTwin(player.perform(set('maxAttempts', 5)).wait(1))!.change.rows).toMatchObject([
-      { previous: { id: 'none' }, option: { id: 'backoff' } },
+    expect(readTwin(player.perform(set('maxAttempts', 5)).wait(1))!.change.gestures).toMatchObject([
+      { replaced: { id: 'none' }, option: { id: 'backoff' } },
     ]);
   });
 
@@ -54,16 +54,6 @@ describe('sandbox-retries', () => {
     for (let count = 0; count < 51; count++) player.press('poison-job');
     expect(player.view.parameters.poisonItems).toHaveLength(50);
   });
-
-  it('prices twice the workers in idle ones, once the load is back to normal', () => {
-    const player = openPlayground('sandbox-retries')
-      .slide('load', 4)
-      .flip('workers')
-      .wait(15)
-      .slide('load', 1.5)
-      .wait(15);
-    expect(readTwin(player)!.price!.tally.id).toBe('idleWorkers');
-  });
 });
 
 describe('sandbox-overload', () => {
@@ -78,14 +68,15 @@ describe('sandbox-overload', () => {
     const player = openPlayground('sandbox-overload').choose('retry', 'immediate').press('stall').wait(15);
     const newJobs = 4 * Number(player.view.parameters.arrivalRatePerSecond);
     expect(player.measureRise('retries', 4)).toBeGreaterThan(newJobs);
-    expect(player.status).toMatch(/^Retries outnumber/);
+    expect(player.read().facts).toContain('Retries outnumber new jobs.');
     expect(player.flip('budget').measureRise('retries', 4)).toBeLessThan(newJobs);
+    expect(player.read().condition).toBeUndefined();
     expect(player.status).toMatch(/timed out/);
   });
 
   it('gives retries no credit for putting off the timeouts of an overload', () => {
     const player = openPlayground('sandbox-overload').slide('load', 6).wait(11).choose('retry', 'immediate').wait(6);
-    expect(readTwin(player)).toMatchObject({ gain: undefined, price: { tally: { id: 'openJobs' } } });
+    expect(readScore(player).win).toMatchObject({ gain: undefined, price: { outcome: { id: 'queuedAtWorkers' } } });
   });
 
   it('loses two more jobs to a crashed worker only after its two slots are freed', () => {

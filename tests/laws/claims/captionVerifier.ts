@@ -54,3 +54,12 @@ export const haveSameMembers = (some: readonly Address[], others: readonly Addre
 export { isRoundingOf as isAbout } from '../../support/durations.ts';
 
 export const DURATION = `(${DURATION_PATTERN})`;
+
+/** Whether the timeline has a finished period of this length without a leader. */
+export const hadGap = (truth: GroundTruth, duration: string): boolean =>
+  truth
+    .getBands()
+    .some(
+      ({ kind, fromMicros, toMicros }) =>
+        kind === 'nobody' && toMicros !== undefined && isAbout(duration, (toMicros - fromMicros) / 1_000),
+    );

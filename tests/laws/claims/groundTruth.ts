@@ -1,4 +1,5 @@
 import type { Address, ProcessView, TraceEntry, WorldView } from '../../../src/simulation/kernel/types.ts';
+import type { Band } from '../../../src/simulation/metrics/metric.ts';
 
 type Where = Readonly<Record<string, unknown>>;
 
@@ -21,6 +22,7 @@ export class GroundTruth {
     readonly view: WorldView,
     /** Reads a metric, as the headline does. NaN in a run without metrics. */
     readonly metric: (id: string) => number = () => Number.NaN,
+    readonly getBands: () => readonly Band[] = () => [],
   ) {}
 
   add(entry: TraceEntry): void {

@@ -29,6 +29,7 @@ export class GroundTruthRun {
     this.truth = new GroundTruth(
       this.simulation.view as WorldView,
       (id) => getMetricValues(this.simulation, world).find((metric) => metric.id === id)?.value ?? 0,
+      () => world.metrics.flatMap((metric) => metric.bands?.(this.simulation.foldState(metric.id)) ?? []),
     );
     truth = this.truth;
     for (const entry of early) truth.add(entry);

@@ -2,9 +2,9 @@ import type { Address } from '../../../src/simulation/kernel/types.ts';
 import {
   type CaptionVerifier,
   DURATION,
+  hadGap,
   haveEntry,
   haveSameMembers,
-  isAbout,
   parseProcess,
   parseProcesses,
   verifier,
@@ -21,16 +21,6 @@ const isLeader = (truth: GroundTruth, who: string) =>
 const hasWrite = (kind: string) => (truth: GroundTruth, job: string, who: string) =>
   truth.has(kind, { jobId: Number(job), from: parseProcess(who) });
 
-/** The lengths of the periods in which no coordinator considered itself leader. */
-function getGapsMs(truth: GroundTruth): readonly number[] {
-  const leaders = new Set<Address>();
-  let sinceMicros = 0;
-  return truth.entries.flatMap(({ kind, address, atMicros }) => {
-    if ((kind === 'leadershipEnded' || kind === 'crashed') && leaders.delete(address)) sinceMicros = atMicros;
-    return kind === 'leadershipBegan' && leaders.add(address).size === 1 ? (atMicros - sinceMicros) / 1_000 : [];
-  });
-}
-
 export const leaderElectionVerifiers: readonly CaptionVerifier[] = [
   verifier('Nobody assigns', (truth) => !getLeaders(truth).some(truth.isUp)),
   verifier('piling up', (truth) => truth.memoryOrDisk('broker').waiting.length > 1),
@@ -44,7 +34,7 @@ export const leaderElectionVerifiers: readonly CaptionVerifier[] = [
   verifier('@ (?:each think that they lead|resumes, and thinks that it still leads)', isLeader),
   verifier('@ resumes, and notices', (truth, who) => !isLeader(truth, who)),
   verifier('@ (?:each )?took the lead', haveEntry('leadershipBegan')),
-  verifier(`nobody led for ${DURATION}`, (truth, duration) => getGapsMs(truth).some((ms) => isAbout(duration, ms))),
+  verifier(`nobody led for ${DURATION}`, hadGap),
   verifier('@ (?:saw no renewal|suspects|suspected)', haveEntry('leaderSuspected')),
   verifier(String.raw`@ has crashed\. It hasn’t`, (truth, who) => truth.isUp(parseProcess(who))),
   verifier('Storage refuses job # from @', hasWrite('writeRefused')),

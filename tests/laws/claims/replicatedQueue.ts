@@ -2,9 +2,9 @@ import type { Address } from '../../../src/simulation/kernel/types.ts';
 import {
   type CaptionVerifier,
   DURATION,
+  hadGap,
   haveEntry,
   haveSameMembers,
-  isAbout,
   parseProcess,
   parseProcesses,
   verifier,
@@ -64,15 +64,7 @@ export const replicatedQueueVerifiers: readonly CaptionVerifier[] = [
   verifier('@ won term #', (truth, who, term) =>
     truth.has('leaderElected', { address: parseProcess(who), term: Number(term) }),
   ),
-  verifier(`There was no leader for ${DURATION}`, (truth, duration) =>
-    truth
-      .findEntries('leaderElected')
-      .some((elected) =>
-        [...truth.findEntries('crashed'), ...truth.findEntries('steppedDown')].some((end) =>
-          isAbout(duration, (elected.atMicros - end.atMicros) / 1_000),
-        ),
-      ),
-  ),
+  verifier(`(?:There was no leader|No leader had a quorum) for ${DURATION}`, hadGap),
   verifier(
     '@ (?:asks? for votes|tries next|times out first|is told to take over|doesn’t hear|is no longer a member, but)',
     areCandidates,

@@ -1,13 +1,11 @@
 import { expect } from 'vitest';
 import { getProcesses } from '../../../src/simulation/kernel/processLookup.ts';
 import { msToMicros } from '../../../src/simulation/kernel/time.ts';
-import type { WorldView } from '../../../src/simulation/kernel/types.ts';
+import type { TraceEntry, WorldView } from '../../../src/simulation/kernel/types.ts';
 import { isPlaygroundPreset } from '../../../src/simulation/scenarios/playgroundPreset.ts';
-import type { World } from '../../../src/simulation/scenarios/types.ts';
 import { sumBy } from '../../../src/utils/math.ts';
 import { type ByWorld, getForWorld } from '../../../src/worlds/registry/ids.ts';
 import type { ProducerData } from '../../../src/worlds/shared/model/producer.ts';
-import type { AppData } from '../../../src/worlds/shared-state/model/protocol/app.ts';
 import { freshUncheckedRun } from '../freshRun.ts';
 import type { PlaygroundDriver } from './driver.ts';
 
@@ -15,64 +13,85 @@ import type { PlaygroundDriver } from './driver.ts';
 
 type Facts = {
   readonly view: WorldView;
+  getTrace(): readonly TraceEntry[];
   level(metricId: string): number;
-  /** In the last five seconds of viewing. */
+  /** Since the opening, or since the first action if that is earlier. */
+  total(metricId: string): number;
+  /** In the last three seconds of viewing, but not before the opening. */
   rise(metricId: string): number;
 };
 
 type Line = {
   /** Its group is the number that it claims. */
   readonly text: RegExp;
-  /** The number that it must claim. Without a group, any but 0 makes it true. */
-  readonly amount: (facts: Facts) => number;
-  /** In a set-up, this amount must raise an alarm. Absent if that takes more than an amount. */
-  readonly alarmsAt?: number;
+  /** The number that it must claim, or its bounds. Without a group, any but 0 makes it true. */
+  readonly amount: (facts: Facts) => number | readonly [min: number, max: number];
+  /** Whether a set-up must warn because of it. */
+  readonly isDue?: (facts: Facts) => boolean;
   /** What *Why?* may ask. */
   readonly why: RegExp;
 };
 
-const total = (text: RegExp, metricId: string, why: RegExp): Line => ({
-  text,
-  amount: ({ rise }) => rise(metricId),
-  alarmsAt: 1,
+const total = (words: string, metricId: string, why: RegExp): Line => ({
+  text: new RegExp(`^(\\d+) ${words}(?: so far| just now|, )`),
+  amount: (facts) => facts.total(metricId),
+  isDue: ({ rise }) => rise(metricId) > 0,
   why,
 });
 
-const level = (text: RegExp, metricId: string, why: RegExp, alarmsAt?: number): Line => ({
+const level = (text: RegExp, metricId: string, why: RegExp, limit = Number.POSITIVE_INFINITY): Line => ({
   text,
   amount: (facts) => facts.level(metricId),
-  ...(alarmsAt !== undefined && { alarmsAt }),
+  isDue: (facts) => facts.level(metricId) >= limit,
+  why,
+});
+
+/** A state that is due whenever it is true. */
+const state = (text: RegExp, holds: (facts: Facts) => boolean, why: RegExp): Line => ({
+  text,
+  amount: (facts) => Number(holds(facts)),
+  isDue: holds,
   why,
 });
 
 const getStatuses = (view: WorldView, kind: string) =>
   view.addresses().flatMap((address) => (view.process(address)!.kind === kind ? view.process(address)!.status : []));
 
-const outage = (kind: string, name: string): Line => ({
-  text: new RegExp(`^(?:No (?:${name}) is|The (?:${name}) is not) running\\.$`),
-  amount: ({ view }) => Number(getStatuses(view, kind).length > 0 && !getStatuses(view, kind).includes('up')),
-  alarmsAt: 1,
-  why: /^Why is .* (not running|paused)\?$/,
-});
+const outage = (kind: string, name: string): Line =>
+  state(
+    new RegExp(`^(?:No (?:${name}) is|The (?:${name}) is not) running\\.$`),
+    ({ view }) => getStatuses(view, kind).length > 0 && !getStatuses(view, kind).includes('up'),
+    /^Why is .* (not running|paused)\?$/,
+  );
 
-const lost = (metricId: string) => total(/^(\d+) \w+ (?:was|were) just lost\.$/, metricId, /lost/);
-const duplicates = (metricId: string) => total(/^(\d+) duplicates? (?:was|were) just/, metricId, /twice|times|again/);
-const deadLetters = (metricId: string) => total(/^(\d+) .* just dead-lettered\.$/, metricId, /dead.letter/);
+const lost = (metricId: string) => total('(?:job|record|pod)s? lost', metricId, /lost/);
+const duplicates = (metricId: string) => total('duplicates? (?:stored|committed)', metricId, /twice|times|again/);
+const DEAD_LETTERS = total('\\w+ dead-lettered', 'deadLetters', /dead.letter/);
 
-const NO_LEADER: Line = {
-  text: /^There is no leader\.$/,
-  amount: (facts) => Number(facts.level('leadersNow') === 0),
-  alarmsAt: 1,
-  why: /^Why (is there no leader( with a quorum)?|does nobody lead)\?$/,
+const WHY_NO_LEADER = /^Why ((is|was) there no leader( with a quorum)?|(does|did) nobody lead)/;
+const NO_LEADER = state(/^There is no leader\.$/, (facts) => facts.level('leadersNow') === 0, WHY_NO_LEADER);
+
+const LEADERLESS: Line = {
+  text: /^([\d.]+ m?s) (?:without a leader|of downtime)/,
+  // The first election may be left out.
+  amount: (facts) => [facts.level('leaderlessLongestMs'), facts.total('leaderlessMs')],
+  why: WHY_NO_LEADER,
 };
 
 const WAIT = /wait|^Where is|[Pp]ending/;
 
+const countUploads = (view: WorldView): number =>
+  sumBy(getProcesses(view, 'producer'), ({ data }) => (data as ProducerData | undefined)?.pending.length ?? 0);
+
+/** Unconfirmed uploads count too, and the metric may have them already. `outcomeLaws.slow.test.ts` has the exact sum. */
+const unfinished = (metricId: string, limit: number): Line => ({
+  ...level(/^(\d+) \w+ are unfinished/, metricId, WAIT, limit),
+  amount: (facts) => [facts.level(metricId), facts.level(metricId) + countUploads(facts.view)],
+});
+
 const CUT_OFF_UPLOADS: Line = {
   text: /^Uploads can’t reach the [a-z ]+\.$/,
-  amount: ({ view }) =>
-    view.rules().length *
-    sumBy(getProcesses(view, 'producer'), ({ data }) => (data as ProducerData | undefined)?.pending.length ?? 0),
+  amount: ({ view }) => view.rules().length * countUploads(view),
   why: /(job|record) \d+/,
 };
 
@@ -83,35 +102,37 @@ const LINES: ByWorld<readonly Line[]> = {
     outage('broker', 'queue'),
     outage('worker', 'worker'),
     outage('photo-store', 'photo store'),
-    {
-      text: /^The photo store is down, and refuses every call\.$/,
-      amount: ({ view }) => getProcesses(view, 'photo-store').filter(({ state }) => state === 'outage').length,
-      alarmsAt: 1,
-      why: /refuse every call/,
-    },
-    total(/^(\d+) jobs? just failed to reach the queue\.$/, 'submissionsFailed', /job \d+/),
+    state(
+      /^The photo store is down, and refuses every call\.$/,
+      ({ view }) => getProcesses(view, 'photo-store').some((store) => store.state === 'outage'),
+      /refuse every call/,
+    ),
+    total('uploads? given up', 'submissionsFailed', /job \d+/),
     CUT_OFF_UPLOADS,
-    level(/^(\d+) jobs are waiting\.$/, 'ready', WAIT, 5),
-    deadLetters('deadLettered'),
+    unfinished('open', 12),
+    level(/^The oldest unfinished \w+ is ([\d.]+ m?s) old/, 'ageOfOldestMs', WAIT, 6_500),
+    DEAD_LETTERS,
   ],
   distribution: [
     lost('lost'),
+    duplicates('duplicates'),
     {
       text: /^Retries outnumber new jobs\.$/,
       // Its period is not the oracle's, so `queueSetups.test.ts` compares the two counts.
       amount: (facts) => facts.level('calls') - facts.level('arrivals'),
       why: /give up|reject|fail|wait|^Where is|paused|get \w+ \d+|clients/,
     },
-    total(/^(\d+) clients? just timed out\.$/, 'gaveUp', /give up/),
-    total(/^(\d+) \w+ just failed\.$/, 'failures', /fail/),
+    total('clients? timed out', 'gaveUp', /give up|wait/),
+    total('attempts? failed', 'failures', /fail/),
     outage('dispatcher', 'load balancer|scheduler'),
     outage('worker', 'worker|node'),
-    level(/^(\d+) \w+ are unfinished\.$/, 'openJobs', /wait|^Where is|[Pp]ending|paused|get \w+ \d+/, 10),
-    total(/^(\d+) .* just rejected\.$/, 'refused', /reject/),
+    level(/^A \w+ has been waiting for ([\d.]+ m?s)/, 'oldestWaitMs', WAIT, 2_000),
+    total('\\w+ rejected', 'turnedAway', /reject/),
   ],
   'leader-election': [
     NO_LEADER,
-    total(/^Storage just accepted (\d+) stale writes?\.$/, 'staleWritesAccepted', /^Why did storage accept/),
+    LEADERLESS,
+    total('stale writes? accepted', 'staleWritesAccepted', /^Why did storage accept/),
     level(/^There are (\d+) leaders\.$/, 'leadersNow', /still lead/, 2),
     duplicates('jobsDoneTwice'),
     lost('jobsLost'),
@@ -120,33 +141,31 @@ const LINES: ByWorld<readonly Line[]> = {
     outage('lock-service', 'lock service'),
     outage('worker', 'worker'),
     CUT_OFF_UPLOADS,
-    level(/^(\d+) jobs are still on the list to assign\.$/, 'jobsWaiting', WAIT),
-    level(/^(\d+) jobs are unfinished\.$/, 'openJobs', WAIT, 10),
+    unfinished('openJobs', 12),
   ],
   'replicated-queue': [
     level(/^Term (\d+) has more than one leader\.$/, 'disputedTerm', /violated/, 1),
     NO_LEADER,
+    LEADERLESS,
     duplicates('jobsDoneTwice'),
-    total(/^(\d+) stale reads? (?:was|were) just served\.$/, 'staleReads', /read x|no value/),
-    total(/^(\d+) requests? just ended with an unknown outcome\.$/, 'operationsUnknown', /not know/),
-    {
-      text: /^Servers? [\d, andto]+ still thinks? that (?:it leads|they lead), but can’t commit\.$/,
-      // All that think so, except the one that a majority follows.
-      amount: (facts) => facts.level('leadersNow') - Math.sign(facts.level('leader')),
-      alarmsAt: 1,
-      why: /commit anything|think that it leads|no leader/,
-    },
-    total(/^(\d+) requests? (?:was|were) just refused\.$/, 'operationsFailed', /client \d refused/),
+    DEAD_LETTERS,
+    total('confirmed jobs? lost', 'acknowledgedLost', /violated/),
+    total('stale reads? served', 'staleReads', /read x|no value/),
+    total('requests? got no answer', 'operationsUnknown', /not know/),
+    state(
+      /^Servers? [\d, andto]+ still thinks? that (?:it leads|they lead), but can’t commit\.$/,
+      // More think so than the one that a majority follows.
+      (facts) => facts.level('leadersNow') > Math.sign(facts.level('leader')),
+      /commit anything|think that it leads|no leader/,
+    ),
+    total('requests? refused', 'operationsFailed', /client \d refused/),
     {
       text: /^Server \d+ has raised its term to \d+, but reaches no majority\.$/,
       amount: ({ view }) => view.addresses().filter((address) => view.process(address)!.state === 'candidate').length,
       why: /ask for votes|nobody count/,
     },
-    {
-      text: /^Nothing has been committed for (\d+) ms\.$/,
-      amount: (facts) => Math.floor(facts.level('sinceCommitMs') / 10) * 10,
-      why: /wait for/,
-    },
+    level(/^(\d+) jobs are in the queue/, 'jobsOpen', WAIT),
+    { text: /^A client has had to wait ([\d.]+ m?s)/, amount: getClientWaitMs, why: WAIT },
   ],
   streams: [
     lost('lost'),
@@ -155,16 +174,17 @@ const LINES: ByWorld<readonly Line[]> = {
     outage('coordinator', 'coordinator|lease store'),
     outage('consumer', 'consumer'),
     CUT_OFF_UPLOADS,
-    total(/^Rebalancing just caused (\d+) revocations?\.$/, 'revocations', /rebalance/),
+    total('\\w+ revoked', 'revocations', /rebalance/),
     level(/^Record \d+ has failed, and blocks \w+ \d+\.$/, 'failures', /block|fail|wait/),
-    level(/^The lag is (\d+) records\.$/, 'lag', WAIT),
-    deadLetters('deadLetters'),
+    level(/^The lag is (\d+) records/, 'lag', WAIT, 10),
+    DEAD_LETTERS,
   ],
   'shared-state': [
     duplicates('duplicates'),
-    total(/^(\d+) .* just (?:orphaned|left without a job)\.$/, 'forgotten', /never done/),
-    total(/^(\d+) likes? (?:was|were) just lost\.$/, 'lostUpdates', /like/),
-    total(/^(\d+) .* just skipped without a row\.$/, 'missingRows', /row/),
+    total('(?:jobs? orphaned|saved uploads? left without a job)', 'forgotten', /never done/),
+    total('likes? lost', 'lostUpdates', /like/),
+    total('likes? counted twice', 'duplicateLikes', /like/),
+    total('jobs? found no row', 'missingRows', /row/),
     outage('database', 'database'),
     outage('app', 'app'),
     outage('web-app', 'web app'),
@@ -178,61 +198,112 @@ const LINES: ByWorld<readonly Line[]> = {
       why: /wait for a lock/,
     },
     CUT_OFF_UPLOADS,
-    level(/^(\d+) jobs are unfinished\.$/, 'unfinished', WAIT, 4),
-    {
-      text: /^(\d+) uploads are waiting for the web app\.$/,
-      amount: ({ view }) => (view.process('web-app')?.data as AppData | undefined)?.uploadQueue.size ?? 0,
-      alarmsAt: 2,
-      why: /job \d+/,
-    },
+    unfinished('unfinished', 5),
+    { text: /^A like has been waiting for ([\d.]+ m?s)/, amount: getLikeWaitMs, why: WAIT },
     {
       text: /^.* waits for an answer over a broken link\.$/,
       amount: ({ view }) => view.rules().filter(({ kind }) => kind === 'cut' || kind === 'partition').length,
       why: /^What does .* do\?$|wait for a lock/,
     },
-    level(/^(\d+) .* (?:is|are) (?:orphaned|left without a job)/, 'forgotten', /never done/, 1),
   ],
 };
+
+/** The longest wait of the requests that are open, or ended in the last 250 ms. */
+function getClientWaitMs({ view, getTrace }: Facts): number {
+  const requests = new Map<string, { readonly fromMicros: number; toMicros: number }>();
+  for (const { kind, address, atMicros, data } of getTrace().filter(({ address }) => address.startsWith('client'))) {
+    const key = `${address} ${data.number}`;
+    if (kind === 'operationInvoked') requests.set(key, { fromMicros: atMicros, toMicros: view.nowMicros });
+    if (kind === 'operationReturned' || kind === 'operationUnknown') requests.get(key)!.toMicros = atMicros;
+  }
+  const recent = [...requests.values()].filter(({ toMicros }) => toMicros > view.nowMicros - 250_000);
+  return Math.max(...recent.map(({ fromMicros, toMicros }) => toMicros - fromMicros)) / 1_000;
+}
+
+/** The age of the oldest like that an app has begun, and neither committed nor abandoned. */
+function getLikeWaitMs({ view, getTrace }: Facts): number {
+  const starts = new Map<unknown, number>();
+  for (const { kind, address, atMicros, data } of getTrace()) {
+    if (kind === 'likeStarted') starts.set(address, atMicros);
+    if (kind === 'rowCommitted') starts.delete(data.by);
+    if (kind === 'crashed' || kind === 'left') starts.delete(address);
+  }
+  return (view.nowMicros - Math.min(...starts.values())) / 1_000;
+}
 
 /** Two lines of the status line. */
 const MAX_STATUS_LENGTH = 70;
 
-function getFacts({ state }: PlaygroundDriver): Facts {
-  const { scenario, viewMicros } = state;
-  const world: World = state.world;
-  // The five seconds begin at a multiple of half a second.
-  const halfSecond = msToMicros(500) * scenario.speed;
-  const run = freshUncheckedRun(world, scenario, Math.max(0, Math.ceil(viewMicros / halfSecond) - 10) * halfSecond);
-  const getValues = () => {
+function getFacts({ state: { scenario, viewMicros, world, frame }, session }: PlaygroundDriver): Facts {
+  const opensMicros = isPlaygroundPreset(scenario) ? msToMicros(scenario.opensAtMs!) : 0;
+  const actionTimes = scenario.script.map(({ atMs }) => msToMicros(atMs) - 1);
+  const openingMicros = Math.max(0, Math.min(viewMicros, opensMicros, ...actionTimes));
+  const run = freshUncheckedRun(world, scenario, openingMicros);
+  function readAt(micros: number): (id: string) => number {
+    run.runUntil(Math.max(micros, openingMicros));
     const values = world.metrics.flatMap((metric) => metric.getValues(run.foldState(metric.id), run.nowMicros));
-    return new Map(values.map(({ id, value = 0 }) => [id, value]));
+    return (id) => values.find((metric) => metric.id === id)!.value ?? 0;
+  }
+  const opening = readAt(openingMicros);
+  const before = readAt(viewMicros - msToMicros(3_000 * scenario.speed));
+  const now = readAt(viewMicros);
+  function getTrace(): readonly TraceEntry[] {
+    const entries: TraceEntry[] = [];
+    session.history().replay(0, frame.eventCount, (entry) => entries.push(entry));
+    return entries;
+  }
+  return {
+    view: run.view,
+    level: now,
+    total: (id) => now(id) - opening(id),
+    rise: (id) => now(id) - before(id),
+    getTrace,
   };
-  const before = getValues();
-  run.runUntil(state.frame.atMicros);
-  const now = getValues();
-  return { view: run.view, level: (id) => now.get(id)!, rise: (id) => now.get(id)! - before.get(id)! };
 }
 
-/** Checks that the line is true, that no line before it is due, and that *Why?* answers about it. Returns its pattern. */
+/** A count, or a duration in milliseconds with the error of its rounding. */
+function parseClaim(text: string): { readonly value: number; readonly error: number } {
+  const value = Number.parseFloat(text);
+  if (text.endsWith(' s')) return { value: value * 1_000, error: value < 100 ? 51 : 501 };
+  return { value, error: text.endsWith(' ms') ? 0.51 : 0 };
+}
+
+function checkLine({ text, amount }: Line, sentence: string, facts: Facts): void {
+  const bounds = [amount(facts)].flat();
+  const [, claimed] = text.exec(sentence)!;
+  expect(sentence.length, sentence).toBeLessThanOrEqual(MAX_STATUS_LENGTH);
+  expect(bounds.at(-1), sentence).toBeGreaterThan(0);
+  if (claimed === undefined) return;
+  const { value, error } = parseClaim(claimed);
+  expect(value, sentence).toBeGreaterThanOrEqual(bounds[0]! - error);
+  expect(value, sentence).toBeLessThanOrEqual(bounds.at(-1)! + error);
+}
+
+/**
+ * Checks that the status warns if a line is due, that its warnings are true, and that *Why?* answers about the first.
+ * Returns that one's pattern.
+ */
 export function checkStatus(player: PlaygroundDriver): RegExp | undefined {
   const { scenario } = player.state;
   const facts = getFacts(player);
   const lines = getForWorld(LINES, scenario.world);
-  const status = player.status.replace(/(?<=\d),(?=\d)/g, '');
-  const shown = lines.find(({ text }) => text.test(status));
-  const isDue = ({ amount, alarmsAt = Number.POSITIVE_INFINITY }: Line) => amount(facts) >= alarmsAt;
-  const earlier = lines.slice(0, shown && lines.indexOf(shown));
-  if (isPlaygroundPreset(scenario))
+  const reading = player.read();
+  const sentences = reading.facts.map((sentence) => sentence.replace(/(?<=\d),(?=\d)/g, ''));
+  const matches = sentences.map((sentence) => lines.find(({ text }) => text.test(sentence)));
+  for (const [index, line] of matches.entries()) if (line) checkLine(line, sentences[index]!, facts);
+  if (reading.tone !== 'alarm') {
+    const due = isPlaygroundPreset(scenario) ? lines.filter(({ isDue }) => isDue?.(facts)) : [];
     expect(
-      earlier.filter(isDue).map(({ text }) => text),
-      `shown: “${status}”`,
+      due.map(({ text }) => text),
+      sentences[0],
     ).toEqual([]);
-  if (status === '') return undefined;
-  expect(shown, status).toBeDefined();
-  expect(status.length, status).toBeLessThanOrEqual(MAX_STATUS_LENGTH);
-  const [, claimed] = shown!.text.exec(status)!;
-  expect(shown!.amount(facts), status).toBeGreaterThan(0);
-  if (claimed !== undefined) expect(Number(claimed), status).toBe(shown!.amount(facts));
-  expect(player.askWhy()?.question, status).toMatch(shown!.why);
+    return undefined;
+  }
+  const [shown] = matches;
+  expect(shown, sentences[0]).toBeDefined();
+  const answer = player.askWhy();
+  expect(answer?.steps.length, sentences[0]).toBeGreaterThan(0);
+  // The answer about a backlog has no question of its own.
+  expect(answer!.question === 'Why?' ? answer!.kind : answer!.question, sentences[0]).toMatch(shown!.why);
   return shown!.text;
 }

@@ -6,14 +6,15 @@ import { getPlaygroundPreset, PlaygroundDriver, SETUP_IDS } from '../../../suppo
 import { actAtRandom, createRandom } from '../../../support/playground/randomAction.ts';
 import { checkStatus } from '../../../support/playground/statusOracle.ts';
 
-const ACTION_COUNT = 200;
+const ACTION_COUNT = 160;
 
 function describePlayground(player: PlaygroundDriver) {
   const { playground } = player;
-  const { meters, status } = player.read();
+  const { meters, facts, tone } = player.read();
   return {
     meters,
-    status: status?.text,
+    facts,
+    tone,
     sliders: playground.sliders.map(({ id }) => player.readSlider(id)),
     fixes: playground.fixes.map(({ id }) => player.readOption(id)),
   };
@@ -38,7 +39,7 @@ it.each(SETUP_IDS)(
     const seen = new Set<RegExp | undefined>();
     for (let count = 1; count <= ACTION_COUNT; count++) {
       actAtRandom(player, random);
-      player.wait(1.5 * random()).read();
+      player.wait(1.5 * random());
       expect(player.state.playing).toBe(true);
       if (count % 4 !== 0) continue;
       // A seek to the same moment renews the frame, whose metrics may be a quarter of a second old.

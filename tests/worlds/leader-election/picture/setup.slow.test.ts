@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { listOptions } from '../../../../src/simulation/scenarios/fixRows.ts';
-import { readTwin } from '../../../forks/support.ts';
+import { readScore } from '../../../forks/support.ts';
 import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../../../support/playground/driver.ts';
 
 const openCalm = (preset: string) =>
@@ -30,5 +30,5 @@ it.each([
   ['long', false],
 ])('after one crash, the twin credits the %s lease: %s', (id, hasGain) => {
   const player = openPlayground('sandbox-leader').choose('lease', id).wait(3).press('kill-leader').wait(15);
-  expect(readTwin(player)!.gain !== undefined).toBe(hasGain);
+  expect(readScore(player).win!.gain !== undefined).toBe(hasGain);
 });

@@ -1,7 +1,5 @@
 import { expect, it } from 'vitest';
-import { findCurrentHarms } from '../../../../src/features/panels/currentHarms.ts';
-import { getHarmRules } from '../../../../src/worlds/registry/harms.ts';
-import { openLink, readTwin } from '../../../forks/support.ts';
+import { openLink, readScore } from '../../../forks/support.ts';
 import { openPlayground } from '../../../support/playground/driver.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -18,9 +16,9 @@ it('names refused requests, and traces them to the partition', () => {
   expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/too few servers.*network split/);
 });
 
-it('raises no alarm on a slow, healthy network', () => {
+it('names only the clients’ wait on a slow, healthy network', () => {
   const player = openPlayground('sandbox-raft').slide('delay', 60);
-  expect(player.waitFor(() => player.status !== '')).toBe(NEVER);
+  expect(player.wait(20).read()).toMatchObject({ troubles: [{ id: 'clientWaitMs' }], condition: undefined });
 });
 
 it.each(['sandbox-raft', 'sandbox-exactly-once'])('%s takes single jobs without load, and resumes calmly', (preset) => {
@@ -44,13 +42,13 @@ it('changes the election timeout in every direction', () => {
 });
 
 it('names no slow requests once the network is fast again', () => {
-  const { session } = openPlayground('sandbox-raft').slide('delay', 60).wait(20).slide('delay', 10).wait(15);
-  expect(findCurrentHarms(session, getHarmRules('replicated-queue'))).toEqual([]);
+  const player = openPlayground('sandbox-raft').slide('delay', 60).wait(20).slide('delay', 10).wait(15);
+  expect(player.read().tone).toBe('calm');
 });
 
 it('loses no reply of a request that was sent before the choice of a session', () => {
   const player = openPlayground('sandbox-exactly-once');
   player.waitFor(() => player.metric('oldestOpenRequestMs') > 0);
   player.choose('delivery', 'session').pressAndWait('lose-reply').wait(15);
-  expect(readTwin(player)!.gain).toMatchObject({ tally: { id: 'operationsUnknown' }, amount: 0, other: 1 });
+  expect(readScore(player).win!.gain).toMatchObject({ outcome: { id: 'operationsUnknown' }, amount: 0, other: 1 });
 });

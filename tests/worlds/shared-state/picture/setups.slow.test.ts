@@ -3,7 +3,7 @@ import { explain } from '../../../../src/analysis/explain.ts';
 import { toPlayground } from '../../../../src/playback/playground.ts';
 import { createSession } from '../../../../src/playback/session.ts';
 import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
-import { askWhatHelps, readTwin } from '../../../forks/support.ts';
+import { askWhatHelps, readScore } from '../../../forks/support.ts';
 import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../../../support/playground/driver.ts';
 import { checkStatus } from '../../../support/playground/statusOracle.ts';
 
@@ -14,24 +14,22 @@ const MOMENTS = [1, 1.6, 2.2, 2.8, 3.4, 4];
 
 it.each(MOMENTS)('a kill right after the choice of the outbox at %d s harms only the twin', (moment) => {
   const player = openPlayground('sandbox-outbox', moment).choose('send', 'outbox').pressAndWait('kill-web-app').wait(3);
-  expect(readTwin(player)!.gain).toMatchObject({ tally: { id: 'forgotten' }, amount: 0, other: 1 });
+  expect(readScore(player).win!.gain).toMatchObject({ outcome: { id: 'forgotten' }, amount: 0, other: 1 });
 });
 
 it('offers the outbox first after a dual write', () => {
   const player = openPlayground('sandbox-outbox').pressAndWait('kill-web-app').wait(1);
-  expect(askWhatHelps(player).offers[0]).toMatchObject({
-    isInPast: true,
-    moves: [{ setting: { option: { id: 'outbox' } } }],
-  });
+  expect(askWhatHelps(player).help!.tables[0]!.isInPast).toBe(true);
+  expect(askWhatHelps(player).offers[0]!.moves).toMatchObject([{ setting: { option: { id: 'outbox' } } }]);
 });
 
-it('names a stopped relay, and counts its duplicate as the price of the outbox', () => {
+it('names a stopped relay, and does not charge its duplicate to the restart', () => {
   const player = openPlayground('sandbox-outbox').choose('send', 'outbox').pressAndWait('kill-web-app').wait(1);
   player.press('kill-web-app').wait(5).pressAndWait('kill-relay').wait(1);
   expect(checkStatus(player)!.source).toContain('relay');
-  expect(readTwin(player.press('kill-relay').wait(15))).toMatchObject({
-    end: undefined,
-    price: { tally: { id: 'duplicates' }, amount: 1, other: 0 },
+  expect(readScore(player.press('kill-relay').wait(15)).win).toMatchObject({
+    price: undefined,
+    leftover: { outcome: { id: 'duplicates' }, leftover: 1 },
   });
 });
 
@@ -48,8 +46,9 @@ it('starts no relay for a change between the two dual writes', () => {
 
 it('explains a dual write by the program that ran, although the outbox has been chosen since', () => {
   const player = openPlayground('sandbox-outbox').pressAndWait('kill-web-app').wait(1);
+  const forgotten = player.playground.outcomes.find(({ id }) => id === 'forgotten');
   const { steps } = player.askWhy()!;
-  expect(player.choose('send', 'outbox').wait(1).askWhy()!.steps).toEqual(steps);
+  expect(player.choose('send', 'outbox').wait(1).askWhy(undefined, forgotten)!.steps).toEqual(steps);
 });
 
 it('names an app that a paused one blocks', () => {
@@ -86,7 +85,8 @@ it.each([
   expect(player.status).toBe(`${name} waits for an answer over a broken link.`);
   checkStatus(player);
   expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/The link between .* broke/);
-  expect(askWhatHelps(player).offers[0]).toMatchObject({ moves: [{ kind: 'repair' }], endsHarm: true });
+  expect(askWhatHelps(player).offers[0]).toMatchObject({ moves: [{ kind: 'repair' }] });
+  expect(player.perform({ do: 'mend', from, to }).read().condition).toBeUndefined();
 });
 
 it('explains a starving like by its conflict, and not by a like that was lost before the fix', () => {
@@ -98,7 +98,11 @@ it('explains a starving like by its conflict, and not by a like that was lost be
 it('does not blame the version check for a like that is lost while the apps change over', () => {
   const player = openPlayground('sandbox-counter').choose('update', 'atomic').wait(3).slide('apps', 3).wait(5);
   expect(player.choose('update', 'version').measureRise('lostUpdates', 20)).toBe(1);
-  expect(readTwin(player)!.price!.tally.id).toBe('conflicts');
+  const prices = readScore(player)
+    .meters.filter(({ gain }) => gain < 0)
+    .map(({ outcome }) => outcome.id);
+  expect(prices).toContain('conflicts');
+  expect(prices).not.toContain('lostUpdates');
 });
 
 it('does not count lost likes as work that a fix gives up', () => {

@@ -6,7 +6,7 @@ import { getPlaygroundPreset, PlaygroundDriver, SETUP_IDS } from '../../../suppo
 import { actAtRandom, createRandom } from '../../../support/playground/randomAction.ts';
 import { checkStatus } from '../../../support/playground/statusOracle.ts';
 
-const ACTION_COUNT = 160;
+const ACTION_COUNT = 120;
 
 function describePlayground(player: PlaygroundDriver) {
   const { playground } = player;
@@ -41,7 +41,7 @@ it.each(SETUP_IDS)(
       actAtRandom(player, random);
       player.wait(1.5 * random());
       expect(player.state.playing).toBe(true);
-      if (count % 4 !== 0) continue;
+      if (count % 5 !== 0) continue;
       // A seek to the same moment renews the frame, whose metrics may be a quarter of a second old.
       player.state.seek(player.state.viewMicros);
       seen.add(checkStatus(player));

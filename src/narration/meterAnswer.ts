@@ -17,8 +17,7 @@ export function answerMeter(
   const latest = question.about.kind === 'run' ? reasons.latestCase?.(meter.metricId, run) : undefined;
   const about = latest ? ({ kind: 'entry', id: latest.id } as const) : question.about;
   const gap = run.recorded.bands.findLast(({ kind }) => kind === 'nobody');
-  // The time before the first election may have no band.
-  const atMicros = about.kind === 'noLeader' ? (gap?.fromMicros ?? 0) : question.atMicros;
+  const atMicros = about.kind === 'noLeader' && gap ? gap.fromMicros : question.atMicros;
   const answer = answerFromTrace({ ...question, about, atMicros }, run, reasons)?.answer;
   if (answer === undefined || meter.kind !== 'outage') return answer;
   const backlog = reasons.backlog?.(run, meter);

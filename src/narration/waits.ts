@@ -8,7 +8,7 @@ import type { RunHistory } from './runHistory.ts';
 
 /* Counts unfinished work by what it waits for at the end of a run. Each world classifies its own in `waitGroups.ts`. */
 
-export type WaitReason =
+type WaitReason =
   | 'inProgress'
   | 'freeWorker'
   | 'slowProcess'
@@ -134,7 +134,8 @@ export function describeWaits(noun: string, waits: readonly Wait[]): string | un
   if (waits.length === 1) return `The only ${noun} ${first.singular}.`;
   const all = formatCounted(waits.length, noun);
   if (groups.length === 1) return `${waits.length === 2 ? `Both ${noun}s` : `All ${all}`} ${first.plural}.`;
-  const named = groups.length > MAX_GROUPS ? groups.slice(0, MAX_GROUPS - 1) : groups;
+  const named =
+    groups.length > MAX_GROUPS ? groups.toSorted((a, b) => b.count - a.count).slice(0, MAX_GROUPS - 1) : groups;
   const clauses = named.map(({ count, singular, plural }) => `${count} ${count === 1 ? singular : plural}`);
   const restCount = waits.length - sumBy(named, ({ count }) => count);
   return `Of ${all}, ${formatList(restCount > 0 ? [...clauses, `${restCount} are elsewhere`] : clauses)}.`;

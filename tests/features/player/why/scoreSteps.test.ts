@@ -77,11 +77,6 @@ it.each([
   expect(readSteps(openLink(`#/play?s=${preset}&t=${ms}`), outcomeId).text).toMatch(wanted);
 });
 
-it('explains the time before the first leader, if an action has made it count', () => {
-  const player = openLink('#/play?s=sandbox-leader&r=7&do=pause:lock-service;forMs=3000@1&t=8000');
-  expect(readSteps(player, 'leaderlessMs').text).toMatch(/No coordinator had led yet/);
-});
-
 describe('a fault', () => {
   const [crash, failures] = ['worker 3 is down', '“Failure rate” is 55%'];
 
@@ -95,6 +90,17 @@ describe('a fault', () => {
     const { text, footnote } = readSteps(openLink(links.backoff), undefined, { causes: [failures], others: [crash] });
     expect(text).toContain(`Cause: ${failures}.`);
     expect(footnote).toBe(`Also in force: ${crash}.`);
+  });
+
+  it('of a process is no cause of a case whose trace doesn’t name it', () => {
+    const player = openPlayground('sandbox-database')
+      .slide('apps', 3)
+      .perform({ do: 'slow', target: 'database', factor: 2 })
+      .wait(20);
+    const fault = 'the database is 2× slower';
+    const { question, footnote } = readSteps(player, 'duplicates', { causes: [fault], others: [] });
+    expect(question.isHarm).toBe(true);
+    expect(footnote).toBe(`In force: ${fault}.`);
   });
 
   it('is not named once its backlog has been worked off', () => {

@@ -91,7 +91,7 @@ it.each<[string, number, Script, RegExp, RegExp]>([
     40,
     [set(10, LOAD, 6), set(30, LOAD, 1)],
     /set to 6 per second .* could not keep up .* ended at 30 s/,
-    /gets/,
+    /can’t keep up/,
   ],
   ['an outage whose backlog remains', 50, outage(10, 40, 'broker'), /broker crashed at 10 s/, /per second/],
   [

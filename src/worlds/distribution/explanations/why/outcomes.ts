@@ -109,7 +109,7 @@ export function explainTimeout(entry: Entry<'clientGaveUp'>, run: DistributionHi
     entry: uploaded,
     holder: trace.dispatched?.data.to,
     lead: [timedOut, ejections],
-    otherwise: [place, slowdown, explainStaleCount(run, uploaded.id), ...missing, stall],
+    otherwise: [place, slowdown, stall, explainStaleCount(run, uploaded.id), ...missing],
     faults,
   };
   return { kind: 'trouble', question, sentences: explainWait(wait, run) };

@@ -16,6 +16,8 @@ import {
 } from '../../../../narration/waits.ts';
 import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Band } from '../../../../simulation/metrics/metric.ts';
+import { sumBy } from '../../../../utils/math.ts';
 import { formatList } from '../../../../utils/text.ts';
 import { findStoppedWorker, toBusyWorker } from '../../../shared/explanations/jobWaits.ts';
 import {
@@ -87,17 +89,19 @@ const findReply = (sent: Sent, number: number, run: RaftHistory): Sent | undefin
 function explainRequest(request: ClientOperation, run: RaftHistory): ReturnType<Mechanism> {
   const { client, number, invokedMicros, end } = request;
   const endMicros = end?.atMicros ?? run.recorded.end.nowMicros;
-  const gap = run.recorded.bands.findLast(({ kind, fromMicros, toMicros = endMicros }) => {
-    const overlapMicros = Math.min(toMicros, endMicros) - Math.max(fromMicros, invokedMicros);
-    return kind === 'nobody' && 2 * overlapMicros > endMicros - invokedMicros;
-  });
-  if (gap) return explainNoLeader(run, gap.fromMicros)?.sentences ?? [];
+  const getOverlapMicros = ({ fromMicros, toMicros = endMicros }: Band) =>
+    Math.min(toMicros, endMicros) - Math.max(fromMicros, invokedMicros);
+  const gaps = run.recorded.bands.filter((band) => band.kind === 'nobody' && getOverlapMicros(band) > 0);
+  const longGap = gaps.find((gap) => 2 * getOverlapMicros(gap) > endMicros - invokedMicros);
+  if (longGap) return explainNoLeader(run, longGap.fromMicros)?.sentences ?? [];
+  const gapMs = sumBy(gaps, getOverlapMicros) / 1_000;
+  const leaderless = gapMs > 0 ? `For ${formatMs(gapMs)} of the wait, no leader had a quorum.` : undefined;
   const attempts = listAttempts(client, number, run);
   const failed = end === undefined || end.kind === 'ok' ? attempts.slice(0, -1) : attempts;
   const name = run.capitalisedName(client);
   // The answer to the first attempt may arrive after a retry.
   const roundTrip = end?.kind === 'ok' ? describeRoundTrip(attempts[0]!, request, run) : undefined;
-  if (roundTrip !== undefined || failed.length === 0) return [roundTrip];
+  if (roundTrip !== undefined || failed.length === 0) return [leaderless, roundTrip];
   const fates = failed.map((sent, index) =>
     describeFate(sent, number, attempts[index + 1]?.atMicros ?? endMicros, run),
   );
@@ -107,7 +111,7 @@ function explainRequest(request: ClientOperation, run: RaftHistory): ReturnType<
     failed.length === 1
       ? `${name}’s first attempt ${fates[0]}.`
       : `${name} made ${formatCounted(failed.length, 'attempt')} in vain: ${formatList(clauses)}.`,
-    fates.every((fate) => fate === REFUSED) ? undefined : `It waits ${timeout} for each answer.`,
+    leaderless ?? (fates.every((fate) => fate === REFUSED) ? undefined : `It waits ${timeout} for each answer.`),
   ];
 }
 

@@ -50,7 +50,7 @@ it.each(['poison', 'slow-disk', 'six-consumers', 'lock-convoy'])(
 );
 
 it('counts a scenario’s recent work, and leaves an idle run to its headline', () => {
-  const session = createTestSession('finer-key');
+  const session = createTestSession('sandbox-stream');
   const [before, after] = [10_000_000, 20_000_000].map((micros) => {
     session.getState().seek(micros);
     return session.getState().frame.metrics.get('completions')!.value!;

@@ -51,4 +51,4 @@ export function getQueue(view: View): Queue {
 }
 
 /** An app that has crashed or left has abandoned its like, also once it is back. */
-export const holdsLike = (view: View, app: Address): boolean => getApp(view, app)?.data?.variables.itemId !== undefined;
+export const holdsLike = (view: View, app: Address): boolean => getApp(view, app)?.data?.lineIndex !== undefined;

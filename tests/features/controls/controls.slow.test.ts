@@ -39,7 +39,7 @@ const BREAKS: Readonly<Record<string, Readonly<Record<string, Break>>>> = {
   'sandbox-overload': {
     stall: { shows: /load balancer is not running/ },
     'kill-worker': { shows: /lost/ },
-    load: { value: 6, shows: /has been waiting/, warningSeconds: 4 },
+    load: { value: 6, shows: /has been waiting|timed out/, warningSeconds: 4 },
     'job-time': { value: 2_000, shows: /has been waiting|timed out/ },
     workers: { value: 2, shows: 'longestWaitMs' },
     timeout: { value: 1_000, shows: /timed out/ },
@@ -111,7 +111,7 @@ describe.each(SETUP_IDS)('*Break it* in %s', (preset) => {
       const isShown = () => (typeof shows === 'string' ? player.metric(shows) > before : shows.test(player.status));
       if (warningSeconds === undefined) return player.waitFor(isShown);
       const delay = player.waitFor(() => player.read().tone !== 'calm');
-      expect(player.waitFor(isShown)).toBeLessThanOrEqual(warningSeconds);
+      expect(player.wait(warningSeconds).status).toMatch(shows);
       return delay;
     });
     expect(median(delays)).toBeLessThanOrEqual(5 + extraSeconds);

@@ -1,5 +1,5 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
-import { DURATION_PATTERN } from '../../support/durations.ts';
+import { DURATION_PATTERN, isRoundingOf } from '../../support/durations.ts';
 import type { GroundTruth } from './groundTruth.ts';
 
 /** A wording, and a check of what it tells a reader. The check gets the pattern's groups. */
@@ -61,5 +61,5 @@ export const hadGap = (truth: GroundTruth, duration: string): boolean =>
     .getBands()
     .some(
       ({ kind, fromMicros, toMicros }) =>
-        kind === 'nobody' && toMicros !== undefined && isAbout(duration, (toMicros - fromMicros) / 1_000),
+        kind === 'nobody' && toMicros !== undefined && isRoundingOf(duration, (toMicros - fromMicros) / 1_000),
     );

@@ -19,7 +19,7 @@ it.each(MOMENTS)('a kill right after the choice of the outbox at %d s harms only
 
 it('offers the outbox first after a dual write', () => {
   const player = openPlayground('sandbox-outbox').pressAndWait('kill-web-app').wait(1);
-  expect(askWhatHelps(player).help!.tables[0]!.isInPast).toBe(true);
+  expect(askWhatHelps(player).help!.tables[0]!.kind).toBe('hindsight');
   expect(askWhatHelps(player).offers[0]!.moves).toMatchObject([{ setting: { option: { id: 'outbox' } } }]);
 });
 

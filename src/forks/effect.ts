@@ -21,16 +21,17 @@ export function selectEffect(differences: readonly Difference[], asked?: Outcome
       .sort((a, b) => Math.abs(weigh(b)) - Math.abs(weigh(a)));
   const gains = largestFirst(differences.filter(({ gain }) => gain > 0));
   const gain =
-    gains.find(({ outcome }) => outcome === asked && isFelt(outcome)) ??
+    gains.find(({ outcome }) => outcome === asked) ??
     gains.find(({ outcome, isAim }) => isAim && isFelt(outcome)) ??
     gains.find(({ outcome }) => isFelt(outcome)) ??
     gains.find(({ isAim }) => isAim) ??
     gains[0];
-  const [price] = largestFirst(differences.filter(({ gain }) => gain < 0));
+  const prices = largestFirst(differences.filter(({ gain }) => gain < 0));
+  const price = prices.find(({ outcome, isKnownPrice }) => isKnownPrice && isFelt(outcome)) ?? prices[0];
   // A leftover needs naming where the reader could take it for the change's doing, or for its failure.
   const leftovers = differences.filter((difference) => {
-    const { leftover, sharedLeftover, other, isAim } = difference;
-    const isSubject = gain ? difference === gain : isAim;
+    const { amount, leftover, sharedLeftover, other, isAim } = difference;
+    const isSubject = gain ? difference === gain : isAim && amount === 0;
     return leftover > (isSubject ? 0 : other + sharedLeftover);
   });
   return { gain, price, leftover: leftovers.find((difference) => difference === gain) ?? leftovers[0] };
@@ -40,27 +41,33 @@ export type EffectText = {
   /** "no lost jobs instead of 9". */
   readonly gain: string | undefined;
   readonly price: string | undefined;
-  /** A whole sentence. */
+  /** The price is none that the change is known for, so it may be due to the faults. */
+  readonly isSideEffect: boolean;
+  /** A whole sentence, unless the gain or the price names the leftover. */
   readonly leftover: string | undefined;
 };
 
 export const describeEffect = ({ gain, price, leftover }: Effect, world: World): EffectText => ({
   gain: gain && applyTerms(world, describeDifference(gain)),
   price: price && applyTerms(world, describeDifference(price)),
+  isSideEffect: price?.isKnownPrice === false,
   leftover:
-    leftover &&
-    applyTerms(
-      world,
-      `Not counted: ${describeFigure(leftover.outcome, leftover.leftover)} from work already under way.`,
-    ),
+    leftover && leftover !== gain && leftover !== price
+      ? applyTerms(world, `Work already under way adds ${describeFigure(leftover.outcome, leftover.leftover)}.`)
+      : undefined,
 });
 
-const describeDifference = ({ outcome, amount, other }: Difference): string =>
-  `${describeFigure(outcome, amount)} instead of ${other === 0 && !outcome.unit ? 'none' : formatOutcome(outcome, other)}`;
+/** The other run's figure includes its leftovers, so that all offers state the same one. */
+function describeDifference({ outcome, amount, other, leftover, sharedLeftover }: Difference): string {
+  const total = other + sharedLeftover;
+  const apart =
+    leftover > 0 ? ` (${amount === 0 ? 'except' : 'plus'} ${formatOutcome(outcome, leftover)} already under way)` : '';
+  return `${describeFigure(outcome, amount)}${apart} instead of ${total === 0 && !outcome.unit ? 'none' : formatOutcome(outcome, total)}`;
+}
 
 /** The sentences that follow the gain. */
-export const listDetails = ({ price, leftover }: EffectText): readonly string[] =>
-  [price && `Price: ${price}.`, leftover].flatMap((sentence) => sentence ?? []);
+export const listDetails = ({ price, isSideEffect, leftover }: EffectText): readonly string[] =>
+  [price && `${isSideEffect ? 'But in this run' : 'Price'}: ${price}.`, leftover].flatMap((sentence) => sentence ?? []);
 
 /** An offer's sentences. */
 export const listSentences = (text: EffectText): readonly string[] => [

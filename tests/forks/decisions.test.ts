@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { compare, type Intent } from '../../src/forks/comparison.ts';
-import { selectEffect } from '../../src/forks/effect.ts';
+import { describeEffect, formatEffect, selectEffect } from '../../src/forks/effect.ts';
 import { confirms, toOffer, worsens } from '../../src/forks/help/offers.ts';
 import { getOutlook } from '../../src/forks/help/outlook.ts';
 import type { Trial } from '../../src/forks/help/trials.ts';
 import type { FixOption } from '../../src/simulation/scenarios/fixRows.ts';
+import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { type Outcome, total } from '../../src/worlds/shared/picture/outcome.ts';
 
 type Values = { readonly [id: string]: number };
@@ -75,6 +76,18 @@ it.each<[string, Values, Outcome | undefined, string | undefined]>([
   ['no level within its limit', { backlog: 9 }, BACKLOG, undefined],
 ])('the sentence names %s', (_, without, asked, id) => {
   expect(selectEffect(compare(OUTCOMES, endingAt({}), endingAt(without), OTHER), asked).gain?.outcome.id).toBe(id);
+});
+
+it.each<[Values, string]>([
+  [{}, 'No jobs lost instead of 24.'],
+  [{ lost: 5, old: 5 }, 'No jobs lost (except 5 already under way) instead of 24.'],
+  [
+    { lost: 5, old: 2, twice: 9 },
+    '3 jobs lost (plus 2 already under way) instead of 24. But in this run: 9 jobs twice instead of none.',
+  ],
+])('states the same baseline whatever was under way: %j', (own, sentence) => {
+  const effect = selectEffect(compare(OUTCOMES, endingAt(own), endingAt({ lost: 24, old: 5 }), AIMED));
+  expect(formatEffect(describeEffect(effect, getWorld('work-queue')!))).toBe(sentence);
 });
 
 const offer = (own: Values, without: Values) =>

@@ -32,6 +32,7 @@ it.each(cases)('%#: no longer: $mistake', ({ link, expected }) => {
     price: win?.price?.outcome.id ?? null,
     since: [win?.gain?.amount, win?.gain?.other, win?.gain?.leftover],
     leftover: win?.gain?.amount === 0 && win.leftover?.leftover,
+    hasLeftover: win?.leftover !== undefined,
     outlook: help!.outlook,
     next: help!.next?.id,
     table: help!.tables[0]?.kind,

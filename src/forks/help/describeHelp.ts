@@ -7,13 +7,13 @@ import type { Outlook } from './outlook.ts';
 import type { Trial } from './trials.ts';
 import type { Help, HelpTable } from './whatHelps.ts';
 
-const OUTLOOKS: Record<Outlook, (time: string) => string | undefined> = {
+const OUTLOOKS: Record<Outlook, (time: string, meter: string) => string | undefined> = {
   goesOn: () => undefined,
   recurs: () => 'It comes and goes.',
-  stopped: () => 'It has stopped.',
-  lull: (time) => `No more come in the next ${time}, but they may later.`,
+  stopped: (_, meter) => `${meter} has stopped rising.`,
+  lull: (time, meter) => `${meter} doesn’t rise in the next ${time}, but it may later.`,
   stays: () => 'That won’t clear by itself.',
-  ends: () => 'It stops by itself.',
+  ends: (_, meter) => `${meter} rises further, and then stops by itself.`,
   clears: () => 'It clears by itself.',
   shrinks: () => 'It shrinks by itself.',
   unfelt: (time) => `It goes on, but no client is harmed in the next ${time}.`,
@@ -28,7 +28,7 @@ const describeAhead = (outcome: Outcome, forecast: Trial): string =>
 /** The sentences before the offers. */
 export function describeOutlook(help: Help, asked: Outcome | undefined): readonly string[] {
   const { outlook, forecast, next, tables, inVain, isComplete } = help;
-  const sentence = OUTLOOKS[outlook](formatLength(forecast));
+  const sentence = OUTLOOKS[outlook](formatLength(forecast), `“${asked?.label}”`);
   const isUnanswered =
     ['goesOn', 'recurs', 'stays'].includes(outlook) &&
     !tables.some(({ offers }) => offers.some(({ effect }) => effect.gain));

@@ -84,7 +84,7 @@ export class MoveSearch {
 
   /** The fewest repairs that do as well as all. Two faults can hide each other's repair, so it starts from all of them. */
   *findUndo(repairs: readonly Move[]): Task<Offer | undefined> {
-    const { asked, outcomes, untouched } = this.baseline;
+    const { asked, state, outcomes, untouched } = this.baseline;
     const all = repairs.length > 0 ? yield* this.play(repairs) : undefined;
     if (all === undefined) return undefined;
     const ended = untouched.to.states.filter((state) => !all.to.states.includes(state));
@@ -94,10 +94,13 @@ export class MoveSearch {
       !worsens(offer, asked) &&
       (isCured(offer) || !isCured(all)) &&
       !ended.some((state) => offer.to.states.includes(state));
+    // Nothing tells the needless repairs from the others if none gains anything, or if the state ends without any.
+    const hasEvidence = all.effect.gain !== undefined || ended.length > 0;
+    const endsAnyway = state !== undefined && !untouched.to.states.includes(state);
+    // Then only the sliders are left out, because a higher setting need not be a fault.
+    const candidates = repairs.filter(({ slider }) => slider !== undefined || (hasEvidence && !endsAnyway));
     let fewest = all;
-    // If nothing is gained, nothing tells the needless repairs from the others.
-    const candidates = all.effect.gain || ended.length > 0 ? repairs.toReversed() : [];
-    for (const repair of candidates) {
+    for (const repair of candidates.toReversed()) {
       if (fewest.moves.length === 1) break;
       const fewer: Offer | undefined = yield* this.play(fewest.moves.filter((move) => move !== repair));
       if (fewer && isEnough(fewer)) fewest = fewer;

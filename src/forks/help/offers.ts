@@ -3,6 +3,7 @@ import { maxOf, sumBy } from '../../utils/math.ts';
 import type { Outcome } from '../../worlds/shared/picture/outcome.ts';
 import { compare, type Difference, servesMore, weigh } from '../comparison.ts';
 import { type Effect, selectEffect } from '../effect.ts';
+import type { Move } from './moves.ts';
 import type { Topic } from './outlook.ts';
 import type { Trial } from './trials.ts';
 
@@ -84,6 +85,7 @@ export function helps(offer: Offer, { asked, state, isHarm, outcomes, untouched 
   const improvesAsked = getGain(offer, asked) > 0;
   const isAimed = isAimedAt(offer, asked);
   const doesMore = offer.differences.some(servesMore);
+  const leavesAsked = asked !== undefined && listTroubles([asked], untouched).length > 0;
   const leavesTrouble = listTroubles(outcomes, offer).some(isFelt);
 
   if (offer.effect.gain === undefined || worsens(offer, asked)) return false;
@@ -91,8 +93,13 @@ export function helps(offer: Offer, { asked, state, isHarm, outcomes, untouched 
   if (countDone(offer) === 0 && leavesTrouble)
     return isAimed && offer.score > 0 && !asked!.isOverload && WEIGHTS[asked!.kind] >= WEIGHTS.refused;
   // The price of a fix is for the user to weigh. A repair can uncover another harm, which is no reason to keep the fault.
-  if ((isAimed && WEIGHTS[asked!.kind] >= WEIGHTS.failed) || (kind === 'repair' && doesMore)) return true;
+  if ((isAimed && WEIGHTS[asked!.kind] >= WEIGHTS.failed) || (kind === 'repair' && doesMore && !state)) return true;
   if (offer.score < 0) return false;
+  // More instances only dilute a harm that doesn't come from too much work.
+  if (kind === 'capacity' && isHarm && asked && asked.limit === undefined && !asked.isOverload) return false;
+  // A state that ends anyway needs no fix for something else.
+  if (state && !untouched.to.states.includes(state) && !isAimed && !leavesAsked)
+    return kind === 'repair' && improvesAsked;
   // Taking a fix away has a cost that may need another fault to show.
   if (kind === 'rollback') return doesMore || (improvesAsked && asked!.kind === 'waiting' && !leavesTrouble);
   if (improvesAsked || doesMore) return true;
@@ -108,6 +115,9 @@ function getRank({ score, differences, moves }: Offer): number {
   const prices = differences.filter(({ outcome, gain }) => gain < 0 || knownIds.includes(outcome.id));
   return score / (1 + maxOf(prices.map(({ outcome }) => WEIGHTS[outcome.kind])) / 4);
 }
+
+const dropsProtection = ({ replaced, setting }: Move): boolean =>
+  replaced?.aims?.some((id) => !setting!.option.aims?.includes(id)) === true;
 
 /** The answers to the question come first, and among them a good fix. The rest count only if there is no answer. */
 function rankOffers(all: readonly Offer[], undo: Offer | undefined, { asked, state }: Topic): readonly Offer[] {
@@ -128,8 +138,13 @@ function rankOffers(all: readonly Offer[], undo: Offer | undefined, { asked, sta
   const isWorthIt = (offer: Offer) =>
     (isAimedAt(offer, asked) || hasShare(offer, getScore, MIN_OFFERED_SHARE)) &&
     (!asked?.isOverload || hasShare(offer, countDone, MIN_OFFERED_SHARE));
+  const isNeedlessRisk = (offer: Offer) =>
+    offer.moves.some(dropsProtection) && !isAimedAt(offer, asked) && undo !== undefined && isAnswer(undo);
   return all
-    .filter((offer) => offer === undo || (isWorthIt(offer) && (isAnswer(offer) || !all.some(isAnswer))))
+    .filter(
+      (offer) =>
+        offer === undo || (isWorthIt(offer) && !isNeedlessRisk(offer) && (isAnswer(offer) || !all.some(isAnswer))),
+    )
     .sort(
       (a, b) =>
         Number(isAnswer(b)) - Number(isAnswer(a)) ||

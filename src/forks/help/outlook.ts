@@ -52,7 +52,9 @@ export function getOutlook(outcomes: readonly Outcome[], forecast: Trial, { aske
   if (!outcomes.some((outcome) => outcome.kind === 'done' && readAmount(outcome, late) > 0)) return 'goesOn';
   if (state) {
     if (lateSamples.some(({ states }) => states.includes(state))) return isHarmless ? 'unfelt' : 'goesOn';
-    return listTroubles(outcomes, late).length > 0 ? 'goesOn' : 'clears';
+    // A state can recur between two samples, and can leave its harm behind.
+    const lingers = listTroubles(outcomes, late).some((outcome) => outcome === asked || outcome.id === state.outcomeId);
+    return lingers ? 'goesOn' : 'clears';
   }
   if (!asked || !isHarm) return isHarmless ? 'fine' : 'goesOn';
   if (asked.limit === undefined) {

@@ -1,3 +1,4 @@
+import { capitalize } from '../../../utils/text.ts';
 import type { ScoreReading, Win } from './scoreReading.ts';
 
 export type Sentence = { readonly text: string; readonly isAboutChange: boolean };
@@ -46,6 +47,6 @@ export function listWordings({ facts, win, tone }: Pick<ScoreReading, 'facts' | 
     ...shorten([fact, ...others], 1).map((kept): Wording => [[headline], [...details, ...kept]]),
     ...withHarm,
     ...explained.map((kept): Wording => [[headline], kept]),
-    ...briefs.map((brief): Wording => [[brief], []]),
+    ...[...briefs, toChange(`${capitalize(result)}.`)].map((brief): Wording => [[brief], []]),
   ];
 }

@@ -9,6 +9,7 @@ import {
   readValue,
   WEIGHTS,
 } from '../../../playback/scoreboard.ts';
+import { maxOf } from '../../../utils/math.ts';
 import { capitalize } from '../../../utils/text.ts';
 import type { Outcome } from '../../../worlds/shared/picture/outcome.ts';
 import type { ScorePeriods } from './scorePeriods.ts';
@@ -16,7 +17,7 @@ import type { ScorePeriods } from './scorePeriods.ts';
 /* Which outcomes are in trouble, and how the status line says so. Rises are in an outcome's steps. */
 
 const MIN_FREQUENT_RISE = 3;
-const MIN_FALL = 2;
+const MIN_TREND = 2;
 /** A steady wait ranks just below one refusal. */
 const MIN_WAIT_WEIGHT = 0.9;
 const NEAR_LIMIT_SHARE = 0.75;
@@ -28,13 +29,27 @@ const isBacklog = ({ limit, unit }: Outcome): boolean => limit !== undefined && 
 
 const isFalling = (outcome: Outcome, periods: ScorePeriods): boolean =>
   outcome.limit !== undefined &&
-  getRise(outcome, periods) <= -MIN_FALL &&
+  getRise(outcome, periods) <= -MIN_TREND &&
   readValue(outcome, periods.growing.to) < readValue(outcome, periods.growing.from);
 
 /** A short gap shows that a frequent harm has ended, whereas a rare one needs a longer gap. */
 function isCurrent(outcome: Outcome, periods: ScorePeriods): boolean {
   const isRare = getRise(outcome, periods) < MIN_FREQUENT_RISE && isFelt(outcome);
   return listTroubles([outcome], isRare ? periods.quiet : periods.growing).length > 0;
+}
+
+/** A backlog within its limit that has stayed above anything that it was 10 to 20 s ago, and still rises. */
+export function isBuildingUp(outcome: Outcome, periods: ScorePeriods): boolean {
+  if (!isBacklog(outcome) || outcome.kind !== 'waiting' || getRise(outcome, periods) < MIN_TREND) return false;
+  const { samples, full, latest } = periods;
+  const now = readValue(outcome, full.to);
+  const peak = maxOf(
+    samples.filter(({ atMicros }) => atMicros <= full.from.atMicros).map((sample) => readValue(outcome, sample)),
+  );
+  const staysAbove = samples.every(
+    (sample) => sample.atMicros < latest.from.atMicros || readValue(outcome, sample) > peak,
+  );
+  return staysAbove && now > outcome.limit! / 2 && now < outcome.limit!;
 }
 
 /** Any wait but a growing backlog. */
@@ -82,6 +97,8 @@ export function isQuiet(outcomes: readonly Outcome[], periods: ScorePeriods, has
 export function describeOutcome(outcome: Outcome, periods: ScorePeriods, isTrouble: boolean): string {
   const figure = readFigure(outcome, periods.all);
   if (isTrouble) return `${outcome.describe!(figure)}${describeTrend(outcome, periods, figure)}.`;
+  if (isBuildingUp(outcome, periods))
+    return `${outcome.describe!(figure)}, up from ${readValue(outcome, periods.harm.from)}.`;
   if (outcome.describeRemaining && figure > 0) return outcome.describeRemaining(figure);
   if (listTroubles([outcome], periods.all).length > 0) return `Earlier: ${describeFigure(outcome, figure)}.`;
   if (outcome.describe && outcome.limit === undefined) return `${capitalize(describeFigure(outcome, figure))} so far.`;

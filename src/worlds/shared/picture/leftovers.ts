@@ -15,7 +15,7 @@ export type LeftoverCounter<W extends WorldTypes = WorldTypes> = {
 };
 
 /** Lists jobs or requests by some key, oldest first. */
-type WorkSelector<W extends WorldTypes> = {
+export type WorkSelector<W extends WorldTypes> = {
   readonly entryKinds: readonly string[];
   list(run: Continuation<W>): readonly unknown[];
 };

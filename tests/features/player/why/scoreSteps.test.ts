@@ -83,13 +83,13 @@ describe('a fault', () => {
   it('is no cause while the trials run', () => {
     const { text, footnote } = readSteps(openLink(links.backoff));
     expect(text).not.toMatch(/Cause/);
-    expect(footnote).toBe(`In force: ${crash} and ${failures}.`);
+    expect(footnote).toBe(`Right now: ${crash} and ${failures}.`);
   });
 
   it('is in the steps only if a trial has shown it to be a cause', () => {
     const { text, footnote } = readSteps(openLink(links.backoff), undefined, { causes: [failures], others: [crash] });
-    expect(text).toContain(`Cause: ${failures}.`);
-    expect(footnote).toBe(`Also in force: ${crash}.`);
+    expect(text).toContain(`Contributing: ${failures}.`);
+    expect(footnote).toBe(`Also right now: ${crash}.`);
   });
 
   it('of a process is no cause of a case whose trace doesn’t name it', () => {
@@ -100,7 +100,7 @@ describe('a fault', () => {
     const fault = 'the database is 2× slower';
     const { question, footnote } = readSteps(player, 'duplicates', { causes: [fault], others: [] });
     expect(question.isHarm).toBe(true);
-    expect(footnote).toBe(`In force: ${fault}.`);
+    expect(footnote).toBe(`Right now: ${fault}.`);
   });
 
   it('is not named once its backlog has been worked off', () => {

@@ -131,7 +131,12 @@ function describeSuspicion(
     return cite(`${told} to lead ${timeLink(trigger)}, although ${run.name(old)} was up.`, trigger, takeover);
   }
   const silence = getSilenceBefore(suspicion, run);
-  const outcome = address === takeover.address ? ', and took over' : '';
+  // Another standby may have been quicker, and have led in between.
+  const between = run.last(
+    'leadershipBegan',
+    (start) => start.id > suspicion.id && start.id < takeover.id && start.address !== address,
+  );
+  const outcome = address === takeover.address && between === undefined ? ', and took over' : '';
   const text = `${run.capitalisedName(old)} was up, but ${run.name(address)} heard nothing from it for ${formatMs(getPeriodMs(silence))}${outcome}.`;
   return { ...cite(text, suspicion, takeover), silence };
 }

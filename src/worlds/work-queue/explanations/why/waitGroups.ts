@@ -39,7 +39,10 @@ export function getBacklog(run: WorkQueueHistory, { sinceMicros }: MeterQuestion
   const openIds = [...open].flatMap(([id, { endedMicros }]) => (endedMicros === undefined ? id : []));
   const messages = new Map([...getQueue(run).messages.values()].map((message) => [message.item.id, message]));
   const workers = getWorkers(run);
-  const freeWorker = waitsFor('freeWorker', 'a free worker', () => explainWorkers(run, sinceMicros));
+  const freeWorker = waitsFor('freeWorker', 'a free worker', () => [
+    ...explainWorkers(run, sinceMicros),
+    describeCopies(run, openIds),
+  ]);
   const inProgress = { ...IN_PROGRESS, explain: () => [describeFailures(run, sinceMicros)] };
 
   return toUnfinishedJobs(openIds, run, (id) => {
@@ -82,13 +85,24 @@ function findVisibilityWait({ item, holder }: QueueMessage, run: WorkQueueHistor
   ]);
 }
 
+/** The picture's queue counts messages, which can be more than the unfinished jobs. */
+function describeCopies(run: WorkQueueHistory, openIds: readonly number[]): string | undefined {
+  const uncounted = new Set(openIds);
+  const count = [...getQueue(run).messages.values()].filter(
+    ({ item, state }) => !uncounted.delete(item.id) && state === 'ready',
+  ).length;
+  return count > 0
+    ? `The queue also holds ${formatCounted(count, 'extra copy of a job', 'extra copies of jobs')}.`
+    : undefined;
+}
+
 function explainWorkers(run: WorkQueueHistory, sinceMicros: Micros): ReturnType<Mechanism> {
   const states = getWorkers(run).map((worker) => {
     const { address } = worker;
     const trouble = getHeldJob(worker)
       ? findHangingCall(worker, run)
       : (findUnreachableWait(address, BROKER, run) ?? findLostMessageWait(address, BROKER, run));
-    const normal = getHeldJob(worker) ? toBusyWorker(address, run) : inState('inProgress', 'between two jobs');
+    const normal = getHeldJob(worker) ? toBusyWorker(address, run) : inState('inProgress', 'fetching the next job');
     return findStoppedWorker(address, run) ?? trouble ?? normal;
   });
   const stall =

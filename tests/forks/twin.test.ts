@@ -91,8 +91,11 @@ it('kills the twin’s leader when the user kills theirs by its address', () => 
   let differentLeaders = 0;
   for (let round = 0; round < 4; round++) {
     const target = `server-${player.metric('leader')}`;
-    if (readTwin(player)!.twinSamples.at(-1)!.values.get('leader') !== player.metric('leader')) differentLeaders++;
-    player.perform({ do: 'crash', target }).wait(1);
+    const { viewMicros } = player.state;
+    const before = readTwin(player.perform({ do: 'crash', target }).wait(1))!.twinSamples.findLast(
+      ({ atMicros }) => atMicros <= viewMicros,
+    )!;
+    if (`server-${before.values.get('leader')}` !== target) differentLeaders++;
     expect(readTwin(player)!.twinSamples.at(-1)!.values.get('leadersNow')).toBe(0);
     player.wait(16).perform({ do: 'restart', target }).wait(8);
   }

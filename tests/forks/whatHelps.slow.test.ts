@@ -8,11 +8,12 @@ const FAILURES = '#/play?s=sandbox-queue&r=3&do=set:failureProbability=0.5@9000&
 
 // What helps at each moment, and what doesn't, is model-labelled.
 it.each(moments)('offers the right moves: $name', ({ hash, meter, helps, never }) => {
-  const { offers } = askWhatHelps(openLink(hash), meter);
+  const { offers, help } = askWhatHelps(openLink(hash), meter);
   const titles = offers.filter(({ effect }) => effect.gain).map(({ moves }) => describeMoves(moves));
   if (helps === null) expect(titles).toEqual([]);
   else expect(titles).toContainEqual(expect.stringMatching(helps));
-  expect(titles).not.toContainEqual(expect.stringMatching(never));
+  // A move that does nothing now may still have helped earlier, which a second table says.
+  expect(titles.slice(0, help!.tables[0]?.offers.length)).not.toContainEqual(expect.stringMatching(never));
 });
 
 it('gives each offer’s gain and price in one line, and offers to undo the fault', () => {

@@ -6,7 +6,7 @@ const WIN: Win = {
   name: '“A long name”',
   result: 'gain',
   details: ['Price: cost.'],
-  text: { gain: 'gain', price: 'cost', leftover: undefined },
+  text: { gain: 'gain', price: 'cost', isSideEffect: false, leftover: undefined },
   isFirst: true,
   gain: undefined,
   price: undefined,

@@ -16,9 +16,16 @@ export function answerMeter(
   }
   const latest = question.about.kind === 'run' ? reasons.latestCase?.(meter.metricId, run) : undefined;
   const about = latest ? ({ kind: 'entry', id: latest.id } as const) : question.about;
-  const gap = run.recorded.bands.findLast(({ kind }) => kind === 'nobody');
+  const gaps = run.recorded.bands.filter(({ kind }) => kind === 'nobody');
+  const gap = gaps.at(-1);
   const atMicros = about.kind === 'noLeader' && gap ? gap.fromMicros : question.atMicros;
   const answer = answerFromTrace({ ...question, about, atMicros }, run, reasons)?.answer;
+  // The meter adds up all gaps but the first election, whereas the steps explain one.
+  const hasEarlierGap = gaps.some(
+    ({ fromMicros, toMicros = Infinity }) => fromMicros > 0 && toMicros < gap!.fromMicros,
+  );
+  if (answer && about.kind === 'noLeader' && meter.kind === 'case' && hasEarlierGap)
+    return { ...answer, question: 'That is the sum of several gaps. What caused the latest?' };
   if (answer === undefined || meter.kind !== 'outage') return answer;
   const backlog = reasons.backlog?.(run, meter);
   if (!backlog?.waits.some(({ reason }) => reason !== 'inProgress')) return answer;

@@ -247,7 +247,7 @@ const readings: Vocabulary['readings'] = [
   ),
 
   // Leader changes.
-  templateVerifier('In all, nobody led for {span}', (context, { span }) => isBetween(span, ENDS, STARTS, context)),
+  templateVerifier('In that gap, nobody led for {span}', (context, { span }) => isBetween(span, ENDS, STARTS, context)),
   templateVerifier('they wait until its (?:lease|session) of {span} has expired', (context, { span }) =>
     matchesLease(span, context),
   ),

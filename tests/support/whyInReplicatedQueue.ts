@@ -183,7 +183,7 @@ const readings: Vocabulary['readings'] = [
   // Elections.
   templateVerifier('{who} timed out {at}', 'electionStarted'),
   templateVerifier('The election timeout of {who} ran out(?: first)?, (?:{at}|{span} later)', 'electionStarted'),
-  templateVerifier('In all, (?:nobody led|no leader had a quorum) for {span}', ({ entries }, { span }) => {
+  templateVerifier('In that gap, (?:nobody led|no leader had a quorum) for {span}', ({ entries }, { span }) => {
     const ends = entries.filter(({ kind }) => LEADERSHIP_STARTS.includes(kind));
     return entries.some((start) => ends.some((end) => matchesDuration(span, end.atMicros - start.atMicros)));
   }),

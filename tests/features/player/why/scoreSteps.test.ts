@@ -20,6 +20,9 @@ describe('the largest group of waiting work', () => {
     ['forUpdate', 'freeWorker', /row lock.*FOR UPDATE/],
     ['starvingLike', 'retry', /start over/],
     ['deadWebApp', 'stoppedProcess', /wait for the web app/],
+    ['assignedTwice', 'freeWorker', /extra copies/],
+    ['queuedTwice', 'freeWorker', /extra copies/],
+    ['frozenWorker', 'stoppedProcess', /lie unread/],
     ['outboxLoad', 'freeWorker', /6 jobs arrived, 4 jobs done/],
   ] as const)('in %s is %s', (name, reason, mechanism) => {
     const { groups, text } = readSteps(openLink(links[name]));
@@ -77,12 +80,25 @@ it.each([
   expect(readSteps(openLink(`#/play?s=${preset}&t=${ms}`), outcomeId).text).toMatch(wanted);
 });
 
+it('says that its steps explain only the latest of the gaps that a meter adds up', () => {
+  expect(openLink(links.twoGaps).askWhy()!.question).toMatch(/several gaps/);
+});
+
+it('does not credit a takeover to a standby that led only after another', () => {
+  expect(readSteps(openLink(links.secondSuccessor)).text).toMatch(/heard nothing from it for 3 s\./);
+});
+
 describe('a fault', () => {
+  it('that has ended is not named for a wait that a present one explains', () => {
+    const tested = { causes: ['“Network delay” is 30 ms'], others: [] };
+    expect(readSteps(openLink(links.restartedFollower), undefined, tested).text).not.toMatch(/server 1/);
+  });
+
   const [crash, failures] = ['worker 3 is down', '“Failure rate” is 55%'];
 
   it('is no cause while the trials run', () => {
     const { text, footnote } = readSteps(openLink(links.backoff));
-    expect(text).not.toMatch(/Cause/);
+    expect(text).not.toMatch(/Contributing/);
     expect(footnote).toBe(`Right now: ${crash} and ${failures}.`);
   });
 

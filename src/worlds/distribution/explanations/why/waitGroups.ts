@@ -2,6 +2,7 @@ import {
   type Backlog,
   describeWaits,
   findSlowWait,
+  findStoppedState,
   findStoppedWait,
   inState,
   type MeterQuestion,
@@ -82,6 +83,8 @@ const describeSpareWorkers = (busy: ReadonlySet<Address>, run: DistributionHisto
 /** Why a worker that is behind has a queue. */
 function describePolicy(worker: Address, run: DistributionHistory): string | undefined {
   const policy = run.setting('dispatchPolicy');
+  if (findStoppedState(worker, run) === 'frozen')
+    return `While ${run.name(worker)} is frozen, the jobs sent to it lie unread, and don’t show in its queue.`;
   if (run.last('jobStolen') !== undefined) return undefined;
   if (policy === 'roundRobin' && isAvailable(worker, run, NOW))
     return `Round robin gives ${run.name(worker)} its turn, however long its queue is.`;

@@ -54,7 +54,7 @@ export function explainGap(gap: LeaderlessGap, run: ElectionHistory): Reason<Lea
   const isStartOutdated = ended === undefined && delay !== undefined && delay === overdue;
   const lastLeader = cite(`Nobody has led since {${began.atMicros}}.`, began);
   if (isStartOutdated) return { kind: 'trouble', question, sentences: [lastLeader, delay, explainUnusedLease(run)] };
-  const length = ms === undefined ? undefined : cite(`In all, nobody led for ${formatMs(ms)}.`);
+  const length = ms === undefined ? undefined : cite(`In that gap, nobody led for ${formatMs(ms)}.`);
   const [cause, ...consequences] = start;
   return {
     kind: 'trouble',

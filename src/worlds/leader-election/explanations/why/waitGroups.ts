@@ -8,7 +8,7 @@ import {
   type Wait,
   waitsFor,
 } from '../../../../narration/waits.ts';
-import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
+import { getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import { findCallWait, findUploadWait, toUnfinishedJobs } from '../../../shared/explanations/jobWaits.ts';
 import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
@@ -18,8 +18,11 @@ import type { ElectionHistory } from '../../model/types.ts';
 import { findActingLeader } from './leadershipHistory.ts';
 import { explainNoLeader } from './noLeader.ts';
 
+const getOpenJobs = (run: ElectionHistory) =>
+  run.recorded.fold<LeaderElectionTotals>(leaderElectionTotals.id).stats.work.tracker.open;
+
 export function getBacklog(run: ElectionHistory): Backlog {
-  const { open } = run.recorded.fold<LeaderElectionTotals>(leaderElectionTotals.id).stats.work.tracker;
+  const open = getOpenJobs(run);
   const workers = new Map(run.all('writeAccepted').map(({ data }) => [data.jobId, data.worker]));
   const unassigned = getAssignmentWait(run);
   return toUnfinishedJobs([...open.keys()], run, (id) => {
@@ -58,6 +61,16 @@ function getWorkerWait(jobId: number, worker: Address, run: ElectionHistory): Wa
   return (
     findCallWait(worker, RESULT_STORE, run) ??
     findSlowWait(worker, run, explain) ??
-    (task?.jobId === jobId ? IN_PROGRESS : inState('freeWorker', 'queued at a busy worker'))
+    (task?.jobId === jobId
+      ? IN_PROGRESS
+      : inState('freeWorker', 'queued at a busy worker', () => [describeCopies(run)]))
   );
+}
+
+/** A worker's queue in the picture counts assignments, and a job can have several. */
+function describeCopies(run: ElectionHistory): string | undefined {
+  const uncounted = new Set(getOpenJobs(run).keys());
+  const held = getProcesses(run.recorded.end, 'worker').flatMap(({ data }) => [...(data?.line ?? [])]);
+  const count = held.filter(({ jobId }) => !uncounted.delete(jobId)).length;
+  return count > 1 ? `The workers’ queues also hold ${count} extra copies of jobs.` : undefined;
 }

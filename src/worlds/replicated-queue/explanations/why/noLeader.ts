@@ -97,7 +97,7 @@ function explainSlowElection(
 
 function describeLength(gap: Gap): ExplanationSentence | undefined {
   if (gap.toMicros === undefined) return undefined;
-  return cite(`In all, ${describeLeaderless(gap)} for ${formatMs((gap.toMicros - gap.fromMicros) / 1_000)}.`);
+  return cite(`In that gap, ${describeLeaderless(gap)} for ${formatMs((gap.toMicros - gap.fromMicros) / 1_000)}.`);
 }
 
 /** A majority is connected, but message loss, disks or settings keep every server from winning. */

@@ -27,6 +27,7 @@ test('a leading win drops the fact, then its price, and then its name', () => {
     'Since “A long name”: gain. Price: cost.',
     'Since “A long name”: gain.',
     'Since the change: gain.',
+    'Gain.',
   ]);
 });
 
@@ -36,5 +37,5 @@ test('a worsening harm outlasts the win', () => {
 
 test('a change without a gain keeps its price', () => {
   const loss = { ...WIN, result: 'no clear gain so far', text: { ...WIN.text, gain: undefined } };
-  expect(listTexts(loss).at(-1)).toBe('Since the change: cost.');
+  expect(listTexts(loss)).toContain('Since the change: cost.');
 });

@@ -41,15 +41,16 @@ function isCurrent(outcome: Outcome, periods: ScorePeriods): boolean {
 /** A backlog within its limit that has stayed above anything that it was 10 to 20 s ago, and still rises. */
 export function isBuildingUp(outcome: Outcome, periods: ScorePeriods): boolean {
   if (!isBacklog(outcome) || outcome.kind !== 'waiting' || getRise(outcome, periods) < MIN_TREND) return false;
-  const { samples, full, latest } = periods;
+  const { samples, full, serving, latest } = periods;
   const now = readValue(outcome, full.to);
-  const peak = maxOf(
-    samples.filter(({ atMicros }) => atMicros <= full.from.atMicros).map((sample) => readValue(outcome, sample)),
-  );
-  const staysAbove = samples.every(
-    (sample) => sample.atMicros < latest.from.atMicros || readValue(outcome, sample) > peak,
-  );
-  return staysAbove && now > outcome.limit! / 2 && now < outcome.limit!;
+  const readBetween = (fromMicros: number, toMicros: number) =>
+    samples
+      .filter(({ atMicros }) => atMicros >= fromMicros && atMicros <= toMicros)
+      .map((sample) => readValue(outcome, sample));
+  const recent = readBetween(latest.from.atMicros, latest.to.atMicros);
+  const staysAbove = Math.min(...recent) > maxOf(readBetween(0, full.from.atMicros));
+  const hasNewPeak = maxOf(recent) > maxOf(readBetween(0, serving.from.atMicros));
+  return staysAbove && hasNewPeak && now > outcome.limit! / 2 && now < outcome.limit!;
 }
 
 /** Any wait but a growing backlog. */

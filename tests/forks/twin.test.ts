@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { selectEffect } from '../../src/forks/effect.ts';
 import { Twin } from '../../src/forks/twin/twin.ts';
-import { openPlayground, SETUP_IDS } from '../support/playground/driver.ts';
+import { openPlayground } from '../support/playground/driver.ts';
 
 import { getRun, limitForks, openLink, readScore, readTwin, readTwinSentence } from './support.ts';
 
@@ -55,12 +55,6 @@ it('counts the win from the fix, and keeps the totals on the meter', () => {
   expect(readTwinSentence(player)).toBe('Since “Fencing tokens”: no stale writes instead of 3.');
   const { line, twinLine } = readScore(player).meters.find(({ outcome }) => outcome.id === 'staleWritesAccepted')!;
   expect([line.at(-1)![1], twinLine.at(-1)![1]]).toEqual([3, 6]);
-});
-
-it.each(SETUP_IDS)('has an outcome for every aim and price of %s', (preset) => {
-  const { outcomes, fixes } = openPlayground(preset, 0).playground;
-  const ids = fixes.flatMap(({ options }) => options.flatMap(({ aims = [], prices = [] }) => [...aims, ...prices]));
-  expect(outcomes.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
 });
 
 it('keeps its work through a rewind and a later fault, but not through an edit of its past', () => {

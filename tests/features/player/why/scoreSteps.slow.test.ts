@@ -55,7 +55,7 @@ it.each([
   ['lostRedirect', /reply got lost/, /turned its request away/],
   ['slowNetwork', /on the way to server \d and back/, /arrived|timeout/],
   ['autoscaler', /Worker 1 has needed 4 times as long/, /lowered|could not take|got done/],
-  ['repairedOutbox', /rose from \d+ to \d+ while the queue was down/, /Cause/],
+  ['repairedOutbox', /rose from \d+ to \d+ while the queue was down/, /Contributing/],
 ] as const)('the steps of %s name the mechanism', (name, wanted, unwanted) => {
   const { text } = readSteps(openLink(links[name]));
   expect(text).toMatch(wanted);

@@ -61,7 +61,7 @@ const BREAKS: Readonly<Record<string, Readonly<Record<string, Break>>>> = {
   },
   'sandbox-reads': {
     'kill-leader': { shows: /no leader/ },
-    'cut-client-1': { value: 2, shows: /no answer/ },
+    'cut-client-1': { value: 2, shows: /can’t commit|no leader/ },
     loss: { value: 0.5, shows: /no answer/ },
     delay: { value: 30, shows: 'readLatencyLastMs' },
   },

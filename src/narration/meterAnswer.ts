@@ -25,7 +25,7 @@ export function answerMeter(
     ({ fromMicros, toMicros = Infinity }) => fromMicros > 0 && toMicros < gap!.fromMicros,
   );
   if (answer && about.kind === 'noLeader' && meter.kind === 'case' && hasEarlierGap)
-    return { ...answer, question: 'That is the sum of several gaps. What caused the latest?' };
+    return { ...answer, question: answer.question.replace(/\?$/, ', in the latest of several gaps?') };
   if (answer === undefined || meter.kind !== 'outage') return answer;
   const backlog = reasons.backlog?.(run, meter);
   if (!backlog?.waits.some(({ reason }) => reason !== 'inProgress')) return answer;

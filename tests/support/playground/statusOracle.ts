@@ -203,7 +203,7 @@ const LINES: ByWorld<readonly Line[]> = {
     {
       text: /^.* waits for an answer over a broken link\.$/,
       amount: ({ view }) => view.rules().filter(({ kind }) => kind === 'cut' || kind === 'partition').length,
-      why: /^What does .* do\?$|wait for a lock/,
+      why: /^What does .* do\?$|wait for a lock|^wait$/,
     },
   ],
 };

@@ -111,7 +111,7 @@ test('a phone asks what helps while the wall plays, and only the wall tries a fi
   await wall.getByRole('dialog').getByText('1 here').waitFor();
   await wall.keyboard.press('Escape');
   const open = (query: string) =>
-    wall.evaluate((hash) => location.assign(hash), `#/play?s=sandbox-queue&${query}&e=6&theme=projector`);
+    wall.evaluate((hash) => location.assign(hash), `#/play?s=sandbox-queue&${query}&e=7&theme=projector`);
   const askWhy = (page: Page) =>
     page.getByRole('region', { name: 'How it is doing' }).getByRole('button', { name: 'Why?' }).click();
 
@@ -127,9 +127,7 @@ test('a phone asks what helps while the wall plays, and only the wall tries a fi
   await wall.getByRole('switch', { name: 'Everyone may break it' }).click();
   await wall.keyboard.press('Escape');
   // The order of the offers depends on the moment at which the phone asked.
-  const offer = phone
-    .locator('[data-what-helps] *', { hasText: 'Dead-letter queue', has: button(phone, 'Try it') })
-    .last();
+  const offer = phone.locator('[data-offer]', { hasText: 'Dead-letter queue', has: button(phone, 'Try it') }).last();
   await offer.getByRole('button', { name: 'Try it' }).tap();
   await expect.poll(() => latestAction(wall).innerText()).toMatch(/switched on “Dead-letter queue”\.$/);
   await slider(phone, 'Failure rate').waitFor();

@@ -1,5 +1,5 @@
 import type { Address } from '../../../src/simulation/kernel/types.ts';
-import { DURATION_PATTERN } from '../../support/durations.ts';
+import { DURATION_PATTERN, isRoundingOf } from '../../support/durations.ts';
 import type { GroundTruth } from './groundTruth.ts';
 
 /** A wording, and a check of what it tells a reader. The check gets the pattern's groups. */
@@ -54,3 +54,12 @@ export const haveSameMembers = (some: readonly Address[], others: readonly Addre
 export { isRoundingOf as isAbout } from '../../support/durations.ts';
 
 export const DURATION = `(${DURATION_PATTERN})`;
+
+/** Whether the timeline has a finished period of this length without a leader. */
+export const hadGap = (truth: GroundTruth, duration: string): boolean =>
+  truth
+    .getBands()
+    .some(
+      ({ kind, fromMicros, toMicros }) =>
+        kind === 'nobody' && toMicros !== undefined && isRoundingOf(duration, (toMicros - fromMicros) / 1_000),
+    );

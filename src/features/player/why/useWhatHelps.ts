@@ -1,36 +1,27 @@
-import { useEffect, useMemo, useState } from 'react';
-import { findWhatHelps, type HelpSection } from '../../../forks/help/whatHelps.ts';
+import { useEffect, useState } from 'react';
+import type { Topic } from '../../../forks/help/outlook.ts';
+import { findWhatHelps, type Help } from '../../../forks/help/whatHelps.ts';
 import { toPlaygroundRun } from '../../../forks/playgroundRun.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
 import { runInSlices } from '../../../ui/runInSlices.ts';
-import type { Playground } from '../../../worlds/shared/picture/playground.ts';
 import { getUsualParameters } from '../../controls/playgroundMoves.ts';
+import { usePlayground } from '../../controls/usePlayground.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
-import type { WhyQuery } from '../../panels/whyStore.ts';
-import { getPlaygroundReading } from '../readout/usePlaygroundReading.ts';
-import { chooseHelpAlarm, withSubjects } from './helpAlarm.ts';
 
 const SLICE_MS = 8;
 
-/** Runs the trials for the question with which the component mounts. Undefined if that is about no alarm's harm. */
-export function useWhatHelps(query: WhyQuery, playground: Playground): readonly HelpSection[] | 'pending' | undefined {
+/** Once the trials have ended, there is no `help` only if the run can't be played ahead. */
+export type HelpSearch = { readonly isPending: boolean; readonly help: Help | undefined };
+
+/** Runs the trials of one question between the frames. */
+export function useWhatHelps(topic: Topic, nowMicros: Micros): HelpSearch {
   const session = useSessionStore();
-  // Read once, because a step's link moves the playhead. During a seek, the reading is that of another moment.
-  const [raised] = useState(() =>
-    query.status !== undefined || session.getState().pendingSeekMicros !== undefined
-      ? []
-      : withSubjects(session, playground, getPlaygroundReading(session).raised),
-  );
-  const alarm = useMemo(() => chooseHelpAlarm(playground, raised, query), [playground, raised, query]);
-  const [sections, setSections] = useState<readonly HelpSection[]>();
-  const nowMicros = query.askedMicros;
+  const playground = usePlayground();
+  const [search, setSearch] = useState<HelpSearch>({ isPending: true, help: undefined });
   useEffect(() => {
-    if (alarm === undefined) return;
     const usual = getUsualParameters(session.getState().opened);
-    return runInSlices(
-      findWhatHelps(toPlaygroundRun(session, playground), { alarm, nowMicros, usual }),
-      SLICE_MS,
-      setSections,
-    );
-  }, [session, playground, alarm, nowMicros]);
-  return alarm && (sections ?? 'pending');
+    const task = findWhatHelps(toPlaygroundRun(session, playground), { ...topic, nowMicros, usual });
+    return runInSlices(task, SLICE_MS, (help) => setSearch({ isPending: false, help }));
+  }, [session, playground, topic, nowMicros]);
+  return search;
 }

@@ -5,11 +5,20 @@ import { findNetworkObstacle, findProcessObstacle } from '../../../../narration/
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import type { PartialReason, Reason } from '../../../../narration/why.ts';
 import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
+import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../../simulation/kernel/values.ts';
 import { capitalize } from '../../../../utils/text.ts';
 import { getCoordinators, LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import type { ElectionHistory, Entry, LeaderElection } from '../../model/types.ts';
-import { findGapAt, getGapMs, getLeaderlessGaps, isDuringGap, type LeaderlessGap } from './leadershipHistory.ts';
+import {
+  findActingLeader,
+  findGapAt,
+  getGapMs,
+  getLeaderlessGaps,
+  isDuringGap,
+  type LeaderlessGap,
+} from './leadershipHistory.ts';
+import { findGrant } from './lockState.ts';
 import { explainLeadershipEnd } from './stepDown.ts';
 import { usesLockService } from './strategy.ts';
 import { explainOverdueElection, explainTakeoverDelay } from './takeoverDelay.ts';
@@ -44,8 +53,8 @@ export function explainGap(gap: LeaderlessGap, run: ElectionHistory): Reason<Lea
   // What began a long gap no longer explains why it goes on.
   const isStartOutdated = ended === undefined && delay !== undefined && delay === overdue;
   const lastLeader = cite(`Nobody has led since {${began.atMicros}}.`, began);
-  if (isStartOutdated) return { kind: 'trouble', question, sentences: [lastLeader, delay] };
-  const length = ms === undefined ? undefined : cite(`In all, nobody led for ${formatMs(ms)}.`);
+  if (isStartOutdated) return { kind: 'trouble', question, sentences: [lastLeader, delay, explainUnusedLease(run)] };
+  const length = ms === undefined ? undefined : cite(`In that gap, nobody led for ${formatMs(ms)}.`);
   const [cause, ...consequences] = start;
   return {
     kind: 'trouble',
@@ -53,6 +62,18 @@ export function explainGap(gap: LeaderlessGap, run: ElectionHistory): Reason<Lea
     sentences: [cause, joinSentences(...consequences), joinSentences(delay, length)],
   };
 }
+
+/** Undefined unless the lease is still valid, although nobody leads. */
+function explainUnusedLease(run: ElectionHistory): ExplanationSentence | undefined {
+  const grant = run.setting('strategy') === 'lease' ? findGrant(run) : undefined;
+  if (grant === undefined || hasRunOut(grant, run)) return undefined;
+  const duration = formatMs(run.setting('leaseDurationMs', grant.id));
+  const text = `The lease of ${duration} last went to ${run.name(grant.data.holder)} ${timeLink(grant)}, and keeps the others out until it expires.`;
+  return cite(text, grant);
+}
+
+const hasRunOut = (grant: Entry, run: ElectionHistory): boolean =>
+  grant.atMicros + msToMicros(run.setting('leaseDurationMs', grant.id)) < run.recorded.end.nowMicros;
 
 function explainGapStart(gap: LeaderlessGap, began: Entry, run: ElectionHistory): readonly ExplanationSentence[] {
   // A paused leader may crash before it leads again.
@@ -108,5 +129,24 @@ export function explainBlockedElection(run: ElectionHistory): PartialReason<Lead
   const text = `${names} ${running.length === 1 ? 'gets' : 'get'} no answer from the lock service, so nobody can be elected.`;
   return {
     sentences: [describeImpediments(cuts, run), cite(text), describeImpediments(outages, run)],
+  };
+}
+
+/** Undefined unless the lock service is down, and a coordinator leads all the same. */
+export function explainLockServiceOutage(
+  fault: Entry<'crashed' | 'paused'>,
+  run: ElectionHistory,
+): PartialReason<LeaderElection> | undefined {
+  const leader = findActingLeader(run)?.address;
+  if (leader === undefined || run.setting('strategy') !== 'lease' || findProcessFault(LOCK_SERVICE, run) !== fault)
+    return undefined;
+  const grant = findGrant(run);
+  const lease = grant && hasRunOut(grant, run) ? 'its lease has run out' : 'it can’t renew its lease';
+  return {
+    sentences: [
+      run.explainFault(fault),
+      cite(`${run.capitalisedName(leader)} still acts as leader, although ${lease}.`, grant),
+      cite('Without the lock service, nobody can be elected.'),
+    ],
   };
 }

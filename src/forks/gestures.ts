@@ -108,6 +108,8 @@ function readSetting(
     JSON.stringify(all[String(entry.parameter)]),
   );
   if (was === is) return undefined;
+  const repair = playground.buttons.find(({ repairParameter }) => repairParameter === entry.parameter);
+  if (repair) return is === 'true' ? { kind: 'repair', getName: () => `“${repair.label}”` } : { kind: 'fault' };
   if (is !== usual) return { kind: 'fault' };
   function getName(view: WorldView): string {
     const broken: WorldView = Object.create(view, { parameters: { value: before } });

@@ -1,5 +1,6 @@
 import { startRun } from '../../src/analysis/run.ts';
 import { type DareSample, takeDareSample } from '../../src/dares/dareSample.ts';
+import { getPressCommands } from '../../src/features/panels/actions.ts';
 import type { Command, Json, WorldView } from '../../src/simulation/kernel/types.ts';
 import { getSettingCommands, listOptions } from '../../src/simulation/scenarios/fixRows.ts';
 import { checkChange } from '../../src/simulation/scenarios/scriptValidation.ts';
@@ -28,7 +29,7 @@ function getCommands(playground: Playground, world: World, view: WorldView, [, i
   if (id === 'command') return [value as Command];
   if (id === 'send-job') return [{ do: 'submit' }];
   const button = playground.buttons.find((control) => control.id === id);
-  if (button) return [button.command(view) ?? []].flat();
+  if (button) return getPressCommands(button, view);
   const row = playground.fixes.find((control) => control.id === id);
   const option = row && listOptions(row, world, view.parameters).find((candidate) => candidate.id === value);
   if (option) return getSettingCommands({ row, option }, view.parameters);

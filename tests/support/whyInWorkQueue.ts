@@ -471,6 +471,12 @@ const readings: Vocabulary['readings'] = [
 
   // Failed attempts, second messages, and workers without a job.
   templateVerifier('{job} [(]{words}[)] was a poison message, and the workers had no fix for it yet', 'itemCreated'),
+  templateVerifier('The bug is fixed now, but a dead letter runs again only after a redrive', (context) =>
+    hadSetting('poisonMended', (isFixed) => isFixed === true, context),
+  ),
+  templateVerifier('A redrive can succeed only after you fix the bug', (context) =>
+    hadSetting('poisonMended', (isFixed) => isFixed === false, context),
+  ),
   templateVerifier('The attempt ran into the job timeout of {span}', (context, { span }) =>
     hadSetting('jobTimeoutMs', (ms) => matchesDuration(span, Number(ms) * 1_000), context),
   ),

@@ -42,15 +42,21 @@ export function ControlGroup({ title, isFoldable = false, children }: ControlGro
 export function BreakControls({ buttons, sliders }: Controls) {
   return (
     <>
-      <div className={styles.buttons}>
-        {buttons.map((action) => (
-          <BreakButton key={action.id} action={action} />
-        ))}
-      </div>
+      <ButtonRow buttons={buttons} />
       {sliders.map((slider) => (
         <BreakSlider key={slider.id} slider={slider} />
       ))}
     </>
+  );
+}
+
+export function ButtonRow({ buttons }: Pick<Controls, 'buttons'>) {
+  return (
+    <div className={styles.buttons}>
+      {buttons.map((action) => (
+        <BreakButton key={action.id} action={action} />
+      ))}
+    </div>
   );
 }
 

@@ -11,7 +11,7 @@ import { formatList } from '../../utils/text.ts';
 import type { Playground } from '../../worlds/shared/picture/playground.ts';
 import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
 import { findMoves } from '../controls/playgroundMoves.ts';
-import { isButtonShown } from '../panels/actions.ts';
+import { getPressCommands, isButtonShown } from '../panels/actions.ts';
 import { getNodeActions } from '../panels/NodeMenu/nodeActions.ts';
 import { getToolEffect } from '../panels/tools.ts';
 import { describeParticipantAction } from './actionDescriptions.ts';
@@ -50,11 +50,11 @@ export function findHelpGesture(
   commands: readonly Command[],
 ): Gesture | undefined {
   const descriptions = findMoves(state, playground, commands)?.map((move) => {
-    const first = move.commands[0]!;
-    if (first.do === 'heal') return 'restored the network';
+    if (move.commands[0]!.do === 'heal') return 'restored the network';
+    const describe = (part: readonly Command[]) => findPlaygroundGesture(state, playground, part)?.description;
     return (
-      findPlaygroundGesture(state, playground, move.commands)?.description ??
-      describeParticipantAction(first, state.world)
+      describe(move.commands) ??
+      formatList(move.commands.map((command) => describe([command]) ?? describeParticipantAction(command, state.world)))
     );
   });
   return descriptions && { commands, description: formatList(descriptions) };
@@ -71,13 +71,17 @@ const listButtons = ({ frame }: RunState, playground: Playground): readonly Play
  * sees an earlier moment, so the button is pressed again here. A toggle is not, because that could reverse the request.
  */
 function findSettingButton(state: RunState, playground: Playground, commands: readonly Command[]): Gesture | undefined {
-  const [requested, ...rest] = commands;
-  if (requested?.do !== 'set' || rest.length > 0) return undefined;
+  const requested = commands.at(-1);
+  if (requested?.do !== 'set') return undefined;
   for (const button of listButtons(state, playground)) {
     const command = button.command(state.frame.view);
     if (command?.do !== 'set' || command.parameter !== requested.parameter) continue;
+    if (commands.length > 1 && button.prepare === undefined) continue;
     if (button.isOn === undefined || sortedJson(command) === sortedJson(requested))
-      return { commands: [command], description: `pressed ${quoteButton(state, button)}` };
+      return {
+        commands: getPressCommands(button, state.frame.view),
+        description: `pressed ${quoteButton(state, button)}`,
+      };
   }
   return undefined;
 }

@@ -55,14 +55,20 @@ export function tapNthNode(session: Session, position: number): boolean {
 export const isButtonShown = (button: PlaygroundButton, view: WorldView): boolean =>
   button.appliesTo?.(view.parameters) !== false;
 
+/** Empty if the button has no target. */
+export function getPressCommands(button: PlaygroundButton, view: WorldView): readonly Command[] {
+  const command = button.command(view);
+  return command === undefined ? [] : [...(button.prepare?.(view) ?? []), command];
+}
+
 /** Performs a stage action, if it has a target. A scenario plays on to show its effect, and a paused playground waits. */
 export function performStageAction(session: Session, action: PlaygroundButton): void {
-  const { frame, isPlayground, perform, toggleArmed } = session.getState();
+  const { frame, isPlayground, performAll, toggleArmed } = session.getState();
   if (action.wait) return toggleArmed(action);
-  const command = action.command(frame.view);
-  if (command === undefined) return;
+  const commands = getPressCommands(action, frame.view);
+  if (commands.length === 0) return;
   if (!isPlayground) ensurePlaying(session);
-  perform(command);
+  performAll(commands);
 }
 
 /** Performs the action whose button carries this key. A mode without tools allows it only if the run asks for it. */

@@ -18,6 +18,10 @@ export type ToolEffect = {
   readonly command?: Command;
 };
 
+/** Killing such a process begins its outage, as its button does. After a crash, callers would wait instead of failing. */
+export const hasOutage = ({ commands }: RunState['world'], kind: string): boolean =>
+  commands.some((command) => command.do === 'outage' && command.on?.includes(kind));
+
 /** Undefined if the tool doesn't apply to the process. */
 export function getToolEffect(
   tool: Exclude<Tool, 'cut'>,
@@ -26,17 +30,19 @@ export function getToolEffect(
 ): ToolEffect | undefined {
   const process = frame.view.process(target);
   if (process === undefined) return undefined;
-  const { status, kind, slowFactor } = process;
+  const { status, state, kind, slowFactor } = process;
   const { externalKinds, queues } = findPlaygroundBase(world.id) ?? {};
   if (tool !== 'inspect' && status === 'crashed') return { verb: 'Restart', command: { do: 'restart', target } };
   if (tool !== 'inspect' && status === 'paused') return { verb: 'Resume', command: { do: 'resume', target } };
+  if (tool !== 'inspect' && state === 'outage') return { verb: 'Restart', command: { do: 'recover' } };
   if (queues?.kinds.includes(kind)) return { verb: 'Open' };
   if (tool === 'inspect') return { verb: 'Inspect' };
   if (externalKinds?.includes(kind)) {
     const command = findSubmitCommand({ world, frame }, target);
     return command && { verb: `Send a ${getJobNoun(world)}`, command };
   }
-  if (tool === 'kill') return { verb: 'Kill', command: { do: 'crash', target } };
+  if (tool === 'kill')
+    return { verb: 'Kill', command: hasOutage(world, kind) ? { do: 'outage' } : { do: 'crash', target } };
   if (tool === 'freeze') return { verb: 'Freeze', command: { do: 'pause', target } };
   return slowFactor === 1
     ? { verb: 'Slow down', command: { do: 'slow', target, factor: SLOW_FACTOR } }

@@ -99,8 +99,9 @@ const BREAKS: Readonly<Record<string, Readonly<Record<string, Break>>>> = {
 
 describe.each(SETUP_IDS)('*Break it* in %s', (preset) => {
   const { buttons, sliders } = getPlayground(preset);
+  const faults = buttons.filter(({ repairParameter }) => repairParameter === undefined);
 
-  it.each([...buttons, ...sliders].map(({ id }) => id))('%s shows its effect in about five seconds', (id) => {
+  it.each([...faults, ...sliders].map(({ id }) => id))('%s shows its effect in about five seconds', (id) => {
     const { value, shows, needs, extraSeconds = 0, warningSeconds } = BREAKS[preset]![id]!;
     const delays = MOMENTS.map((moment) => {
       const player = openPlayground(preset, moment);

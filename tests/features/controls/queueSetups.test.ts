@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { findHelpGesture, findPlaygroundGesture } from '../../../src/features/live/playgroundGestures.ts';
+import { getPressCommands } from '../../../src/features/panels/actions.ts';
+import { getNodeActions } from '../../../src/features/panels/NodeMenu/nodeActions.ts';
+import { getToolEffect } from '../../../src/features/panels/tools.ts';
 import type { Json } from '../../../src/simulation/kernel/types.ts';
 import { listOptions } from '../../../src/simulation/scenarios/fixRows.ts';
-import { readScore, readTwin, readTwinSentence } from '../../forks/support.ts';
+import { askWhatHelps, readScore, readTwin, readTwinSentence } from '../../forks/support.ts';
 import { openPlayground, type PlaygroundDriver } from '../../support/playground/driver.ts';
 
 const set = (parameter: string, value: Json) => ({ do: 'set', parameter, value });
@@ -53,6 +57,60 @@ describe('sandbox-retries', () => {
     const player = openPlayground('sandbox-retries');
     for (let count = 0; count < 51; count++) player.press('poison-job');
     expect(player.view.parameters.poisonItems).toHaveLength(50);
+  });
+
+  const poisonTwo = () => openPlayground('sandbox-retries').press('poison-job').press('poison-job').wait(8);
+  const redrive = (player: PlaygroundDriver) => player.perform({ do: 'redrive' }).wait(8).metric('deadLetters');
+
+  it('redrives poisoned jobs only after Fix the bug, and can poison again', () => {
+    const player = poisonTwo();
+    expect(redrive(player)).toBe(2);
+    expect(redrive(player.press('fix-bug'))).toBe(0);
+    expect(player.press('poison-job').wait(8).metric('deadLetters')).toBe(1);
+    expect(redrive(player.press('fix-bug'))).toBe(0);
+    expect(player.metric('lost')).toBe(0);
+  });
+
+  it('names the cure for poison in Why? and What helps', () => {
+    const player = poisonTwo();
+    expect(JSON.stringify(player.askWhy())).toContain('only after you fix the bug');
+    expect(askWhatHelps(player).titles[0]).toBe('Fix the bug and redrive the dead letters');
+    player.press('fix-bug').wait(1);
+    expect(JSON.stringify(player.askWhy())).toContain('only after a redrive');
+    expect(askWhatHelps(player).titles[0]).toBe('Redrive the dead letters');
+  });
+
+  it('credits Fix the bug with the jobs that it saves', () => {
+    const player = openPlayground('sandbox-retries').press('poison-job').press('poison-job').wait(1);
+    expect(readTwinSentence(player.press('fix-bug').wait(8))).toMatch(/^Since “Fix the bug”.*dead/);
+  });
+
+  it('lets a participant try the cure, and poison again', () => {
+    const player = poisonTwo();
+    const { playground } = player;
+    const cure = [set('poisonMended', true), { do: 'redrive' }];
+    expect(findHelpGesture(player.state, playground, cure)?.description).toBe(
+      'pressed “Fix the bug” and sent dead letters back',
+    );
+    const commands = getPressCommands(playground.buttons[1]!, player.perform(...cure).view);
+    expect(findPlaygroundGesture(player.state, playground, commands)?.commands).toEqual(commands);
+  });
+
+  it.each([
+    ['running', undefined, 'Kill', 'Photo store down'],
+    ['down', { do: 'outage' }, 'Restart', 'Photo store back'],
+    ['crashed', { do: 'crash', target: 'photo-store' }, 'Restart', 'Photo store back'],
+    ['frozen', { do: 'pause', target: 'photo-store' }, 'Resume', 'Photo store back'],
+  ])('gives the tool, the menu and the button one command for a photo store that is %s', (_, fault, verb, label) => {
+    const { state, view, playground } = openPlayground('sandbox-retries').perform(fault).wait(1);
+    const button = playground.buttons[0]!;
+    const command = button.command(view);
+    expect(button.getCurrentLabel!(view)).toBe(label);
+    expect(getToolEffect('kill', state, 'photo-store')).toEqual({ verb, command });
+    const items = getNodeActions(state.world, view, 'photo-store').filter((item) =>
+      ['Kill', verb].includes(item.label),
+    );
+    expect(items.map((item) => item.command)).toEqual([command]);
   });
 });
 

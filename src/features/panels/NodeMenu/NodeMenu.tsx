@@ -3,7 +3,6 @@ import { getJobNoun } from '../../../simulation/scenarios/names.ts';
 import type { World } from '../../../simulation/scenarios/types.ts';
 import {
   type Anchor,
-  BoltIcon,
   ChevronRightIcon,
   CrossIcon,
   CrownIcon,
@@ -55,7 +54,7 @@ const ICONS: { readonly [verb: string]: React.ReactNode } = {
   hangDisk: <PauseProcessIcon />,
   freeDisk: <RestartProcessIcon />,
   redrive: <RestartProcessIcon />,
-  outage: <BoltIcon />,
+  outage: <CrossIcon />,
   recover: <RestartProcessIcon />,
   skew: <SlowIcon />,
   elect: <CrownIcon />,
@@ -87,7 +86,7 @@ export function NodeMenu({
     label: action.label,
     sentence: action.sentence,
     icon: ICONS[action.do] ?? <ChevronRightIcon />,
-    danger: action.do === 'crash',
+    danger: action.do === 'crash' || action.do === 'outage',
     onSelect: () => onAction(action.command),
   }));
   if (canInjectFaults && onOpenLinks !== undefined) {

@@ -2,6 +2,7 @@ import type { Address, Command, ProcessView, WorldView } from '../../../simulati
 import { getCommands, hasEffect } from '../../../simulation/scenarios/commands.ts';
 import { SLOW_FACTOR } from '../../../simulation/scenarios/stageActions.ts';
 import type { CommandDescription, World } from '../../../simulation/scenarios/types.ts';
+import { hasOutage } from '../tools.ts';
 
 /** An item of a node's menu. */
 export type NodeAction = {
@@ -21,7 +22,9 @@ const REDRIVE_PER_SECOND = 1;
 export function getNodeActions(world: World, view: WorldView, address: Address): readonly NodeAction[] {
   const process = view.process(address);
   if (process === undefined) return [];
-  const descriptions = getCommands(world).filter((item) => item.on?.includes(process.kind));
+  const descriptions = getCommands(world)
+    .filter((item) => item.on?.includes(process.kind))
+    .filter((item) => item.do !== 'crash' || !hasOutage(world, process.kind));
   const worldVerbs = new Set(world.commands.map((item) => item.do));
   // World-specific commands first, then the generic ones, then `LISTED_LAST`.
   const getRank = ({ do: verb }: CommandDescription) => (LISTED_LAST.includes(verb) ? 2 : worldVerbs.has(verb) ? 0 : 1);
@@ -66,9 +69,9 @@ function getActionsForCommand(description: CommandDescription, process: ProcessV
     case 'skew':
       return getClockSkews(process).map((item) => action({ target, ...item.fields }, item));
     case 'outage':
-      return status === 'up' && state !== 'outage' ? [action()] : [];
+      return status === 'up' && state !== 'outage' ? [action({}, { label: 'Kill' })] : [];
     case 'recover':
-      return status === 'up' && state === 'outage' ? [action()] : [];
+      return status === 'up' && state === 'outage' ? [action({}, { label: 'Restart' })] : [];
     case 'redrive':
       // `getNodeActions` drops these if there is nothing to redrive.
       return status === 'up'

@@ -3,7 +3,7 @@ import { getItemHue } from '../../../scene/parts/hue.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import type { JobAction, JobLocation, ListedJob } from '../../../simulation/metrics/jobLocations.ts';
 import { getJobNoun, withDisplayNames } from '../../../simulation/scenarios/names.ts';
-import { findPlaygroundBase } from '../../../state/worldModules.ts';
+import { findPlaygroundBase, getPlayground } from '../../../state/worldModules.ts';
 import { Button, VisuallyHidden } from '../../../ui/index.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { performAtPlayhead } from '../actions.ts';
@@ -29,6 +29,7 @@ export function QueueList({ contents }: { readonly contents: readonly JobLocatio
       {contents.length > 1 && <h3 className={styles.title}>{`${title}: ${count}`}</h3>}
       {actions.length > 0 && (
         <p className={styles.actions}>
+          {jobs.some(({ isPoison }) => isPoison) && <RepairButtons />}
           {actions.map((action) => (
             <ActionButton key={action.label} action={action} />
           ))}
@@ -43,6 +44,16 @@ export function QueueList({ contents }: { readonly contents: readonly JobLocatio
       {count > jobs.length && <p className={styles.note}>{`and ${count - jobs.length} more`}</p>}
     </section>
   ));
+}
+
+/** A redrive of poison messages needs the repair first, and this list may cover the controls that have it. */
+function RepairButtons() {
+  const { view } = useFrame();
+  const playground = useSession(({ isPlayground, scenario }) => (isPlayground ? getPlayground(scenario) : undefined));
+  return playground?.buttons.map((button) => {
+    const command = button.repairParameter === undefined ? undefined : button.command(view);
+    return command && <ActionButton key={button.id} action={{ label: button.label, command }} />;
+  });
 }
 
 function Job({ job: { id, isPoison, who, words, action } }: { readonly job: ListedJob }) {

@@ -2,7 +2,7 @@ import { type ReactNode, useId, useState } from 'react';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { useIsPhone } from '../../../ui/index.ts';
 import { TabList } from '../../../ui/TabList.tsx';
-import { BreakControls, ControlGroup } from '../../controls/Controls.tsx';
+import { BreakControls, ButtonRow, ControlGroup } from '../../controls/Controls.tsx';
 import { FixControls } from '../../controls/FixControls.tsx';
 import { usePlayground } from '../../controls/usePlayground.ts';
 import { PlayButton, UndoButton } from '../../panels/Transport/index.ts';
@@ -23,13 +23,16 @@ type PlaygroundPanelProps = {
 export function PlaygroundPanel({ isStep, onSelectSetup }: PlaygroundPanelProps) {
   const playground = usePlayground();
   const isPhone = useIsPhone();
+  const repairButtons = playground.buttons.filter(({ repairParameter }) => repairParameter !== undefined);
+  const faultButtons = playground.buttons.filter((button) => !repairButtons.includes(button));
   const breakIt = (
     <ControlGroup title="Break it">
-      <BreakControls buttons={playground.buttons} sliders={playground.sliders} />
+      <BreakControls buttons={faultButtons} sliders={playground.sliders} />
     </ControlGroup>
   );
   const fixIt = (
     <ControlGroup title="Fix it">
+      {repairButtons.length > 0 && <ButtonRow buttons={repairButtons} />}
       <FixControls />
     </ControlGroup>
   );

@@ -1,5 +1,5 @@
 import { getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, ParamName, WorldView } from '../../../simulation/kernel/types.ts';
+import type { Address, CommandOf, ParamName, WorldView } from '../../../simulation/kernel/types.ts';
 import { createSetParameterAction } from '../../../simulation/scenarios/parameterActions.ts';
 import type { StageAction } from '../../../simulation/scenarios/types.ts';
 import { deployAction } from '../../shared/model/plannedStop.ts';
@@ -17,6 +17,14 @@ const MAX_WORKERS = workers.kind === 'number' ? workers.max : 0;
 const IMPORT_SIZE = 20;
 
 export const isStoreDown = (view: WorldView<WorkQueue>): boolean => getProcess(view, 'photo-store')?.state === 'outage';
+
+/** The command that brings the photo store back, however it went down. */
+export function findStoreRecovery(view: WorldView<WorkQueue>): CommandOf<WorkQueue> | undefined {
+  const store = getProcess(view, 'photo-store');
+  if (store?.status === 'crashed') return { do: 'restart', target: store.address };
+  if (store?.status === 'paused') return { do: 'resume', target: store.address };
+  return isStoreDown(view) ? { do: 'recover' } : undefined;
+}
 
 /** The buttons and sliders on the stage. */
 export const workQueueActions: readonly StageAction<WorkQueue>[] = [
@@ -57,10 +65,10 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     label: 'Photo store down',
     icon: 'outage',
     sentence: 'While it is down, the photo store refuses every call.',
-    getCurrentLabel: (view) => (isStoreDown(view) ? 'Photo store back' : 'Photo store down'),
+    getCurrentLabel: (view) => (findStoreRecovery(view) ? 'Photo store back' : 'Photo store down'),
     command(view) {
-      if (getProcess(view, 'photo-store')?.status !== 'up') return undefined;
-      return { do: isStoreDown(view) ? 'recover' : 'outage' };
+      if (getProcess(view, 'photo-store') === undefined) return undefined;
+      return findStoreRecovery(view) ?? { do: 'outage' };
     },
   },
   {

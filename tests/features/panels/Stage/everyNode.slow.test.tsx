@@ -32,7 +32,7 @@ const WORLDS: {
     offers: {
       producer: ['Submit a job', ...FAULTS],
       'dead-letter-queue': ['Redrive all', 'Redrive slowly', ...FAULTS],
-      'photo-store': ['Outage', ...FAULTS],
+      'photo-store': FAULTS,
     },
   },
   distribution: {

@@ -128,12 +128,15 @@ export function explainDeadLetter(entry: Entry<'itemDeadLettered'>, run: WorkQue
           `${receives > 1 && refusals.length >= receives ? 'Each refusal used up a delivery: job' : 'Job'} ${itemId} was delivered ${formatTimes(receives)}, and the limit is ${limit}.`,
           entry,
         );
+  const cure = run.setting('poisonMended')
+    ? 'The bug is fixed now, but a dead letter runs again only after a redrive.'
+    : 'A redrive can succeed only after you fix the bug.';
   return {
     kind: 'trouble',
     question: `Why is job ${itemId} in the dead-letter queue?`,
     sentences:
       reason === POISON_REASON
-        ? [cause, decision]
+        ? [cause, decision, cite(cure)]
         : withFaults([cause, decision, rootCause], findDeliveriesImpediments(itemId, run, entry.id), run),
   };
 }

@@ -3,6 +3,7 @@ import type { SessionState } from '../playback/types.ts';
 import { isAddress } from '../simulation/scenarios/addresses.ts';
 import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
 import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
 import { getShownView } from './offeredViews.ts';
 import { PLAYGROUND_PANEL_ID } from './panelIds.ts';
 import { getPlayground } from './worldModules.ts';
@@ -14,15 +15,26 @@ import { getPlayground } from './worldModules.ts';
 export function getViewKeys(state: SessionState): LinkView {
   const { selection, world, isPlayground, scenario } = state;
   const stageView = getShownView(state);
+  const dare = findDareId(state);
   const showsSelection = stageView === 'picture' ? isPlayground : stageView !== 'result';
   return {
     ...(stageView !== 'picture' && { stageView }),
     ...getSideKeys(state),
     ...getTwinKeys(state),
+    ...(dare && { dare }),
     ...(showsSelection && selection?.kind === 'address' && isAddress(world, selection.id) && { selection }),
     ...(isPlayground && !isPlaygroundPreset(scenario) && { panel: PLAYGROUND_PANEL_ID }),
   };
 }
+
+/** Other runs borrow a set-up's controls, but its dares were made for its own settings. */
+export function listDareIds(scenario: Scenario): readonly string[] {
+  const { preset, dares } = getPlayground(scenario);
+  return preset === scenario.preset ? dares.map(({ id }) => id) : [];
+}
+
+export const findDareId = ({ isPlayground, scenario, dareIndex }: SessionState): string | undefined =>
+  isPlayground && dareIndex !== undefined ? listDareIds(scenario)[dareIndex] : undefined;
 
 /** Most links need no key for *Try it*, because it is their latest fix anyway. */
 export function getTwinKeys({ scenario, world, tried }: SessionState): Pick<LinkView, 'tried'> {

@@ -18,7 +18,7 @@ const MAX_RENDER_SHARE = 1 / 24;
 const UNTHROTTLED_KEYS = [
   ...(['world', 'opened', 'scenario', 'marks', 'untilMicros', 'playing', 'speed', 'isAutoSpeed'] as const),
   ...(['baseline', 'previousRun', 'selection', 'stageView', 'notice', 'edited', 'stoppedBecause'] as const),
-  ...(['selectedSide', 'showsBoth', 'isOneSideShown', 'armed'] as const),
+  ...(['selectedSide', 'showsBoth', 'isOneSideShown', 'armed', 'linkedDare'] as const),
 ] as const satisfies readonly (keyof SessionState)[];
 
 /** Whether the playhead is moving: the run is playing or seeking. */

@@ -14,7 +14,7 @@ import { useLiveSession } from '../../state/liveSession.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { isAnswerRevealed } from '../../state/runProgress.ts';
 import { saveFile } from '../../state/saveFile.ts';
-import { getViewKeys } from '../../state/viewLink.ts';
+import { findDareId, getViewKeys } from '../../state/viewLink.ts';
 import { useAfterPaint } from '../../ui/afterPaint.ts';
 import { copyText, describeManualCopy } from '../../ui/clipboard.ts';
 import {
@@ -212,10 +212,12 @@ function AfterPaint({ children }: { readonly children: ReactNode }) {
 }
 
 /** "The link replays exactly this run, with its question and 2 remarks." */
-function describeLink({ scenario, stops }: SessionState, hasStep: boolean): string {
+function describeLink(state: SessionState, hasStep: boolean): string {
+  const { scenario, stops, dareIndex = 0 } = state;
   const remarks = stops.filter(({ when }) => 'atMs' in when).length;
   const included = [
     hasStep && 'its workshop step',
+    findDareId(state) !== undefined && `dare ${dareIndex + 1}`,
     scenario.script.length > 0 && 'everything that was done',
     scenario.question !== undefined && 'its question',
     remarks > 0 && formatCounted(remarks, 'remark'),

@@ -29,6 +29,8 @@ export type LinkView = {
   readonly showsBoth?: boolean;
   /** The move that a playground's twin leaves out. */
   readonly tried?: TriedMove;
+  /** The id of the dare on a set-up's card. Only the page knows which ones exist. */
+  readonly dare?: string;
   readonly panel?: string;
   readonly theme?: (typeof THEMES)[number];
   readonly ui?: string;
@@ -60,7 +62,7 @@ export function linkClass(characters: number): LinkClass {
 }
 
 const RUN_KEYS = ['s', 'vs', 'r', 'until', 'set', 'do'] as const;
-const NEWER_KEYS = ['side', 'both', 'tried'] as const;
+const NEWER_KEYS = ['side', 'both', 'tried', 'dare'] as const;
 const VIEW_KEYS = ['t', 'sel', 'view', ...NEWER_KEYS, 'p', 'theme', 'ui'] as const;
 const KEYS: readonly string[] = [...RUN_KEYS, ...VIEW_KEYS, 'e', 'd'];
 
@@ -272,6 +274,9 @@ export function readView(
         view.tried = { atMs, keptUntilMs };
         break;
       }
+      case 'dare':
+        view.dare = text;
+        break;
       case 'p':
         if (!ID_PATTERN.test(text)) return refused('the name of a panel');
         view.panel = text;

@@ -117,6 +117,7 @@ function viewParts(view: LinkView): readonly Part[] {
     ['side', view.selectedSide === 'first' ? undefined : view.selectedSide],
     ['both', view.showsBoth === undefined ? undefined : view.showsBoth ? 'on' : 'off'],
     ['tried', view.tried && [...new Set([view.tried.atMs, view.tried.keptUntilMs])].join('~')],
+    ['dare', view.dare],
     ['p', view.panel],
     ['theme', view.theme],
     ['ui', view.ui],

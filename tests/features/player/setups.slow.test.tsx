@@ -5,7 +5,7 @@ import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getSolvedDares, saveSolvedDare } from '../../../src/state/solvedDares.ts';
 import { counter } from '../../../src/worlds/shared-state/picture/setups/counter.ts';
 import { toggleDetails } from './controls.ts';
-import { emulatePhone, finishSeek, getRun, open, playOn, reload, setUpPlayer } from './player.tsx';
+import { emulatePhone, finishSeek, follow, getRun, go, open, playOn, reload, setUpPlayer } from './player.tsx';
 
 const [FIRST, SECOND, THIRD] = counter.dares;
 const FIRST_ID = 'sandbox-counter/lose-a-like';
@@ -124,6 +124,53 @@ describe('dares', () => {
     emulatePhone();
     await visit(query);
     expect(screen.getAllByRole('tab').map((tab) => tab.textContent)).toEqual(['Break it', 'Fix it']);
+  });
+});
+
+describe('a link’s dare', () => {
+  const expectInUrl = (id: string) => expect.poll(() => new URLSearchParams(location.hash).get('dare')).toBe(id);
+
+  it('is the card’s, in the address and in Share, also for an untouched run', async () => {
+    await visit();
+    await expectInUrl(FIRST.id);
+    await click('button', /^All dares/);
+    await click('menuitemradio', /^3\./);
+    await expectInUrl(THIRD.id);
+    await click('button', 'Share');
+    expect((await screen.findByLabelText<HTMLInputElement>(/with dare 3/)).value).toContain(`&dare=${THIRD.id}&`);
+  });
+
+  it('opens although it is solved and another was chosen, and stays through Start again and a reload', async () => {
+    saveSolvedDare(FIRST_ID);
+    await visit(`s=sandbox-counter&dare=${THIRD.id}`);
+    await expectCard('Dare 3');
+    await follow(`s=sandbox-counter&dare=${FIRST.id}`);
+    await expectCard('Dare 1');
+    await click('button', 'Start again');
+    await expectCard('Dare 1');
+    reload();
+    await expectCard('Dare 1');
+    await go(-1);
+    await expectCard('Dare 3');
+    expect(getSolvedDares()).toEqual([FIRST_ID]);
+  });
+
+  it('opens a phone’s tab Dares, but not again after a reload', async () => {
+    emulatePhone();
+    await visit(`s=sandbox-counter&t=9000&dare=${SECOND.id}`);
+    await expectCard('Dare 2');
+    expect(location.hash).toContain('t=9000');
+    reload();
+    await screen.findByRole('tab', { name: 'Break it', selected: true });
+  });
+
+  it.each([
+    ['sandbox-counter', `expected .*${FIRST.id}`],
+    ['naive', 'only a playground’s set-up has dares'],
+  ])('gets a notice if %s doesn’t have it, and the run opens', async (preset, ending) => {
+    await visit(`s=${preset}&r=9&dare=2&e=7`);
+    await screen.findByText(new RegExp(`^This link names the dare .2., .*${ending}`));
+    expect(getRun().scenario).toMatchObject({ preset, seed: 9 });
   });
 });
 

@@ -182,6 +182,7 @@ function createCurrentLinks(): readonly string[] {
       {},
     ],
     [withActions('naive', 2), { panel: 'desk' }],
+    [createScenario({ preset: 'sandbox-counter' }), { dare: 'two-fixes' }],
     [createScenario({ preset: 'claim-too-short' }), { selectedSide: 'second', showsBoth: true }],
     [createScenario({ preset: 'one-queue-or-four' }), { showsBoth: false }],
     [importLog('csharp-naive.jsonl', false), {}],

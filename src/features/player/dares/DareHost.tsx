@@ -33,16 +33,22 @@ export function DareHost({ hasBanner }: { readonly hasBanner: boolean }) {
   );
 }
 
-/** A room works on one dare: the wall's. */
+/** Links take the card's dare from the session. A room works on one dare: the wall's. */
 function useSharedDare(): void {
   const session = useSessionStore();
-  const { store, current } = useDares();
+  const { store } = useDares();
   const { isFollowing } = useFollowing();
   const dareIndex = useSession((state) => state.dareIndex);
   const opened = useSession((state) => state.opened);
   useEffect(() => {
-    if (!isFollowing) session.setState({ dareIndex: current.index });
-  }, [session, isFollowing, current.index]);
+    if (isFollowing) return;
+    const publish = () => {
+      const { current } = store.getState();
+      if (current !== session.getState().dareIndex) session.setState({ dareIndex: current });
+    };
+    publish();
+    return store.subscribe(publish);
+  }, [session, store, isFollowing]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: another run opens at this device's first unsolved dare.
   useEffect(() => {
     if (isFollowing && dareIndex !== undefined) store.select(dareIndex);

@@ -1,6 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { DareProgress } from '../../../dares/dareTracker.ts';
 import type { Session } from '../../../playback/session.ts';
+import type { SessionState } from '../../../playback/types.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { getSolvedDares, saveSolvedDare, toSolvedId } from '../../../state/solvedDares.ts';
 import { isString } from '../../../state/storage.ts';
@@ -31,15 +32,17 @@ function createDareStore(session: Session) {
   const ownActions = new OwnActions();
   /** By opened scenario, which Undo restores. */
   const daresOfRuns = new WeakMap<Scenario, number>();
+  let appliedLink: SessionState['linkedDare'];
   const getSetup = () => getPlayground(session.getState().scenario);
   const getId = (dare: number) => toSolvedId(getSetup().preset, getSetup().dares[dare]!.id);
   const isUnsolved = (dare: number) => !getSolvedDares().includes(getId(dare));
   const getStorageKey = () => `lockstep.dare.${getSetup().preset}`;
 
-  /** *Start again* and a reload keep the dare that the user was at, unless an earlier run has solved it. */
+  /** *Start again* and a reload keep the dare that the user was at, unless an earlier run has solved it and no link asks for it. */
   function getOpeningDare(solvedInRun: readonly number[]): number {
     const lastId = readTabValue(getStorageKey(), isString);
-    const last = DARES.find((dare) => getId(dare) === lastId && (isUnsolved(dare) || solvedInRun.includes(dare)));
+    const wanted = [...solvedInRun, session.getState().linkedDare?.index];
+    const last = DARES.find((dare) => getId(dare) === lastId && (isUnsolved(dare) || wanted.includes(dare)));
     return daresOfRuns.get(session.getState().opened) ?? last ?? solvedInRun.at(-1) ?? DARES.find(isUnsolved) ?? 0;
   }
 
@@ -54,6 +57,14 @@ function createDareStore(session: Session) {
     daresOfRuns.set(session.getState().opened, current);
     writeTabValue(getStorageKey(), getId(current));
     store.setState({ current });
+  }
+
+  /** Each visit of a link selects its dare once, so the user can go on to another. */
+  function applyLink(): void {
+    const state = session.getState();
+    if (state.linkedDare === appliedLink || !hasDares(state)) return;
+    appliedLink = state.linkedDare;
+    if (appliedLink) select(appliedLink.index);
   }
 
   function show(progress: readonly DareProgress[]): void {
@@ -83,7 +94,9 @@ function createDareStore(session: Session) {
     const { lastOwnAction } = session.getState();
     if (lastOwnAction) ownActions.add(lastOwnAction);
     store.setState(getOpeningState());
+    applyLink();
     const unsubscribe = session.subscribe((state, before) => {
+      if (state.linkedDare !== before.linkedDare) applyLink();
       if (state.lastOwnAction && state.lastOwnAction !== before.lastOwnAction) ownActions.add(state.lastOwnAction);
       if (state.opened === before.opened) return;
       daresOfRuns.set(before.opened, store.getState().current);

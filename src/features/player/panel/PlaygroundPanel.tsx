@@ -1,4 +1,4 @@
-import { type ReactNode, useId, useState } from 'react';
+import { type ReactNode, useId, useLayoutEffect, useState } from 'react';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { useIsPhone } from '../../../ui/index.ts';
 import { TabList } from '../../../ui/TabList.tsx';
@@ -86,6 +86,10 @@ function Dock({ panels, first }: { readonly panels: Record<TabId, ReactNode>; re
   const id = useId();
   const { isFollowing } = useFollowing();
   const [chosen, setChosen] = useState(first);
+  const linkedDare = useSession((state) => state.linkedDare);
+  useLayoutEffect(() => {
+    if (linkedDare?.isNew) setChosen('dares');
+  }, [linkedDare]);
   const current = panels[chosen] ? chosen : 'breakIt';
   return (
     <>

@@ -1,20 +1,15 @@
 import type { PlaygroundRun } from '../forks/playgroundRun.ts';
 import type { Task } from '../forks/task.ts';
 import { getSampleMicros } from '../playback/alarms.ts';
-import { getEntryMicros } from '../playback/editableScenario.ts';
-import { msToMicros } from '../simulation/kernel/time.ts';
-import type { Micros } from '../simulation/kernel/types.ts';
+import type { RunView } from '../playback/history.ts';
+import { readMetrics } from '../playback/metricSamples.ts';
+import type { Simulation } from '../simulation/kernel/simulation.ts';
+import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
+import type { Fold, Micros, TraceEntry } from '../simulation/kernel/types.ts';
 import { findFirstScriptDifference } from '../simulation/scenarios/runDifference.ts';
+import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import type { Dare } from '../worlds/shared/picture/setup.ts';
-import { type DareSample, takeDareSample } from './dareSample.ts';
-import { judge } from './judge.ts';
-
-export type DareProgress = {
-  /** How many of the dare's stages the run has met. */
-  readonly metCount: number;
-  readonly solvedAtMicros: Micros | undefined;
-};
+import { type DareProgress, judge, openStage } from './judge.ts';
 
 const getSampleTime = (scenario: Scenario, index: number): Micros =>
   msToMicros(scenario.opensAtMs ?? 0) + index * getSampleMicros(scenario);
@@ -22,55 +17,78 @@ const getSampleTime = (scenario: Scenario, index: number): Micros =>
 export const countSamplesBefore = (scenario: Scenario, micros: Micros): number =>
   Math.max(0, Math.ceil((micros - getSampleTime(scenario, 0)) / getSampleMicros(scenario)));
 
+type Checkpoint = { readonly entryCount: number; readonly progress: readonly DareProgress[] };
+
 /** Judges a set-up's dares at any moment of a run. It takes each sample once, until an edit changes the run before it. */
 export class DareTracker {
   private run: PlaygroundRun | undefined;
-  private readonly samples: DareSample[] = [];
+  /** One for each sample. */
+  private readonly checkpoints: Checkpoint[] = [];
+  private readonly entries: TraceEntry[] = [];
+  /** A copy of the run at the last checkpoint, which adds to `entries`. */
+  private replica: Simulation | undefined;
+  private metrics: ReadonlyMap<string, number> | undefined;
 
   /** The task may be dropped at any point, and must be when the run is edited. The next one continues its work. */
   *read(run: PlaygroundRun, micros: Micros): Task<readonly DareProgress[]> {
-    const { scenario, playground } = run;
-    this.samples.splice(this.countValidSamples(run));
+    this.discardOutdated(run);
     this.run = run;
-    const count = countSamplesBefore(scenario, micros);
-    const figureIds = new Set(playground.dares.flatMap(listFigures));
-    while (this.samples.length < count) {
-      this.samples.push(takeSample(run, this.samples.length, figureIds));
+    const count = countSamplesBefore(run.scenario, micros);
+    if (count === 0) return judgeOpening(run, run.history.peek(micros));
+    while (this.checkpoints.length < count) {
+      this.checkpoints.push(this.takeSample(run));
       yield;
     }
-    const samples = this.samples.slice(0, count);
-    return playground.dares.map((dare) => {
-      const met = judge(dare, samples);
-      const isSolved = met.length === dare.stages.length;
-      return { metCount: met.length, solvedAtMicros: isSolved ? getSampleTime(scenario, met.at(-1)!) : undefined };
-    });
+    return this.checkpoints[count - 1]!.progress;
   }
 
-  private countValidSamples({ history, scenario }: PlaygroundRun): number {
-    if (history !== this.run?.history) return 0;
-    const editMicros = findFirstScriptDifference(this.run.scenario.script, scenario.script);
-    return editMicros === undefined ? this.samples.length : countSamplesBefore(scenario, editMicros);
+  private discardOutdated({ history, scenario }: PlaygroundRun): void {
+    const editMicros =
+      history === this.run?.history ? findFirstScriptDifference(this.run.scenario.script, scenario.script) : 0;
+    if (editMicros === undefined) return;
+    this.checkpoints.splice(countSamplesBefore(scenario, editMicros));
+    this.entries.splice(this.checkpoints.at(-1)?.entryCount ?? 0);
+    this.replica = undefined;
+    this.metrics = undefined;
+  }
+
+  private takeSample(run: PlaygroundRun): Checkpoint {
+    const { scenario, playground, world } = run;
+    const { entries } = this;
+    const last = this.checkpoints.at(-1);
+    this.replica ??= this.createReplica(run, last ? getSampleTime(scenario, this.checkpoints.length - 1) : 0);
+    const previousMetrics = this.metrics ?? readMetrics(world, this.replica);
+    this.replica.runUntil(getSampleTime(scenario, this.checkpoints.length));
+    this.metrics = readMetrics(world, this.replica);
+    if (last === undefined) return { entryCount: entries.length, progress: judgeOpening(run, this.replica) };
+    const sample = {
+      view: this.replica.view,
+      metrics: this.metrics,
+      previousMetrics,
+      entries,
+      newEntries: entries.slice(last.entryCount),
+      intervalMs: microsToMs(getSampleMicros(scenario)),
+    };
+    const progress = playground.dares.map((dare, index) => judge(dare, last.progress[index]!, sample));
+    return { entryCount: entries.length, progress };
+  }
+
+  private createReplica({ scenario, playground, world, history }: PlaygroundRun, fromMicros: Micros): Simulation {
+    const recorder: Fold<number> = {
+      id: 'dareEntries',
+      entryKinds: [...new Set(playground.dares.flatMap(({ entryKinds = [] }) => entryKinds))],
+      start: this.entries.length,
+      step: (_, entry) => this.entries.push(entry),
+    };
+    return history.fork(fromMicros, {
+      folds: [...world.metrics, recorder],
+      script: toKernelScript(scenario, world).filter(({ atMicros }) => atMicros > fromMicros),
+      seed: scenario.seed,
+      // It never overtakes the run, which has its own limit.
+      maxEvents: Number.POSITIVE_INFINITY,
+    });
   }
 }
 
-const listFigures = ({ stages }: Dare): readonly string[] =>
-  stages
-    .flatMap(({ when }) => when)
-    .flatMap((condition) => {
-      if ('control' in condition) return [];
-      return 'rise' in condition ? condition.rise : condition.figure;
-    });
-
-/** A run has 3,600 samples before it restarts, so they keep only the figures that the dares read. */
-function takeSample(
-  { scenario, playground, world, history }: PlaygroundRun,
-  index: number,
-  figureIds: ReadonlySet<string>,
-): DareSample {
-  const [fromMicros, atMicros] = [getSampleTime(scenario, index - 1), getSampleTime(scenario, index)];
-  const verbs = scenario.script
-    .filter((entry) => getEntryMicros(entry) > fromMicros && getEntryMicros(entry) <= atMicros)
-    .map((entry) => entry.do);
-  const sample = takeDareSample(playground, world, history.peek(atMicros), verbs);
-  return { ...sample, figures: new Map([...sample.figures].filter(([id]) => figureIds.has(id))) };
-}
+const judgeOpening = ({ playground, world }: PlaygroundRun, run: RunView): readonly DareProgress[] =>
+  playground.dares.map((dare) => openStage(dare, 0, { view: run.view, metrics: readMetrics(world, run), entries: [] }));

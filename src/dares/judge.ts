@@ -1,38 +1,81 @@
-import { SAMPLE_INTERVAL_MS } from '../playback/alarms.ts';
-import type { Dare, DareCondition } from '../worlds/shared/picture/setup.ts';
-import type { DareSample } from './dareSample.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
+import { sumBy } from '../utils/math.ts';
+import type { Dare, DareCondition, DareMoment, DareStage } from '../worlds/shared/picture/dare.ts';
 
-/** The index of the sample at which each stage was met. A dare is solved if all of its stages are. */
-export function judge({ stages }: Pick<Dare, 'stages'>, samples: readonly DareSample[]): readonly number[] {
-  const met: number[] = [];
-  // Where the current stage's figures and controls began to hold.
-  let since = 0;
-  for (let now = 0; now < samples.length && met.length < stages.length; now++) {
-    const { when, forSeconds, after } = stages[met.length]!;
-    if (!when.every((condition) => holdsAt(condition, samples[now]!))) since = now + 1;
-    const from = forSeconds === undefined ? since : now - (forSeconds * 1_000) / SAMPLE_INTERVAL_MS;
-    // A window that starts at a command starts after its first sample, so a control may be set together with that command.
-    const earliest = after === undefined ? since : Math.max(since - 1, met.at(-1) ?? 0);
-    if (from < earliest || from > now) continue;
-    if (after !== undefined && !samples[from + 1]?.verbs.includes(after)) continue;
-    if (!when.every((condition) => holdsBetween(condition, samples[from]!, samples[now]!))) continue;
-    met.push(now);
-    since = now;
+/** A dare at one sample of a run. The card shows the very values that decide it. */
+export type DareProgress = {
+  /** How many of the dare's stages the run has met, and when it met the last of those. */
+  readonly metCount: number;
+  readonly stageMicros: Micros;
+  /** By condition of the current stage. */
+  readonly values: readonly number[];
+  /** The same for each sample of the stage's sliding window, oldest first. */
+  readonly window: readonly (readonly number[])[];
+  /** For how much of the window the levels have held, with no count above its maximum. */
+  readonly heldMs: number;
+  readonly notice?: string | undefined;
+  readonly solvedAtMicros?: Micros;
+  readonly lesson?: string;
+};
+
+export type DareSample = Omit<DareMoment, 'stageMicros'> & { readonly intervalMs: number };
+
+export const isWithin = (value: number, { min = -Infinity, max = Infinity }: DareCondition): boolean =>
+  value >= min && value <= max;
+
+/** Advances a dare by one sample. */
+export function judge(dare: Dare, before: DareProgress, sample: DareSample): DareProgress {
+  const stage = dare.stages[before.metCount];
+  if (stage === undefined) return before;
+  const moment = { ...sample, stageMicros: before.stageMicros };
+  const readings = stage.when.map((condition, index) => condition.read(moment, before.values[index]));
+  const progress = { ...before, ...measure(stage, before, readings, sample.intervalMs) };
+  const isMet =
+    progress.heldMs >= (stage.forMs ?? 0) &&
+    stage.when.every((condition, index) => isWithin(progress.values[index]!, condition));
+  if (!isMet) return { ...progress, notice: stage.findNotice?.(moment, before.notice) };
+
+  const next = openStage(dare, before.metCount + 1, sample);
+  const isSolved = next.metCount === dare.stages.length;
+  return isSolved ? { ...next, solvedAtMicros: next.stageMicros, lesson: dare.getLesson(moment) } : next;
+}
+
+/** Nothing is new yet, so the counts start at zero, and one event can't meet two stages. */
+export function openStage(
+  dare: Dare,
+  metCount: number,
+  { view, metrics, entries }: Pick<DareMoment, 'view' | 'metrics' | 'entries'>,
+): DareProgress {
+  const stageMicros = view.nowMicros;
+  const moment = { view, metrics, previousMetrics: metrics, entries, newEntries: [], stageMicros };
+  const values = dare.stages[metCount]?.when.map((condition) => condition.read(moment, undefined)) ?? [];
+  return { metCount, stageMicros, values, window: [], heldMs: 0 };
+}
+
+function measure(
+  { when, forMs }: DareStage,
+  before: DareProgress,
+  readings: readonly number[],
+  intervalMs: number,
+): Partial<DareProgress> {
+  if (forMs === undefined) {
+    const isCounting = levelsHold(when, readings);
+    const getTotal = (index: number) => (isCounting ? Math.max(0, (before.values[index] ?? 0) + readings[index]!) : 0);
+    return { values: when.map(({ kind }, index) => (kind === 'level' ? readings[index]! : getTotal(index))) };
   }
-  return met;
+  const window = [...before.window, readings].slice(-Math.ceil(forMs / intervalMs));
+  const sumFrom = (start: number, index: number) => sumBy(window.slice(start), (row) => row[index]!);
+  const lastBreach = window.findLastIndex(
+    (row, start) =>
+      !levelsHold(when, row) ||
+      when.some(({ kind, max }, index) => kind === 'count' && max !== undefined && sumFrom(start, index) > max),
+  );
+  return {
+    window,
+    values: when.map(({ kind }, index) => (kind === 'level' ? readings[index]! : sumFrom(0, index))),
+    heldMs: Math.min(forMs, (window.length - 1 - lastBreach) * intervalMs),
+  };
 }
 
-const isWithin = (value: unknown, { min = -Infinity, max = Infinity }: DareCondition): boolean =>
-  typeof value === 'number' && value >= min && value <= max;
-
-function holdsAt(condition: DareCondition, { figures, controls }: DareSample): boolean {
-  if ('rise' in condition) return true;
-  if ('figure' in condition) return isWithin(figures.get(condition.figure), condition);
-  const value = controls[condition.control];
-  return condition.is?.some((allowed) => allowed === value) ?? isWithin(value, condition);
-}
-
-function holdsBetween(condition: DareCondition, first: DareSample, last: DareSample): boolean {
-  if (!('rise' in condition)) return true;
-  return isWithin((last.figures.get(condition.rise) ?? 0) - (first.figures.get(condition.rise) ?? 0), condition);
-}
+const levelsHold = (conditions: readonly DareCondition[], readings: readonly number[]): boolean =>
+  conditions.every((condition, index) => condition.kind === 'count' || isWithin(readings[index]!, condition));

@@ -1,25 +1,18 @@
 import { expect, it, vi } from 'vitest';
 import { DareTracker } from '../../src/dares/dareTracker.ts';
-import { judge } from '../../src/dares/judge.ts';
-import { toPlaygroundRun } from '../../src/forks/playgroundRun.ts';
 import { openPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { readCases } from './cases.ts';
 import { playSetup } from './playSetup.ts';
+import { readProgress } from './readProgress.ts';
 
-function countMet(tracker: DareTracker, { session, playground, state }: PlaygroundDriver): readonly number[] {
-  const task = tracker.read(toPlaygroundRun(session, playground), state.viewMicros);
-  let step = task.next();
-  while (!step.done) step = task.next();
-  return step.value.map(({ metCount }) => metCount);
-}
+const countMet = (tracker: DareTracker, player: PlaygroundDriver) =>
+  readProgress(player, tracker).map(({ metCount }) => metCount);
 
 it.each(SETUP_IDS)('judges a link to each solution of %s like the run that it came from', (preset) => {
   for (const { solution, seconds } of Object.values(readCases(preset).dares)) {
-    const { scenario, samples, endMicros } = playSetup(preset, solution, seconds);
+    const { scenario, progress, endMicros } = playSetup(preset, solution, seconds);
     const player = new PlaygroundDriver({ ...scenario, untilMs: scenario.untilMs + 1 }, endMicros + 1);
-    expect(countMet(new DareTracker(), player)).toEqual(
-      player.playground.dares.map((dare) => judge(dare, samples).length),
-    );
+    expect(readProgress(player)).toEqual(progress);
   }
 });
 
@@ -27,9 +20,13 @@ it('follows a rewind and Undo, and samples only what is new', () => {
   const tracker = new DareTracker();
   const player = openPlayground('sandbox-counter').slide('apps', 2).wait(9).choose('update', 'version').wait(25);
   expect(countMet(tracker, player)[0]).toBe(2);
-  const peek = vi.spyOn(player.session.history(), 'peek');
+  const fork = vi.spyOn(player.session.history(), 'fork');
+  const editMicros = player.state.viewMicros;
   countMet(tracker, player.perform({ do: 'crash', target: 'app-1' }).wait(1));
-  expect(peek).toHaveBeenCalledTimes(2);
+  expect(readProgress(player.wait(1), tracker)).toHaveLength(3);
+  expect(fork).toHaveBeenCalledOnce();
+  expect(editMicros - fork.mock.calls[0]![0]).toBeLessThanOrEqual(500_000);
+  expect(readProgress(player, tracker)).toEqual(readProgress(player));
   player.state.undo();
   player.state.undo();
   expect(countMet(tracker, player.wait(25))[0]).toBe(1);

@@ -1,7 +1,8 @@
 import { startRun } from '../../src/analysis/run.ts';
-import { type DareSample, takeDareSample } from '../../src/dares/dareSample.ts';
+import { type DareProgress, judge, openStage } from '../../src/dares/judge.ts';
 import { getPressCommands } from '../../src/features/panels/actions.ts';
-import type { Command, Json, WorldView } from '../../src/simulation/kernel/types.ts';
+import { readMetrics } from '../../src/playback/metricSamples.ts';
+import type { Command, Json, TraceEntry, WorldView } from '../../src/simulation/kernel/types.ts';
 import { getSettingCommands, listOptions } from '../../src/simulation/scenarios/fixRows.ts';
 import { checkChange } from '../../src/simulation/scenarios/scriptValidation.ts';
 import { readSlider } from '../../src/simulation/scenarios/sliders.ts';
@@ -19,6 +20,12 @@ export type Variant = {
   readonly shift?: number;
   readonly pace?: number;
   readonly waits?: boolean;
+};
+
+export type Sample = {
+  readonly figures: ReadonlyMap<string, number>;
+  readonly entryCount: number;
+  readonly progress: readonly DareProgress[];
 };
 
 const TICKS_PER_SECOND = 20;
@@ -44,15 +51,32 @@ export function playSetup(preset: string, steps: readonly Step[], seconds: numbe
   const base = getPlaygroundPreset(preset);
   const { seed = base.seed, shift = 0, pace = 1, waits = true } = variant;
   const [playground, world] = [getPlayground(preset), getWorld(base.world)!];
-  const run = startRun({ ...base, seed }, { ...world, checkers: [] });
-  const samples: DareSample[] = [];
+  const entryKinds = new Set(playground.dares.flatMap(({ entryKinds = [] }) => entryKinds));
+  const entries: TraceEntry[] = [];
+  const onEntry = (entry: TraceEntry) => entryKinds.has(entry.kind) && entries.push(entry);
+  const run = startRun({ ...base, seed }, { ...world, checkers: [] }, { onEntry });
+  const samples: Sample[] = [];
   const script: ScenarioEntry[] = [];
-  const verbs: string[] = [];
+
+  function takeSample(last: Sample | undefined): Sample {
+    const now = { view: run.view, metrics: readMetrics(world, run), entries, intervalMs: 500 * base.speed };
+    const progress = playground.dares.map((dare, index) =>
+      last
+        ? judge(dare, last.progress[index]!, {
+            ...now,
+            previousMetrics: last.figures,
+            newEntries: entries.slice(last.entryCount),
+          })
+        : openStage(dare, 0, now),
+    );
+    return { figures: now.metrics, entryCount: entries.length, progress };
+  }
+
   let pending = steps;
   for (let tick = 0; tick <= (seconds * pace + shift) * TICKS_PER_SECOND; tick++) {
     const second = tick / TICKS_PER_SECOND;
     run.runUntil(Math.round((base.opensAtMs! + second * 1_000 * base.speed) * 1_000));
-    if (tick % TICKS_PER_SAMPLE === 0) samples.push(takeDareSample(playground, world, run, verbs.splice(0)));
+    if (tick % TICKS_PER_SAMPLE === 0) samples.push(takeSample(samples.at(-1)));
     pending = pending.filter((step) => {
       const waited = second - (step[0] * pace + shift);
       const wait = waits ? playground.buttons.find(({ id }) => id === step[1])?.wait : undefined;
@@ -61,7 +85,6 @@ export function playSetup(preset: string, steps: readonly Step[], seconds: numbe
       for (const command of getCommands(playground, world, run.view, step)) {
         run.schedule({ atMicros, command });
         script.push({ atMs: atMicros / 1_000, ...command });
-        verbs.push(command.do);
       }
       run.runUntil(atMicros);
       return false;
@@ -70,5 +93,5 @@ export function playSetup(preset: string, steps: readonly Step[], seconds: numbe
   const scenario = { ...base, seed, script, untilMs: Math.ceil(run.nowMicros / 1_000) };
   const checked = checkChange(world, scenario);
   if (!checked.ok) throw new Error(checked.problem.sentence);
-  return { samples, scenario, endMicros: run.nowMicros };
+  return { samples, progress: samples.at(-1)!.progress, scenario, endMicros: run.nowMicros };
 }

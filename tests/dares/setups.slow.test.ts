@@ -1,16 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { DareSample } from '../../src/dares/dareSample.ts';
-import { judge } from '../../src/dares/judge.ts';
+
 import { askWhatHelps, readScore, readTwin } from '../forks/support.ts';
 import { getPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { readCases } from './cases.ts';
-import { playSetup, type Step, type Variant } from './playSetup.ts';
+import { playSetup, type Sample, type Step, type Variant } from './playSetup.ts';
 
 /** Each has its own moment, because some worlds draw no random numbers. */
 const VARIANTS: readonly Variant[] = [{}, { seed: 23, shift: 1.11 }, { seed: 24, shift: 5.18 }];
 const GAIN_WITHIN_SECONDS = 20;
 
-function measure(samples: readonly DareSample[], key: string, fromSecond: number): readonly [string, number] {
+function measure(samples: readonly Sample[], key: string, fromSecond: number): readonly [string, number] {
   const id = key.replace(/^[+^]/, '');
   const values = samples.slice(Math.floor(2 * fromSecond)).map(({ figures }) => figures.get(id) ?? 0);
   if (key.startsWith('^')) return [id, Math.max(...values)];
@@ -26,9 +25,9 @@ describe.each(SETUP_IDS)('%s', (preset) => {
   };
 
   it('has no harm, and meets no stage of a dare, in three untouched minutes', () => {
-    const { samples } = playSetup(preset, [], 180);
+    const { samples, progress } = playSetup(preset, [], 180);
     for (const id of cases.zeroWhenUntouched) expect(measure(samples, `+${id}`, 0)).toEqual([id, 0]);
-    expect(dares.map((dare) => judge(dare, samples))).toEqual([[], [], []]);
+    expect(progress.map(({ metCount }) => metCount)).toEqual([0, 0, 0]);
   });
 
   it.each(cases.checks.map((check) => [check.what, check] as const))(
@@ -77,8 +76,11 @@ describe.each(SETUP_IDS)('%s', (preset) => {
 
   describe.each(dares.map((dare) => [dare.id, dare] as const))('dare %s', (id, dare) => {
     const { seconds, solution, otherSolutions, cheats } = cases.dares[id]!;
-    const countStages = (steps: readonly Step[], variant: Variant) =>
-      judge(dare, playSetup(preset, steps, seconds, variant).samples).length;
+    function countStages(steps: readonly Step[], variant: Variant): number {
+      const { metCount, lesson = '' } = playSetup(preset, steps, seconds, variant).progress[dares.indexOf(dare)]!;
+      expect(lesson.length, lesson).toBeLessThanOrEqual(110);
+      return metCount;
+    }
 
     it('is met by its solution, also at half the pace', () => {
       for (const variant of [...VARIANTS, { pace: 2 }])

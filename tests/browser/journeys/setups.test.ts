@@ -154,7 +154,7 @@ test('on a phone, the first Try it needs no scrolling in any set-up, or in a wor
 test('a dare solved by keyboard stays solved after a reload, and the front page counts it', async ({ open }) => {
   const { page } = await open('#/play?s=sandbox-counter', LAPTOP);
   const apps = page.getByRole('slider', { name: 'App instances' });
-  const { lesson } = getPlayground('sandbox-counter').dares[0];
+  const lesson = 'At read committed, a transaction doesn’t stop two apps';
   const box = await apps.boundingBox();
   await apps.press('End');
   await fastForwardTo(card(page).getByText('Done:'));

@@ -38,13 +38,13 @@ describe.each(SETUP_IDS)('the playground of %s', (preset) => {
     expect(new Set(outcomes.map(({ label }) => label)).size).toBe(outcomes.length);
   });
 
-  it('has dares that name only its controls, and whose texts fit their card', () => {
-    const controlIds = [...playground.buttons, ...playground.sliders, ...playground.fixes].map(({ id }) => id);
-    for (const { say, hint, lesson, stages } of playground.dares) {
-      for (const text of [say, hint, lesson]) expect(text.length, text).toBeLessThanOrEqual(110);
+  it('has dares whose texts fit their card, and whose limits on a count have a window', () => {
+    for (const { say, hint, stages } of playground.dares) {
+      for (const text of [say, hint]) expect(text.length, text).toBeLessThanOrEqual(110);
       for (const stage of stages) {
         expect(stage.say.length, stage.say).toBeLessThanOrEqual(60);
-        for (const condition of stage.when) if ('control' in condition) expect(controlIds).toContain(condition.control);
+        if (stage.when.some(({ kind, max }) => kind === 'count' && max !== undefined))
+          expect(stage.forMs, stage.say).toBeDefined();
       }
     }
   });

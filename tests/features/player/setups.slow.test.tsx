@@ -8,6 +8,7 @@ import { toggleDetails } from './controls.ts';
 import { emulatePhone, finishSeek, follow, getRun, go, open, playOn, reload, setUpPlayer } from './player.tsx';
 
 const [FIRST, SECOND, THIRD] = counter.dares;
+const FIRST_LESSON = 'At read committed, a transaction doesn’t stop two apps';
 const FIRST_ID = 'sandbox-counter/lose-a-like';
 
 beforeAll(() => Promise.all(['shared-state', 'work-queue'].map(loadCatalogue)));
@@ -48,9 +49,11 @@ describe('dares', () => {
     await visit();
     await click('button', 'Hint');
     await expectCard(FIRST.hint);
+    await expectCard('Lost likes: 0 of 1, not met');
     await attempt();
+    await expectCard('Running apps: 2, met');
     await wait(25);
-    await expectCard(FIRST.lesson);
+    await expectCard(FIRST_LESSON);
     expect(getSolvedDares()).toEqual([FIRST_ID]);
     await click('button', 'Next dare');
     await expectCard(SECOND.say);
@@ -77,18 +80,19 @@ describe('dares', () => {
     await click('menuitemradio', /^2\./);
     await toggleDetails();
     await wait(25);
-    await expectText('[data-dare-news][aria-live]', `Dare 1 solved. ${FIRST.lesson}`);
+    await expectText('[data-dare-news][aria-live]', `Dare 1 solved. ${FIRST_LESSON}`);
     await expectCard(SECOND.say);
   });
 
   it('show their stage beside a phone’s controls, and their lesson under Dares', async () => {
     emulatePhone();
     await visit();
+    await expectText('[data-dare-line]', 'Lost likes: 0 of 1');
     await attempt();
     await wait(25);
-    await expectText('[data-dare-news]', FIRST.lesson);
+    await expectText('[data-dare-news]', FIRST_LESSON);
     await click('tab', 'Dares');
-    await expectCard(FIRST.lesson);
+    await expectCard(FIRST_LESSON);
   });
 
   it('count after a reload in the middle of the attempt', async () => {

@@ -1,24 +1,18 @@
 import { useState } from 'react';
 import { Button, CheckIcon, ChevronRightIcon, cx, MenuButton, VisuallyHidden } from '../../../ui/index.ts';
 import styles from './Dares.module.css';
-import { useDares, useNeed } from './useDares.ts';
+import { useConditions, useDares } from './useDares.ts';
 
-/** In a projector's narrow panel, a longer text steps down in size. */
-const MAX_LENGTH_AT_FULL_SIZE = 145;
-
-/** One dare: its last finished stage and its current one, or its lesson. */
+/** One dare: its current stage with all its conditions, or its lesson. */
 export function DareCard() {
   const { store, current } = useDares();
-  const stageNeed = useNeed();
-  const { id, name, say, hint, lesson, stages, stage, metCount, isStored } = current;
+
+  const { id, name, say, hint, lesson, notice, stages, stage, metCount, isStored } = current;
   const [hintedStage, setHintedStage] = useState<typeof stage>();
   const isSolved = stage === undefined;
   const hasHint = !isSolved && hintedStage === stage;
-  const finished = isSolved || hasHint ? undefined : stages[metCount - 1];
-  const need = hasHint ? undefined : stageNeed;
-  const lead = finished?.say ?? (hasHint ? hint : say);
-  const main = stage?.say ?? lesson;
-  const isLong = [lead, main, need].join('').length > MAX_LENGTH_AT_FULL_SIZE;
+  const aside = hasHint ? hint : notice;
+  const finished = isSolved || aside ? undefined : stages[metCount - 1];
   const solvedTitle = isStored ? `${name} solved` : 'Solved in this run';
   return (
     <section className={cx(styles.card, isSolved && styles.solved)} aria-label="Dare" data-dare={id}>
@@ -37,20 +31,35 @@ export function DareCard() {
           {isSolved && <ChevronRightIcon size={14} />}
         </Button>
       </div>
-      <div className={cx(styles.text, isLong && styles.long)} aria-live={isSolved ? 'off' : 'polite'}>
+      <div className={styles.text} aria-live={isSolved ? 'off' : 'polite'}>
         {finished ? (
           <p className={styles.finished}>
             <CheckIcon size={14} />
             <VisuallyHidden>Done: </VisuallyHidden>
-            {lead}
+            {finished.say}
           </p>
         ) : (
-          <p>{lead}</p>
+          <p className={cx(aside && styles.aside)}>{aside ?? say}</p>
         )}
-        <p className={isSolved ? styles.lesson : styles.stage}>{main}</p>
-        {need && <p className={styles.need}>{need}</p>}
+        <p className={isSolved ? styles.lesson : styles.stage}>{stage?.say ?? lesson}</p>
       </div>
+      {!isSolved && <Conditions />}
     </section>
+  );
+}
+
+/** Outside the live region, because the values change twice a second. */
+function Conditions() {
+  return (
+    <ul className={styles.conditions} aria-label="Conditions">
+      {useConditions().map(({ label, value, isMet }) => (
+        <li key={label} className={cx(isMet && styles.met)}>
+          {isMet && <CheckIcon size={12} />}
+          {`${label}: ${value}`}
+          <VisuallyHidden>{isMet ? ', met' : ', not met'}</VisuallyHidden>
+        </li>
+      ))}
+    </ul>
   );
 }
 
@@ -59,7 +68,7 @@ function DareMenu() {
   const items = dares.map(({ id, index, say, lesson, isStored }) => ({
     id,
     label: `${index + 1}. ${say}`,
-    sentence: isStored ? `Solved. ${lesson}` : undefined,
+    sentence: isStored ? ['Solved.', lesson].join(' ').trim() : undefined,
     checked: index === current.index,
     onSelect: () => store.select(index),
   }));
@@ -83,13 +92,21 @@ export function DareDots() {
 
 const MAX_LENGTH_BESIDE_NAME = 50;
 
-/** The current stage on a phone, whose card and controls are on different tabs. */
+/** The current stage and the first thing that it lacks, on a phone, whose card and controls are on different tabs. */
 export function DareLine() {
-  const { name, stage } = useDares().current;
+  const { name, stage, notice } = useDares().current;
+  const missing = useConditions().find(({ isMet }) => !isMet);
   const text = stage?.say ?? 'is solved. Its lesson is under Dares.';
   return (
     <p className={styles.line} data-dare-line="">
       {text.length <= MAX_LENGTH_BESIDE_NAME && <b>{name}</b>} {text}
+      {missing && (
+        <span className={styles.missing}>
+          {' '}
+          {`${missing.label}: ${missing.value}`}
+          {notice && ' · see Dares'}
+        </span>
+      )}
     </p>
   );
 }

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { DareProgress } from '../../../dares/dareTracker.ts';
+import type { DareProgress } from '../../../dares/judge.ts';
 import type { Session } from '../../../playback/session.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';

@@ -1,4 +1,5 @@
-import { countSamplesBefore, type DareProgress, DareTracker } from '../../../dares/dareTracker.ts';
+import { countSamplesBefore, DareTracker } from '../../../dares/dareTracker.ts';
+import type { DareProgress } from '../../../dares/judge.ts';
 import { toPlaygroundRun } from '../../../forks/playgroundRun.ts';
 import type { Session } from '../../../playback/session.ts';
 import { getPlayground } from '../../../state/worldModules.ts';

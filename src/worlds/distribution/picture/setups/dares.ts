@@ -1,0 +1,240 @@
+import { formatExactMs } from '../../../../format/duration.ts';
+import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
+import { type Dare, type DareMoment, isInStage, isInTouch, typedConditions } from '../../../shared/picture/dare.ts';
+import { formatSeconds } from '../../../shared/picture/outcome.ts';
+import { formatPercent } from '../../../shared/picture/playgroundControls.ts';
+import type { DistributionMetricId } from '../../model/metrics/index.ts';
+import type { Distribution } from '../../model/types.ts';
+
+type Moment = DareMoment<Distribution>;
+
+const { metric, rise, level, count, flag, occurrences, findLast } = typedConditions<
+  Distribution,
+  DistributionMetricId
+>();
+
+const USUAL_WORKERS = 4;
+
+const load = (bounds: { readonly min?: number; readonly max?: number }) =>
+  level('Load', ({ view }) => view.parameters.arrivalRatePerSecond, { ...bounds, format: (rate) => `${rate}/s` });
+
+const usualJobTime = level('Job time', ({ view }) => view.parameters.processingMs, {
+  min: 1_000,
+  format: formatExactMs,
+});
+
+const usualTimeout = level('Client timeout', ({ view }) => view.parameters.clientTimeoutMs, {
+  max: 3_000,
+  format: formatExactMs,
+});
+
+function noticeMaximum(moment: Moment): string | undefined {
+  const { scaleEveryMs, maxWorkers, arrivalRatePerSecond, processingMs } = moment.view.parameters;
+  if (metric('workersUp')(moment) < maxWorkers) return undefined;
+  const isLoadTooHigh = arrivalRatePerSecond * processingMs >= maxWorkers * 1_000;
+  if (scaleEveryMs === 0)
+    return isLoadTooHigh ? `This load is too high for ${maxWorkers} workers to catch up.` : undefined;
+  return `The autoscaler is at its maximum of ${maxWorkers}${isLoadTooHigh ? ', and this load is too high to catch up' : ' workers'}.`;
+}
+
+const endTheTimeouts: Dare<Distribution> = {
+  id: 'end-the-timeouts',
+  say: 'Overload the service. Then end the timeouts, at the same job time and client timeout.',
+  stages: [
+    {
+      say: 'Get 3 timeouts at 5 jobs/s or more',
+      when: [load({ min: 5 }), count('Timeouts', rise('gaveUp'), { min: 3 })],
+    },
+    {
+      say: 'At 5 jobs/s or more, have no timeout for 8 s',
+      when: [
+        load({ min: 5 }),
+        usualJobTime,
+        usualTimeout,
+        count('Timeouts', rise('gaveUp'), { max: 0 }),
+        count('In time', rise('inTime'), { min: 20 }),
+      ],
+      forMs: 8_000,
+      findNotice: noticeMaximum,
+    },
+  ],
+  hint: 'Four workers finish 4 jobs/s. Shed the rest, or get more workers.',
+  getLesson(moment) {
+    const workers = metric('workersUp')(moment);
+    const hasRejected = metric('turnedAway')(moment) > 0;
+    if (workers > USUAL_WORKERS)
+      return `Above its capacity, a service has to reject jobs or grow. Yours ${hasRejected ? 'rejected some, and ' : ''}grew to ${workers} workers.`;
+    return 'Above its capacity, a service can’t serve everyone. Rejecting some jobs at once kept the rest in time.';
+  },
+};
+
+/** Jobs also pile up in front of a paused load balancer, but that is no backpressure. */
+function readHeldOutside(moment: Moment): number {
+  const { whenFull, openJobsLimit } = moment.view.parameters;
+  return whenFull === 'wait' && openJobsLimit > 0 ? metric('heldBack')(moment) : 0;
+}
+
+const holdAndScale: Dare<Distribution> = {
+  id: 'hold-and-scale',
+  say: 'Keep an overload away from the workers. Then serve all of it, at the same job time.',
+  stages: [
+    {
+      say: 'Have a limit hold 10 jobs outside',
+      when: [load({ min: 5 }), level('Held by a limit', readHeldOutside, { min: 10 })],
+    },
+    {
+      say: 'Serve all of 5 jobs/s or more for 8 s',
+      when: [
+        load({ min: 5 }),
+        usualJobTime,
+        level('Held', readHeldOutside, { max: 3 }),
+        count('Unserved', (moment) => rise('gaveUp')(moment) + rise('turnedAway')(moment), { max: 0 }),
+        count('In time', rise('inTime'), { min: 36 }),
+      ],
+      forMs: 8_000,
+      findNotice: noticeMaximum,
+    },
+  ],
+  hint: 'Set Load to 5 jobs/s, with backpressure. Then add workers, or autoscale.',
+  getLesson: () => 'Backpressure only moved the queue outside. Serving the whole load took more workers.',
+};
+
+const retryStorm: Dare<Distribution> = {
+  id: 'retry-storm',
+  say: 'Make retries keep a healthy service down. Then end the storm.',
+  stages: [
+    {
+      say: 'For 8 s, keep it busy but always too late',
+      when: [
+        load({ max: 3.5 }),
+        count('Retries', rise('retries'), { min: 12 }),
+        // That is at least the load, so the workers could keep up.
+        count('Finished', rise('completions'), { min: 28 }),
+        count('In time', rise('inTime'), { max: 0 }),
+      ],
+      forMs: 8_000,
+    },
+    {
+      say: 'With retries on, be in time again for 5 s',
+      when: [
+        flag('Retries', ['off', 'on'], ({ parameters }) => parameters.maxAttempts !== 1),
+        load({ min: 3 }),
+        usualJobTime,
+        usualTimeout,
+        count('In time', rise('inTime'), { min: 12 }),
+      ],
+      forMs: 5_000,
+      findNotice: noticeMaximum,
+    },
+  ],
+  hint: 'Turn on client retries, and stall once. Shedding a retry is cheaper than serving it late.',
+  getLesson: () =>
+    'The workers could keep up with the load, but retries kept them busy with answers that came too late.',
+};
+
+export const overloadDares = [endTheTimeouts, holdAndScale, retryStorm] as const;
+
+/** To its clients, a frozen worker is a very slow one. */
+const listSlowWorkers = ({ view }: Moment) =>
+  getProcesses(view, 'worker').filter(
+    ({ status, slowFactor }) => status === 'paused' || (status === 'up' && slowFactor > 1),
+  );
+
+const slowWorkers = level('Slow workers', (moment) => listSlowWorkers(moment).length, { min: 1 });
+
+const timeoutsAtSlowWorkers = occurrences(['clientGaveUp'], ({ data: { itemId } }, moment) => {
+  const move = findLast(moment, ['jobDispatched', 'jobStolen', 'workStarted'], ({ data }) => data.itemId === itemId);
+  const worker = move?.kind === 'jobDispatched' ? move.data.to : move?.address;
+  return listSlowWorkers(moment).some(({ address }) => address === worker);
+});
+
+/** Above 100%, clients would time out without any slow worker. */
+const readUtilisation = ({ view: { parameters } }: Moment): number =>
+  (parameters.arrivalRatePerSecond * parameters.processingMs) / (1_000 * parameters.workers);
+
+const oneSlowWorker: Dare<Distribution> = {
+  id: 'one-slow-worker',
+  say: 'Make a client time out because of one slow worker.',
+  entryKinds: ['clientGaveUp', 'jobDispatched', 'jobStolen', 'workStarted'],
+  stages: [
+    {
+      say: 'Get a timeout, without an overload',
+      when: [
+        level('Load of capacity', readUtilisation, { max: 1, format: formatPercent }),
+        count('Timeouts at a slow worker', timeoutsAtSlowWorkers, { min: 1 }),
+      ],
+    },
+  ],
+  hint: 'Set Slow worker to 4×, and watch its queue.',
+  getLesson: ({ view }) =>
+    view.parameters.dispatchPolicy === 'roundRobin'
+      ? 'Round robin gives every worker the same number of jobs, however slow it is.'
+      : 'Even this policy gave the slow worker a job, and that job’s client had to wait for it.',
+};
+
+const emptyItsQueue: Dare<Distribution> = {
+  id: 'empty-its-queue',
+  say: 'Let a job wait 8 s at a slow worker. Then get the others to take over its jobs.',
+  stages: [
+    {
+      say: 'Get a wait of 8 s',
+      when: [slowWorkers, level('Wait', metric('oldestWaitMs'), { min: 8_000, format: formatSeconds })],
+    },
+    {
+      say: 'Move its jobs, and keep waits short for 5 s',
+      when: [
+        slowWorkers,
+        load({ min: 2.5 }),
+        level('Wait', metric('oldestWaitMs'), { max: 4_000, format: formatSeconds }),
+        // Once the queue is empty, there may be nothing left to steal.
+        level('Stolen jobs', (moment, previous = 0) => previous + rise('steals')(moment), { min: 1 }),
+      ],
+      forMs: 5_000,
+      findNotice: (moment) =>
+        listSlowWorkers(moment).some(({ status }) => status === 'paused')
+          ? 'A frozen worker can’t hand over its jobs, but a slow one can.'
+          : undefined,
+    },
+  ],
+  hint: 'Slow down a worker. Most policies only place new jobs, but work stealing moves waiting ones.',
+  getLesson: () =>
+    'Work stealing corrects a bad assignment afterwards: idle workers took jobs that were already waiting.',
+};
+
+/** Round robin would give each worker the same share of the jobs. */
+function readExtraFailures(moment: Moment): number {
+  const { view } = moment;
+  const workerCount = getProcesses(view, 'worker').filter((worker) => isInTouch(view, worker, 'dispatcher')).length;
+  if (view.parameters.dispatchPolicy === 'roundRobin' || workerCount === 0) return 0;
+  return rise('failures')(moment) - (rise('arrivals')(moment) * view.parameters.brokenWorkers.length) / workerCount;
+}
+
+const sinkhole: Dare<Distribution> = {
+  id: 'sinkhole',
+  say: 'Make a better policy fail more jobs than round robin. Then stop that, without a repair.',
+  entryKinds: ['breakerOpened'],
+  stages: [
+    {
+      say: 'Make a broken worker attract jobs',
+      when: [count('Failures above its share', readExtraFailures, { min: 3 })],
+      forMs: 10_000,
+    },
+    {
+      say: 'Without a repair, serve the load for 10 s',
+      when: [
+        flag('Worker', ['repaired', 'broken'], ({ parameters }) => parameters.brokenWorkers.length > 0),
+        count('Failed', rise('failures'), { max: 2 }),
+        count('Lost', rise('lost'), { max: 0 }),
+        count('In time', rise('inTime'), { min: 18 }),
+      ],
+      forMs: 10_000,
+    },
+  ],
+  hint: 'Break worker 2 at 4 jobs/s, with least outstanding requests. Then use the circuit breaker.',
+  getLesson: (moment) =>
+    isInStage(findLast(moment, ['breakerOpened']), moment)
+      ? 'A worker that fails fast looks idle and attracts jobs, until a circuit breaker counts its failures.'
+      : 'A worker that fails fast looks idle and attracts jobs. Nothing here noticed that, so you had to step in.',
+};
+
+export const unevenWorkersDares = [oneSlowWorker, emptyItsQueue, sinkhole] as const;

@@ -1,0 +1,149 @@
+import { formatExactMs, formatMs } from '../../../../format/duration.ts';
+import { areConnected } from '../../../../simulation/kernel/network.ts';
+import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
+import { microsToMs } from '../../../../simulation/kernel/time.ts';
+import { type Dare, type DareMoment, isInStage, typedConditions } from '../../../shared/picture/dare.ts';
+import type { LeaderElectionMetricId } from '../../model/metrics/index.ts';
+import type { LeaderElection } from '../../model/types.ts';
+
+type Moment = DareMoment<LeaderElection>;
+
+const { metric, rise, level, count, flag, findLast } = typedConditions<LeaderElection, LeaderElectionMetricId>();
+
+const listCutOff = ({ view }: Moment) =>
+  getProcesses(view, 'coordinator').filter(({ address }) => !areConnected(view.rules(), address, 'lock-service'));
+
+/** It begins when a leader can't reach the lock service, so cutting off a standby doesn't count. */
+const cutOffLeader = level(
+  'Leaders cut off from the lock',
+  (moment, previous) => Number(listCutOff(moment).some(({ data }) => previous === 1 || data?.isLeading)),
+  { min: 1 },
+);
+
+function explainOneLeader(moment: Moment): string {
+  const cutOff = listCutOff(moment).map(({ address }) => address);
+  const end = findLast(moment, ['leadershipEnded', 'crashed', 'paused'], ({ address }) => cutOff.includes(address));
+  if (end === undefined || !isInStage(end, moment))
+    return 'The cut-off leader still leads without a lease. It is alone only because no other coordinator has taken over.';
+  if (end.kind !== 'leadershipEnded')
+    return 'The lock service couldn’t tell the old leader that it had been replaced, so you had to stop it by hand.';
+  return end.data.because === 'deadline'
+    ? 'A leader that can’t renew its lease has to step down by its own clock.'
+    : 'The old leader went on without a lease, and stepped down only when it heard of its successor.';
+}
+
+const twoLeaders: Dare<LeaderElection> = {
+  id: 'two-leaders',
+  say: 'Cut the network to get two leaders. Then get back to one without healing it.',
+  entryKinds: ['leadershipEnded', 'crashed', 'paused'],
+  stages: [
+    { say: 'Get two leaders', when: [level('Leaders', metric('leadersNow'), { min: 2 })] },
+    {
+      say: 'Have one leader for 6 s, without healing',
+      when: [cutOffLeader, level('Leaders', metric('leadersNow'), { min: 1, max: 1 })],
+      forMs: 6_000,
+    },
+  ],
+  hint: 'Cut the leader’s link to the lock service. Nobody can tell it, so let it step down in time.',
+  getLesson: explainOneLeader,
+};
+
+const HARMLESS_FREEZE = 'That freeze came at a harmless moment: the leader was preparing no write.';
+const SHORT_FREEZE = 'That freeze ended before a new leader had written, so no write was stale.';
+
+function noticeFreeze(moment: Moment, previous: string | undefined): string | undefined {
+  const { view } = moment;
+  const last = findLast(moment, ['paused', 'resumed'], ({ address }) => view.process(address)?.kind === 'coordinator');
+  if (last === undefined || !isInStage(last, moment)) return undefined;
+  const { data, status } = getProcesses(view, 'coordinator').find(({ address }) => address === last.address)!;
+  if (status !== 'paused') {
+    if (previous === HARMLESS_FREEZE || previous === SHORT_FREEZE) return previous;
+    return moment.newEntries.includes(last) && data?.lastLedToken === metric('highestToken')(moment)
+      ? SHORT_FREEZE
+      : undefined;
+  }
+  if (!data?.isLeading) return 'You froze a standby, which writes nothing.';
+  if (!data.round) return HARMLESS_FREEZE;
+  return metric('highestToken')(moment) > data.lastLedToken
+    ? 'A new leader has written. The frozen one sends its write when it resumes.'
+    : 'The frozen leader holds a write. It turns stale once a new leader has written.';
+}
+
+const zombie: Dare<LeaderElection> = {
+  id: 'zombie',
+  say: 'Get a stale write past “Step down in time”. Then have storage refuse one.',
+  entryKinds: ['paused', 'resumed'],
+  stages: [
+    {
+      say: 'Get a stale write accepted',
+      when: [
+        flag('Step down', ['off', 'on'], ({ parameters }) => parameters.leaderStopsAtDeadline),
+        count('Stale writes', rise('staleWritesAccepted'), { min: 1 }),
+      ],
+      findNotice: noticeFreeze,
+    },
+    {
+      say: 'Have storage refuse a stale write',
+      when: [count('Stale writes refused', rise('staleWritesRefused'), { min: 1 })],
+      findNotice: noticeFreeze,
+    },
+  ],
+  hint: 'A paused leader can’t look at its clock. Freeze the leader, and do it again with fencing tokens.',
+  getLesson: () =>
+    'A write can arrive long after its leader checked the lease, so storage has to check the fencing token.',
+};
+
+/** From a leader's last renewal until another got the lease. */
+function readFailoverMs(moment: Moment, previous = Number.POSITIVE_INFINITY): number {
+  const grant = moment.newEntries.findLast((entry) => entry.kind === 'leaseGranted');
+  const renewal = grant && findLast(moment, ['leaseGranted', 'leaseRenewed'], ({ id }) => id < grant.id);
+  return renewal && renewal.data.holder !== grant.data.holder
+    ? microsToMs(grant.atMicros - renewal.atMicros)
+    : previous;
+}
+
+/** How long the latest leader to step down has stayed out. Neither a freeze nor the first stage's fault may be the cause. */
+function readSteppedDownMs(moment: Moment): number {
+  const end = findLast(moment, ['leadershipEnded']);
+  if (end === undefined || !isInStage(end, moment)) return 0;
+  const start = findLast(
+    moment,
+    ['leadershipBegan', 'paused'],
+    ({ id, address }) => id < end.id && address === end.address,
+  );
+  const failover = findLast(moment, ['leaseGranted'], (entry) => !isInStage(entry, moment))!;
+  if (start?.kind !== 'leadershipBegan' || start.id < failover.id) return 0;
+  const comeback = moment.entries.find(
+    ({ kind, id, address }) => kind === 'leadershipBegan' && id > end.id && address === end.address,
+  );
+  return microsToMs((comeback?.atMicros ?? moment.view.nowMicros) - end.atMicros);
+}
+
+const shortLease: Dare<LeaderElection> = {
+  id: 'short-lease',
+  say: 'Make failover fast. Then find what that costs a healthy leader.',
+  entryKinds: ['leaseGranted', 'leaseRenewed', 'leadershipBegan', 'leadershipEnded', 'paused'],
+  stages: [
+    {
+      say: 'Replace a leader within 3 s',
+      when: [
+        level('Last failover', readFailoverMs, {
+          max: 3_000,
+          format: (ms) => (Number.isFinite(ms) ? formatMs(ms) : 'none'),
+        }),
+      ],
+    },
+    {
+      say: 'Make a leader step down, without freezing it',
+      when: [
+        level('Lease', ({ view }) => view.parameters.leaseDurationMs, { max: 1_000, format: formatExactMs }),
+        level('Stepped down for', readSteppedDownMs, { min: 1_000, format: formatMs }),
+      ],
+    },
+  ],
+  hint: 'Shorten the lease, and kill the leader. Then let leaders step down in time on a slow network.',
+  getLesson: () =>
+    'A short lease replaces a leader sooner, but leaves a healthy one little time to get a renewal through.',
+};
+
+export const leasesDares = [twoLeaders, zombie, shortLease] as const;

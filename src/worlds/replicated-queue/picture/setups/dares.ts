@@ -1,0 +1,297 @@
+import { formatExactMs, formatMs } from '../../../../format/duration.ts';
+import { areConnected } from '../../../../simulation/kernel/network.ts';
+import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
+import type { Address, EntryOf } from '../../../../simulation/kernel/types.ts';
+import { maxOf } from '../../../../utils/math.ts';
+import { type Dare, type DareMoment, isInStage, isInTouch, typedConditions } from '../../../shared/picture/dare.ts';
+import type { ReplicatedQueueMetricId } from '../../model/metrics/index.ts';
+import { getLeaderStatus } from '../../model/metrics/leaderStatus.ts';
+import type { Result } from '../../model/protocol/operations.ts';
+import type { RaftView, ReplicatedQueue } from '../../model/types.ts';
+
+type Moment = DareMoment<ReplicatedQueue>;
+
+const { metric, rise, level, count, flag, occurrences, findLast } = typedConditions<
+  ReplicatedQueue,
+  ReplicatedQueueMetricId
+>();
+
+const listServersInTouch = (view: RaftView, address: Address): readonly Address[] =>
+  getProcesses(view, 'server').flatMap((server) => (isInTouch(view, server, address) ? server.address : []));
+
+const reachesMajority = (view: RaftView, server: Address): boolean =>
+  2 * listServersInTouch(view, server).length > view.parameters.servers;
+
+const listRunningServers = (view: RaftView): readonly Address[] =>
+  getProcesses(view, 'server').flatMap(({ address, status }) => (status === 'up' ? address : []));
+
+const noticeNoMajority = ({ view }: Moment): string | undefined =>
+  listRunningServers(view).some((server) => reachesMajority(view, server))
+    ? undefined
+    : 'No server reaches a majority, so nothing can commit.';
+
+const delay = (minMs: number) =>
+  level('Delay', ({ view }) => view.parameters.linkMs, { min: minMs, format: formatExactMs });
+
+/** The leader and the servers that it reaches. Without a leader, the most that any server reaches. */
+function countWorkingServers({ view }: Moment): number {
+  const { leader } = getLeaderStatus(view);
+  return maxOf((leader ? [leader] : listRunningServers(view)).map((server) => listServersInTouch(view, server).length));
+}
+
+const loseTwo: Dare<ReplicatedQueue> = {
+  id: 'lose-two',
+  say: 'Take out as many servers as you can while jobs still commit.',
+  stages: [
+    {
+      say: 'Get 3 jobs confirmed by only three servers',
+      when: [
+        level('Servers left', countWorkingServers, { min: 3, max: 3 }),
+        count('Confirmed', rise('operationsOk'), { min: 3 }),
+      ],
+      findNotice: noticeNoMajority,
+    },
+  ],
+  hint: 'A commit needs a majority of all five servers. Kill two.',
+  getLesson: () => 'Five servers can lose two, because three are still a majority.',
+};
+
+const commits = count('Commits', rise('commits'), { min: 3 });
+
+const climbingTerm: Dare<ReplicatedQueue> = {
+  id: 'climbing-term',
+  say: 'Make a cut-off follower’s term climb while jobs commit. Then stop the climb.',
+  entryKinds: ['electionStarted'],
+  stages: [
+    {
+      say: 'Under one leader, get 2 new terms',
+      when: [
+        flag('Leader', ['none', 'one'], (view) => getLeaderStatus(view).leader !== undefined),
+        count('New terms', rise('highestTerm'), { min: 2 }),
+        commits,
+      ],
+    },
+    {
+      say: 'Let it ask for votes without a new term',
+      when: [
+        count(
+          'Calls for votes',
+          occurrences(['electionStarted'], () => true),
+          { min: 1 },
+        ),
+        count(
+          'New terms',
+          occurrences(['electionStarted'], ({ data }) => !data.isPreVote),
+          { max: 0 },
+        ),
+        commits,
+      ],
+      forMs: 500,
+    },
+  ],
+  hint: 'Partition 3 of 5, and watch the two servers that have no leader. Then switch on pre-vote.',
+  getLesson: () =>
+    'With pre-vote, the cut-off server’s term stopped climbing. That doesn’t undo the terms that it had added.',
+};
+
+/** A server that is cut off starts elections too, but those stop nothing. */
+const winnableElections = occurrences(['electionStarted'], ({ address }, { view }) => reachesMajority(view, address));
+
+const electionStorm: Dare<ReplicatedQueue> = {
+  id: 'election-storm',
+  say: 'On a slow network, let endless elections stop all commits. Then fix it.',
+  entryKinds: ['electionStarted', 'parameterChanged'],
+  stages: [
+    {
+      say: 'Keep a majority electing for 400 ms',
+      // With the usual timeouts, a split vote has fewer.
+      when: [
+        delay(50),
+        count('Elections', winnableElections, { min: 10 }),
+        count('Commits', rise('commits'), { max: 0 }),
+      ],
+      forMs: 400,
+      findNotice: noticeNoMajority,
+    },
+    {
+      say: 'Commit again, on the same network',
+      when: [
+        delay(50),
+        count('Elections', winnableElections, { max: 0 }),
+        count('Commits', rise('commits'), { min: 1 }),
+      ],
+      forMs: 200,
+      findNotice: noticeNoMajority,
+    },
+  ],
+  hint: 'Choose the shortest election timeout, and kill the leader. Then choose a longer one.',
+  getLesson: (moment) =>
+    isInStage(
+      findLast(moment, ['parameterChanged'], ({ data }) => data.name === 'electionTimeoutMaxMs'),
+      moment,
+    )
+      ? 'Candidates gave up before their votes could arrive. The election timeout has to outlast a round trip.'
+      : 'One election got through, but the timeout is as short as before, so the next failover can fail the same way.',
+};
+
+export const electionsDares = [loseTwo, climbingTerm, electionStorm] as const;
+
+const oneSide: Dare<ReplicatedQueue> = {
+  id: 'one-side',
+  say: 'Leave client 1 without answers while client 2 carries on.',
+  stages: [
+    {
+      say: 'For 400 ms, serve only client 2',
+      when: [
+        flag('Client 1', ['down', 'up'], (view) => view.process('client-1')?.status === 'up'),
+        count('Client 1 OK', rise('answered:client-1'), { max: 0 }),
+        count('Client 2 OK', rise('answered:client-2'), { min: 4 }),
+      ],
+      forMs: 400,
+      findNotice: noticeNoMajority,
+    },
+  ],
+  hint: 'Put client 1 on the smaller side of a partition.',
+  getLesson({ view }) {
+    const servers = listServersInTouch(view, 'client-1');
+    return servers.length > 0 && !servers.some((server) => reachesMajority(view, server))
+      ? 'To stay consistent during a partition, the minority has to stop answering.'
+      : 'The cluster kept working, but it was unavailable to the client that didn’t get through to its leader.';
+  },
+};
+
+const readTime = (bounds: { readonly min?: number; readonly max?: number }) =>
+  level('Read time', metric('readLatencyLastMs'), { ...bounds, format: formatMs });
+
+const fastReads: Dare<ReplicatedQueue> = {
+  id: 'fast-reads',
+  say: 'On the slowest network, halve the read time without risking stale reads.',
+  stages: [
+    { say: 'Get a read that takes 110 ms', when: [delay(30), readTime({ min: 110 })] },
+    {
+      say: 'For 400 ms, keep safe reads within 80 ms',
+      when: [
+        delay(30),
+        flag('Reads', ['risky', 'safe'], ({ parameters }) => parameters.readMode !== 'stale'),
+        readTime({ max: 80 }),
+        count('Answers', rise('operationsOk'), { min: 8 }),
+      ],
+      forMs: 400,
+    },
+  ],
+  hint: 'Raise the delay. The leader asks a quorum before each read, unless it may trust its lease.',
+  getLesson: () =>
+    'A lease saved a round trip on each read, because the leader trusted its clock instead of asking a quorum.',
+};
+
+const CLIENTS = [1, 2] as const;
+
+/** The clients that can't reach the leader, or that read from a server that can't. */
+function listCutOffClients({ view }: Moment): readonly number[] {
+  const { leader } = getLeaderStatus(view);
+  if (leader === undefined) return [];
+  const isCutOff = (address: Address) => !areConnected(view.rules(), address, leader);
+  return CLIENTS.filter(
+    (number) => isCutOff(`client-${number}`) || (view.parameters.readMode === 'stale' && isCutOff(`server-${number}`)),
+  );
+}
+
+const cutOffClients = level('Clients cut off from the leader', (moment) => listCutOffClients(moment).length, {
+  min: 1,
+});
+
+const cap: Dare<ReplicatedQueue> = {
+  id: 'cap',
+  say: 'Get answers to both sides of a partition. What are they worth?',
+  stages: [
+    {
+      say: 'Cut one client off, and still answer both',
+      when: [
+        cutOffClients,
+        ...CLIENTS.map((number) => count(`Client ${number} OK`, rise(`answered:client-${number}`), { min: 3 })),
+      ],
+    },
+    {
+      say: 'Keep it cut off until 2 more reads are stale',
+      when: [cutOffClients, count('Stale reads', rise('staleReads'), { min: 2 })],
+    },
+  ],
+  hint: 'Partition 2 of 5, and let the clients read from any server.',
+  getLesson: () => 'Both sides got answers, but some were stale. During a partition you have to choose (CAP).',
+};
+
+export const readsAndWritesDares = [oneSide, fastReads, cap] as const;
+
+const unknown: Dare<ReplicatedQueue> = {
+  id: 'unknown',
+  say: 'Leave the client not knowing whether its job arrived.',
+  stages: [
+    {
+      say: 'Get a request that ends with no answer',
+      when: [count('No answer', rise('operationsUnknown'), { min: 1 })],
+    },
+  ],
+  hint: 'With “At most once”, lose a request or a reply.',
+  getLesson: () => 'The client got no confirmation, so it can’t tell whether its job was queued or never arrived.',
+};
+
+const getPosition = (result: Result | undefined) => (result && 'isDuplicate' in result ? result.position : undefined);
+
+/** The job's position in the log, if the entry is the loss of a client's confirmation. */
+const findLostPosition = ({ data: { message } }: EntryOf<ReplicatedQueue, 'messageDropped'>) =>
+  message.kind === 'reply' && message.status === 'ok' ? getPosition(message.result) : undefined;
+
+/** The retry was confirmed with the position of the first try, so the job is in the queue once. */
+const recognisedRetries = occurrences(['operationReturned'], ({ data: { result, tries } }, moment) => {
+  const position = getPosition(result);
+  return (
+    tries > 1 &&
+    position !== undefined &&
+    findLast(moment, ['messageDropped'], (entry) => findLostPosition(entry) === position) !== undefined
+  );
+});
+
+const once: Dare<ReplicatedQueue> = {
+  id: 'once',
+  say: 'Get a job done twice. Then lose a reply, and get its job confirmed and done only once.',
+  entryKinds: ['messageDropped', 'operationReturned'],
+  stages: [
+    { say: 'Get a duplicate', when: [count('Duplicates', rise('jobsDoneTwice'), { min: 1 })] },
+    {
+      say: 'Lose a reply, and queue its job only once',
+      when: [
+        count(
+          'Replies lost',
+          occurrences(['messageDropped'], (entry) => findLostPosition(entry) !== undefined),
+          { min: 1 },
+        ),
+        count('Retries recognised', recognisedRetries, { min: 1 }),
+      ],
+    },
+  ],
+  hint: 'Choose at least once, and lose a reply. Then do it again with idempotency keys.',
+  getLesson: () => 'Exactly-once processing is at-least-once delivery plus a receiver that recognises repeats.',
+};
+
+const waitForEver: Dare<ReplicatedQueue> = {
+  id: 'wait-for-ever',
+  say: 'Keep a client that retries waiting for a whole second. Then get it its answer.',
+  stages: [
+    {
+      say: 'Keep a retrying client waiting for 1 s',
+      when: [
+        flag('Retries', ['off', 'on'], ({ parameters }) => parameters.delivery !== 'atMostOnce'),
+        level('Client wait', metric('clientWaitMs'), { min: 1_000, format: formatMs }),
+      ],
+    },
+    {
+      say: 'Get the client an answer',
+      when: [count('Answers', rise('operationsOk'), { min: 1 })],
+      findNotice: noticeNoMajority,
+    },
+  ],
+  hint: 'Choose exactly once, and kill two of the three servers. Later, restart one.',
+  getLesson: () => 'A client that must know the outcome can’t give up, so it waits until an answer gets through.',
+};
+
+export const exactlyOnceDares = [unknown, once, waitForEver] as const;

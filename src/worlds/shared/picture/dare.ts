@@ -1,0 +1,122 @@
+import { areConnected } from '../../../simulation/kernel/network.ts';
+import { msToMicros } from '../../../simulation/kernel/time.ts';
+import type {
+  Address,
+  EntryKind,
+  EntryOf,
+  Micros,
+  ProcessView,
+  TraceEntry,
+  WorldTypes,
+  WorldView,
+} from '../../../simulation/kernel/types.ts';
+import { sumBy } from '../../../utils/math.ts';
+
+/* A dare judges what happened in the run, and never which control caused it. */
+
+export type Dare<W extends WorldTypes = WorldTypes> = {
+  /** Links name it, and browsers store it once the dare is solved. */
+  readonly id: string;
+  readonly say: string;
+  /** The only text that names the controls of a solution. */
+  readonly hint: string;
+  /** The kinds of trace entry that it reads. */
+  readonly entryKinds?: readonly string[];
+  /** One to three. They must be met in this order. */
+  readonly stages: readonly DareStage<W>[];
+  /** Called when the last stage is met. It says only what this run has shown. */
+  getLesson(moment: DareMoment<W>): string;
+};
+
+export type DareStage<W extends WorldTypes = WorldTypes> = {
+  readonly say: string;
+  /** The card lists them all. */
+  readonly when: readonly DareCondition<W>[];
+  /** The length of a sliding window, on the run's clock. Without it, counts add up for as long as the levels hold. */
+  readonly forMs?: number;
+  /** Why an attempt gets nowhere, if the conditions can't show that. It may return the previous sample's notice. */
+  findNotice?(moment: DareMoment<W>, previous: string | undefined): string | undefined;
+};
+
+type Bounds = { readonly min?: number; readonly max?: number; format?(value: number): string };
+
+export type DareCondition<W extends WorldTypes = WorldTypes> = Bounds & {
+  readonly label: string;
+  /** A level must hold at every sample of the window. A count is summed over the window. */
+  readonly kind: 'level' | 'count';
+  /** The level, or the count since the previous sample. */
+  read(moment: DareMoment<W>, previous: number | undefined): number;
+};
+
+/** The run at one of the meters' moments. */
+export type DareMoment<W extends WorldTypes = WorldTypes> = {
+  readonly view: WorldView<W>;
+  readonly metrics: ReadonlyMap<string, number>;
+  readonly previousMetrics: ReadonlyMap<string, number>;
+  /** The run's entries of the dares' kinds, oldest first. */
+  readonly entries: readonly TraceEntry<W>[];
+  /** Those since the previous sample. */
+  readonly newEntries: readonly TraceEntry<W>[];
+  /** When the previous stage was met. */
+  readonly stageMicros: Micros;
+};
+
+/** The builders of one world's conditions. */
+export function typedConditions<W extends WorldTypes, MetricId extends string>() {
+  type Moment = DareMoment<W>;
+  type Read = DareCondition<W>['read'];
+
+  const metric = (id: MetricId) => (moment: Moment) => moment.metrics.get(id) ?? 0;
+  const rise = (id: MetricId) => (moment: Moment) => metric(id)(moment) - (moment.previousMetrics.get(id) ?? 0);
+
+  const level = (label: string, read: Read, bounds: Bounds): DareCondition<W> => ({
+    kind: 'level',
+    label,
+    read,
+    ...bounds,
+  });
+  const count = (label: string, read: Read, bounds: Bounds): DareCondition<W> => ({
+    kind: 'count',
+    label,
+    read,
+    ...bounds,
+  });
+
+  /** A level with two values. */
+  const flag = (label: string, words: readonly [unmet: string, met: string], holds: (view: WorldView<W>) => boolean) =>
+    level(label, ({ view }) => Number(holds(view)), { min: 1, max: 1, format: (value) => words[value]! });
+
+  /** Counts the new entries of some kinds that pass a test. */
+  const occurrences =
+    <Kind extends EntryKind<W>>(kinds: readonly Kind[], test: (entry: EntryOf<W, Kind>, moment: Moment) => boolean) =>
+    (moment: Moment) =>
+      sumBy(moment.newEntries, (entry) =>
+        Number(kinds.includes(entry.kind as Kind) && test(entry as EntryOf<W, Kind>, moment)),
+      );
+
+  const findLast = <Kind extends EntryKind<W>>(
+    { entries }: Moment,
+    kinds: readonly Kind[],
+    test: (entry: EntryOf<W, Kind>) => boolean = () => true,
+  ) =>
+    entries.findLast((entry) => kinds.includes(entry.kind as Kind) && test(entry as EntryOf<W, Kind>)) as
+      | EntryOf<W, Kind>
+      | undefined;
+
+  return { metric, rise, level, count, flag, occurrences, findLast };
+}
+
+export const isInStage = (entry: { readonly atMicros: Micros } | undefined, { stageMicros }: DareMoment): boolean =>
+  entry !== undefined && entry.atMicros > stageMicros;
+
+/** The stage's latest kill or freeze, once it has had `settleMs` to do harm. */
+export function findSettledFault(moment: DareMoment, settleMs: number): TraceEntry | undefined {
+  const fault = moment.entries.findLast(({ kind }) => kind === 'crashed' || kind === 'paused');
+  return isInStage(fault, moment) && moment.view.nowMicros - fault!.atMicros >= msToMicros(settleMs)
+    ? fault
+    : undefined;
+}
+
+/** It runs, and messages pass between it and `peer`. */
+export const isInTouch = (view: WorldView, { address, status }: ProcessView, peer: Address): boolean =>
+  status === 'up' && areConnected(view.rules(), address, peer);

@@ -1,0 +1,106 @@
+import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
+import {
+  type Dare,
+  type DareMoment,
+  findSettledFault,
+  isInTouch,
+  typedConditions,
+} from '../../../shared/picture/dare.ts';
+import type { StreamsMetricId } from '../../model/metrics/index.ts';
+import type { Streams } from '../../model/types.ts';
+
+type Moment = DareMoment<Streams>;
+
+const { rise, level, count, flag, findLast } = typedConditions<Streams, StreamsMetricId>();
+
+const unblock: Dare<Streams> = {
+  id: 'unblock',
+  say: 'Block a partition with one record. Then free it without losing the record.',
+  stages: [
+    {
+      say: 'Let a record fail 3 times in place',
+      when: [
+        flag('Retry in place', ['off', 'on'], ({ parameters }) => parameters.onFailure === 'block'),
+        count('Failures', rise('failures'), { min: 3 }),
+      ],
+    },
+    {
+      say: 'Free the partition without losing the record',
+      when: [count('Records moved aside', rise('deadLetters'), { min: 1 })],
+      findNotice(moment, previous) {
+        if (rise('lost')(moment) > 0) return 'A record was lost. Poison another one, and keep it this time.';
+        return rise('failures')(moment) > 0 ? undefined : previous;
+      },
+    },
+  ],
+  hint: 'Poison a record. Then set “On failure” to a dead-letter topic.',
+  getLesson: () =>
+    'A partition is read in order, so one poison message blocks everything behind it until you move it aside.',
+};
+
+/** The running members that the last rebalance left without a partition. */
+function countIdleConsumers(moment: Moment): number {
+  const { view } = moment;
+  const assignment = findLast(moment, ['rebalanceCompleted'])?.data.assignment ?? [];
+  // A cooperative rebalance leaves a newcomer idle for one round, although there is a partition for it.
+  if (assignment.length <= view.parameters.partitions) return 0;
+  const idle = assignment.filter(({ partitions }) => partitions.length === 0).map(({ consumer }) => consumer);
+  return getProcesses(view, 'consumer').filter(
+    (consumer) => idle.includes(consumer.address) && isInTouch(view, consumer, 'coordinator'),
+  ).length;
+}
+
+const idleConsumer: Dare<Streams> = {
+  id: 'idle-consumer',
+  say: 'Make the lag grow although one consumer has nothing to do.',
+  entryKinds: ['rebalanceCompleted'],
+  stages: [
+    {
+      say: 'Fall 15 records behind, with a spare consumer',
+      when: [
+        level('Without a partition', countIdleConsumers, { min: 1 }),
+        count('Lag added', rise('lag'), { min: 15 }),
+        count('Done', rise('completions'), { min: 5 }),
+      ],
+    },
+  ],
+  hint: 'Count the partitions, and use one consumer more. Then raise the load.',
+  getLesson: () => 'Each partition has one reader in a group, so a fourth consumer can’t help with three partitions.',
+};
+
+/** The session timeout, a rebalance and the first records after it. */
+const TAKEOVER_MS = 6_000;
+
+const noticeHarmlessFault = (harm: string) => (moment: Moment) => {
+  if (getProcesses(moment.view, 'consumer').every(({ status }) => status !== 'up'))
+    return 'No consumer is running, so none can take over.';
+  return (
+    findSettledFault(moment, TAKEOVER_MS) &&
+    `That fault has ${harm} no record. That depends on its moment, and on the commit.`
+  );
+};
+
+const commitFirst: Dare<Streams> = {
+  id: 'commit-first',
+  say: 'Get a duplicate. Then find the fix for it that loses a record.',
+  entryKinds: ['crashed', 'paused'],
+  stages: [
+    {
+      say: 'Get a duplicate',
+      when: [count('Duplicates', rise('duplicates'), { min: 1 })],
+      findNotice: noticeHarmlessFault('duplicated'),
+    },
+    {
+      say: 'Lose a record without “Skip”',
+      when: [
+        flag('Skip', ['on', 'off'], ({ parameters }) => parameters.onFailure !== 'skip'),
+        count('Lost', rise('lost'), { min: 1 }),
+      ],
+      findNotice: noticeHarmlessFault('lost'),
+    },
+  ],
+  hint: 'Press “Kill a consumer”, and add another. Then choose Commit first, and kill again.',
+  getLesson: () => 'When a consumer drops out, records are repeated if it commits last, and lost if it commits first.',
+};
+
+export const consumerGroupDares = [unblock, idleConsumer, commitFirst] as const;

@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { describeConditions } from '../../src/dares/describeConditions.ts';
+import { openLink } from '../forks/support.ts';
+import { getPlayground } from '../support/playground/driver.ts';
+import { playSetup, type Step } from './playSetup.ts';
+import { readProgress } from './readProgress.ts';
+
+const click = (second: number, verb: string, target: string): Step => [second, 'command', { do: verb, target }];
+const cut = (second: number, from: string, to: string): Step => [second, 'command', { do: 'cut', from, to }];
+
+/** The lesson, or else the notice and the conditions that are not met. */
+function readCard(name: string, steps: readonly Step[], seconds: number): string {
+  const [setup, id] = name.split('/');
+  const { dares } = getPlayground(`sandbox-${setup}`);
+  const index = dares.findIndex((dare) => dare.id === id);
+  const progress = playSetup(`sandbox-${setup}`, steps, seconds).progress[index]!;
+  if (progress.lesson) return `Solved. ${progress.lesson}`;
+  const missing = describeConditions(dares[index]!.stages[progress.metCount]!, progress).filter(({ isMet }) => !isMet);
+  return [progress.notice ?? [], missing.map(({ label, value }) => `${label}: ${value}`)].flat().join(' | ');
+}
+
+// biome-ignore format: one attempt a line
+it.each<[string, string, Step[], number, RegExp]>([
+  ['retries/redrive', 'one poisoned job', [[1, 'poison-job']], 12, /^Dead letters: 1 of 2$/],
+  ['retries/redrive', 'a fixed bug', [[1, 'poison-job'], [2, 'poison-job'], [12, 'fix-bug'], [13, 'command', { do: 'redrive' }]], 20, /^Solved/],
+  ['retries/redrive', 'an unfixed bug', [[1, 'poison-job'], [2, 'poison-job'], [13, 'command', { do: 'redrive' }]], 25, /failed again/],
+  ['retries/ride-out-an-outage', 'backoff', [[1, 'retry', 'backoff'], [3, 'outage'], [15, 'outage']], 35, /^Solved. Backoff/],
+  ['retries/ride-out-an-outage', 'a silent store', [click(3, 'crash', 'photo-store'), click(15, 'restart', 'photo-store')], 35, /^Solved(?!.*backoff)/i],
+  ['overload/hold-and-scale', 'too much load', [[1, 'load', 8], [1, 'limit', 'hold'], [12, 'scale', 'on']], 180, /this load is too high/],
+  ['overload/end-the-timeouts', 'too much load', [[1, 'load', 8], [12, 'scale', 'on']], 120, /autoscaler is at its maximum/],
+  ['uneven/empty-its-queue', 'another policy', [[1, 'slow', 4], [25, 'policy', 'least']], 120, /^Stolen jobs: 0 of 1/],
+  ['uneven/one-slow-worker', 'another worker’s crash', [[1, 'load', 1], [1, 'slow', 2], click(2, 'crash', 'worker-1')], 30, /^Timeouts at a slow worker: 0 of 1/],
+  ['leader/two-leaders', 'a kill', [[1, 'cut-off', 1], click(10, 'crash', 'coordinator-1')], 25, /^Solved.*by hand/],
+  ['leader/zombie', 'an idle leader', [[0, 'step-down', 'on'], [0, 'load', 0], click(6, 'pause', 'leader'), click(16, 'resume', 'coordinator-1')], 25, /harmless moment/],
+  ['leader/zombie', 'a short freeze', [[0, 'step-down', 'on'], [3, 'pause-leader'], click(5, 'resume', 'coordinator-1')], 15, /ended before a new leader/],
+  ['reads/cap', 'one cut between servers', [[1, 'reads', 'any'], cut(2, 'server-1', 'leader')], 40, /^Solved/],
+  ['reads/cap', 'one cut at the client', [[1, 'reads', 'any'], cut(2, 'client-1', 'leader')], 60, /^Solved/],
+  ['reads/cap', 'a cut between followers', [[1, 'reads', 'any'], cut(2, 'server-3', 'server-4')], 40, /cut off from the leader: 0 of 1/],
+  ['reads/one-side', 'the run’s own clock', [], 3, /Time: \d+ of 400 ms/],
+])('%s with %s', (name, _, steps, seconds, card) => {
+  expect(readCard(name, steps, seconds)).toMatch(card);
+});
+
+it('accepts a cut link to the lock service', () => {
+  const player = openLink(
+    '#/play?s=sandbox-leader&r=7&do=cut:coordinator-1;lock-service@6955.001,set:leaderStopsAtDeadline=true@15200.001&t=25000&e=6',
+  );
+  expect(readProgress(player)[0]!.lesson).toMatch(/step down by its own clock/);
+});
+
+it('promises nothing about the return of a follower that goes on to depose the leader', () => {
+  const player = openLink(
+    '#/play?s=sandbox-raft&r=7&t=5196.125&e=6&d=1.1plk8p66s.pdE9DoMwDAXgu3imiP-W3KFTpS5VhwhcKWoIyHFYEHdvqBgY2oEw-lnfW94EzrDSVwuiSpIkAtuQGhjEYwLJS3zJ6jitigjaHgQ0jiGCF_WdPyzSiHTKfMLfp1Zo-JTCHAXo9T6m80O6OKTLjc7Sqo6rPFu5xYUPkmSHjOSTgfDeM_p0lNohCCaHO7xG2SLdWDVvZdDaf0V5fS7iIi_Xog5Nu2vAXf7HhCF-O2KI384Y4v2Qz_kD',
+  );
+  expect(readProgress(player)[1]!.lesson).toMatch(/doesn’t undo the terms/);
+});

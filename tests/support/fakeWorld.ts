@@ -154,6 +154,8 @@ export const belfry: World = {
       group: 'Bells',
       changes: 'nextUse',
       kind: 'numbers',
+      noun: 'job',
+      verb: 'Poison',
       min: 0,
       max: 23,
       most: 24,

@@ -11,6 +11,8 @@ import type { World } from './types.ts';
 export function formatCommand(command: Command, world: World): string {
   if (isKernelCommand(command) && command.do === 'set') {
     const parameter = world.parameters.find(({ name }) => name === command.parameter);
+    if (parameter?.kind === 'numbers' && isList(command.value) && command.value.length > 0)
+      return `${parameter.verb} ${formatParameterValue(parameter, command.value)}`;
     if (parameter !== undefined) return `${parameter.label}: ${formatParameterValue(parameter, command.value)}`;
   }
   const label = getCommands(world).find((description) => description.do === command.do)?.label ?? command.do;

@@ -47,7 +47,8 @@ export function formatParameterValue(parameter: ParameterDescription, value: Jso
     case 'choice':
       return parameter.choices.find((choice) => choice.value === value)?.label ?? String(value);
     case 'numbers':
-      return Array.isArray(value) && value.length > 0 ? value.join(', ') : 'none';
+      if (!Array.isArray(value) || value.length === 0) return 'none';
+      return `${parameter.noun}${value.length > 1 ? 's' : ''} ${formatList(value)}`;
   }
 }
 

@@ -72,7 +72,7 @@ export const toChoices = <Id extends string>(list: readonly { id: Id; label: str
 export const numbers = (
   label: string,
   sentence: string,
-  fields: Pick<Unnamed<'numbers'>, 'min' | 'max' | 'most' | 'role' | 'phrase'>,
+  fields: Pick<Unnamed<'numbers'>, 'min' | 'max' | 'most' | 'noun' | 'verb' | 'role' | 'phrase'>,
 ): Unnamed<'numbers'> => ({ ...commonFields(label, sentence), kind: 'numbers', default: [], ...fields });
 
 /** The description of one of the parameters in `T`, with the exact types of its name and its value. */

@@ -20,7 +20,10 @@ import { compareWithXState } from '../../support/compareWithXState.ts';
 
 const definitions = [
   ...group('A', { limit: count('', '', 1), mode: choice('', '', { fast: ['', ''], safe: ['', ''] }) }),
-  ...group('B', { verbose: off('', ''), ids: numbers('', '', { min: 1, max: 9, most: 3 }) }),
+  ...group('B', {
+    verbose: off('', ''),
+    ids: numbers('', '', { min: 1, max: 9, noun: 'job', verb: 'Poison', most: 3 }),
+  }),
 ];
 
 type Counter = {

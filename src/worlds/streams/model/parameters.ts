@@ -254,6 +254,8 @@ const definitions = [
       phrase: (value) => `a record takes ${value}`,
     }),
     poisonItems: numbers('Poison messages', 'The ids of the records that fail.', {
+      noun: 'record',
+      verb: 'Poison',
       min: 1,
       max: MAX_POISON_ID,
       most: MAX_POISON_ITEMS,

@@ -93,6 +93,8 @@ const definitions = [
       phrase: (value) => `${value} of the jobs are poison messages`,
     }),
     poisonItems: numbers('Poison messages', 'The numbers of the jobs that can never succeed.', {
+      noun: 'job',
+      verb: 'Poison',
       min: 1,
       max: MAX_POISON_ID,
       most: MAX_POISON_ITEMS,

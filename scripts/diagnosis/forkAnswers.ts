@@ -2,14 +2,8 @@ import { describeEffect, formatEffect } from '../../src/forks/effect.ts';
 import { describeOutlook, describeTable } from '../../src/forks/help/describeHelp.ts';
 import { describeMoves } from '../../src/forks/help/moves.ts';
 import type { Help } from '../../src/forks/help/whatHelps.ts';
-import type { Task } from '../../src/forks/task.ts';
 import type { World } from '../../src/simulation/scenarios/types.ts';
 import type { Outcome } from '../../src/worlds/shared/picture/outcome.ts';
-
-/** Runs a task without pauses. */
-export function complete<Result>(task: Task<Result>): Result {
-  for (let step = task.next(); ; step = task.next()) if (step.done) return step.value;
-}
 
 /** *What helps* as a user reads it. */
 export const toLines = (help: Help, asked: Outcome | undefined, world: World): readonly string[] => [

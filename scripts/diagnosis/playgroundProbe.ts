@@ -3,10 +3,11 @@ import { readQuestion } from '../../src/features/player/readout/scoreQuestion.ts
 import { arrangeSteps, describeFaults } from '../../src/features/player/why/scoreSteps.ts';
 import { findWhatHelps } from '../../src/forks/help/whatHelps.ts';
 import { toPlaygroundRun } from '../../src/forks/playgroundRun.ts';
+import { complete } from '../../src/forks/task.ts';
 import { microsToMs } from '../../src/simulation/kernel/time.ts';
 import { linkTo } from '../../src/simulation/scenarios/linkPacking.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
-import { complete, toLines } from './forkAnswers.ts';
+import { toLines } from './forkAnswers.ts';
 import type { PlaygroundCase } from './playgroundCases.ts';
 import { describeAnswer, type Probe } from './probe.ts';
 

@@ -1,9 +1,10 @@
-import { complete, toLines } from '../../scripts/diagnosis/forkAnswers.ts';
+import { toLines } from '../../scripts/diagnosis/forkAnswers.ts';
 import { readQuestion } from '../../src/features/player/readout/scoreQuestion.ts';
 import { createScoreReader } from '../../src/features/player/readout/scoreReading.ts';
 import { describeMoves } from '../../src/forks/help/moves.ts';
 import { findWhatHelps } from '../../src/forks/help/whatHelps.ts';
 import { toPlaygroundRun } from '../../src/forks/playgroundRun.ts';
+import { complete } from '../../src/forks/task.ts';
 import { Twin } from '../../src/forks/twin/twin.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';

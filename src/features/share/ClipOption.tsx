@@ -55,6 +55,7 @@ export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
         viewMicros: getClipStartMicros(snapshot),
         isPlayground: snapshot.isPlayground,
         showsResult: getShownView(snapshot) === 'result',
+        tried: snapshot.tried,
         soleSide: getSoleSide(snapshot),
       };
       const renderer = await createClipRenderer(clipSource, size, true);

@@ -4,7 +4,7 @@ import { createLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { saveFile } from '../../state/saveFile.ts';
-import { getSideKeys } from '../../state/viewLink.ts';
+import { getSideKeys, getViewKeys } from '../../state/viewLink.ts';
 import { canCopyPictures, copyPicture, copyText } from '../../ui/clipboard.ts';
 import { Button } from '../../ui/index.ts';
 import { embedLinkInPng } from './pictureLink.ts';
@@ -21,7 +21,7 @@ export function PictureOption({ snapshot, runUrl, picture, setStatus }: ShareOpt
   const link = createLink(scenario, {
     viewMs,
     ...getSideKeys(snapshot),
-    ...(getShownView(snapshot) === 'result' && { stageView: 'result' }),
+    ...(getShownView(snapshot) === 'result' && getViewKeys(snapshot)),
   });
   // An imported log may exceed the maximum link length.
   const canEmbedLink = link !== undefined && link.length <= MAX_LINK_LENGTH;

@@ -59,6 +59,7 @@ async function renderPicture(snapshot: SessionState): Promise<Blob> {
       viewMicros,
       isPlayground,
       showsResult,
+      tried: snapshot.tried,
       soleSide: getSoleSide(snapshot),
     },
     PICTURE_SIZE,

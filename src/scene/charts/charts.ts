@@ -1,4 +1,4 @@
-import { extent } from 'd3-array';
+import { max } from 'd3-array';
 import { type ScaleLinear, scaleLinear } from 'd3-scale';
 import { line } from 'd3-shape';
 import type { Micros } from '../../simulation/kernel/types.ts';
@@ -17,10 +17,10 @@ type ChartLine = {
 /** An axis tick: its position in pixels, and its value. */
 type Tick = { readonly at: number; readonly value: number };
 
-export type ChartLayout = {
-  readonly lines: readonly ChartLine[];
+export type ChartLayout = TimeAxis & { readonly lines: readonly ChartLine[]; readonly yTicks: readonly Tick[] };
+
+export type TimeAxis = {
   readonly xTicks: readonly Tick[];
-  readonly yTicks: readonly Tick[];
   /** Converts simulated time to an x position; `microsAt` is the inverse. */
   readonly x: (micros: Micros) => number;
   readonly microsAt: (x: number) => Micros;
@@ -37,10 +37,14 @@ const HOUR_MICROS = 60 * MINUTE_MICROS;
 
 /** Lays out a chart against simulated time, on the same axis as the scrub bar: from 0 to the end of the run. */
 export function layoutChart(series: readonly Series[], baselines: readonly Series[], box: ChartBox): ChartLayout {
-  const x = scaleLinear([0, Math.max(1, box.untilMicros)], [0, box.width]);
-  const values = [...series, ...baselines].flatMap((line) => line.values.filter((value) => value !== undefined));
-  const maxValue = extent(values)[1] ?? 0;
-  const y = scaleLinear([0, maxValue > 0 ? maxValue : 1], [box.height, 0]).nice(Math.max(2, box.height / Y_TICK_PX));
+  const axis = layoutTimeAxis(box);
+  const y = getValueScale(
+    [...series, ...baselines].flatMap(({ values }) => values),
+    box.height,
+    Math.max(2, box.height / Y_TICK_PX),
+  );
+  // Sample k is plotted at the end of its bucket.
+  const toPath = ({ values, stepMicros }: Series) => getLinePath(values, (k) => axis.x((k + 1) * stepMicros), y);
   // A flat chart has room only for its lowest and highest label.
   const yValues = box.height < 2 * Y_TICK_PX ? y.domain() : y.ticks(box.height / Y_TICK_PX);
   return {
@@ -50,12 +54,29 @@ export function layoutChart(series: readonly Series[], baselines: readonly Serie
         id: line.id,
         label: line.label,
         unit: line.unit,
-        path: seriesPath(line, x, y),
-        baseline: baseline && seriesPath(baseline, x, y),
+        path: toPath(line),
+        baseline: baseline && toPath(baseline),
       };
     }),
-    xTicks: getTimeTickValues(box).map((value) => ({ at: x(value), value })),
     yTicks: yValues.map((value) => ({ at: y(value), value })),
+    ...axis,
+  };
+}
+
+/** From 0 to a round number at or above the highest value. */
+export function getValueScale(
+  values: Series['values'],
+  height: number,
+  tickCount: number,
+): ScaleLinear<number, number> {
+  const maxValue = max(values, (value) => value) ?? 0;
+  return scaleLinear([0, maxValue > 0 ? maxValue : 1], [height, 0]).nice(tickCount);
+}
+
+export function layoutTimeAxis(box: ChartBox): TimeAxis {
+  const x = scaleLinear([0, Math.max(1, box.untilMicros)], [0, box.width]);
+  return {
+    xTicks: getTimeTickValues(box).map((value) => ({ at: x(value), value })),
     x: (micros) => x(micros),
     microsAt: (place) => clamp(Math.round(x.invert(place)), 0, box.untilMicros),
   };
@@ -67,8 +88,6 @@ function getTimeTickValues({ untilMicros, width }: ChartBox): readonly Micros[] 
   const scale = scaleLinear([0, Math.max(1, untilMicros) / unit], [0, 1]);
   return scale.ticks(Math.max(2, width / X_TICK_PX)).map((value) => value * unit);
 }
-
-type Sample = { readonly micros: Micros; readonly value: number | undefined };
 
 /** A line with more samples than this is thinned. A day has over 100,000. */
 const MAX_DRAWN_SAMPLES = 2_000;
@@ -91,16 +110,17 @@ function getDrawnIndexes(values: Series['values']): readonly number[] {
   return indexes;
 }
 
-/** Sample k is plotted at the end of its bucket. Missing samples leave a gap. */
-function seriesPath(series: Series, x: ScaleLinear<number, number>, y: ScaleLinear<number, number>): string {
-  const samples = getDrawnIndexes(series.values).map(
-    (k): Sample => ({ micros: (k + 1) * series.stepMicros, value: series.values[k] }),
-  );
-  const draw = line<Sample>()
-    .defined(({ value }) => value !== undefined)
-    .x(({ micros }) => round1(x(micros)))
-    .y(({ value }) => round1(y(value ?? 0)));
-  return draw(samples) ?? '';
+/** A line as SVG path data. Missing values leave a gap. */
+export function getLinePath(
+  values: Series['values'],
+  getX: (index: number) => number,
+  y: (value: number) => number,
+): string {
+  const draw = line<number>()
+    .defined((index) => values[index] !== undefined)
+    .x((index) => round1(getX(index)))
+    .y((index) => round1(y(values[index]!)));
+  return draw(getDrawnIndexes(values)) ?? '';
 }
 
 /**

@@ -278,14 +278,25 @@ test('on a phone, Messages has a way back to the picture', async ({ open }) => {
   await expectPlaying(page);
 });
 
-test('Result shows what the user did, and leads back to the picture', async ({ open }) => {
+test('Result marks what the user did, reads and seeks, and leads back to the picture', async ({ open }) => {
   const page = await openPlaying(open, 'sandbox-queue', LAPTOP);
   await node(page, 'worker-1').click();
   await page.getByRole('radiogroup', { name: 'View' }).getByText('Result').click();
-  await page
-    .getByText(/^You killed worker \d at /)
-    .first()
-    .waitFor({ state: 'attached' });
+  const charts = page.getByRole('slider', { name: 'Outcomes over time' });
+  const getCursorMicros = async () => Number(await charts.getAttribute('aria-valuenow'));
+  await charts.getByText('Kill worker 1').waitFor();
+  await charts.press('Home');
+  await charts.press('ArrowRight');
+  await expect.poll(() => getPositionMicros(page)).toBe(500_000);
+
+  const position = { x: 250, y: 150 };
+  await charts.hover({ position });
+  await expect.poll(getCursorMicros).toBeGreaterThan(500_000);
+  const hoveredMicros = await getCursorMicros();
+  expect(await getPositionMicros(page)).toBe(500_000);
+  await charts.click({ position });
+  await expect.poll(() => getPositionMicros(page)).toBe(hoveredMicros);
+  expect(await findAccessibilityViolations(page, '[aria-label="Result"]')).toEqual([]);
   await button(page, 'Back to the picture').click();
   await node(page, 'worker-1').waitFor();
 });

@@ -6,16 +6,13 @@ import { MetricSampler } from '../../../src/playback/metricSamples.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import { drawResult } from '../../../src/scene/result/drawResult.ts';
 import type { Command } from '../../../src/simulation/kernel/types.ts';
-import { isSwitch } from '../../../src/simulation/scenarios/fixRows.ts';
 import { getStageActions } from '../../../src/simulation/scenarios/stageActions.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
-import { WORLD_IDS } from '../../../src/worlds/registry/ids.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
 import { getLoaders, worldLoaders } from '../../../src/worlds/registry/loaders.ts';
 import { openLink } from '../../forks/support.ts';
 import { drawLegibly } from '../../support/legibleResult.ts';
-import { openPlayground } from '../../support/playground/driver.ts';
 import { addPresses } from '../../support/stills.ts';
 import { createTestSession, preset } from './testSession.tsx';
 
@@ -101,7 +98,7 @@ describe('the headline', () => {
   });
 });
 
-describe('a playground', () => {
+describe('a run without evidence', () => {
   it('has a lane for each of the last three subjects, and ends a fault where it was ended', async () => {
     const link = { from: 'worker-1', to: 'broker' };
     const { readAt } = await open('sandbox-queue', [
@@ -186,50 +183,10 @@ describe('counting from the action', () => {
     return draw((await createReader(session))(31));
   }
 
-  it('compares a fix with its twin, in the headline and in the chart', async () => {
-    const { headline, lines } = await drawAfter('set:maxAttempts=5@20000');
-    expect(headline).toBe('8 jobs were lost before “Retries: Backoff” at 20 s. Since then: no lost jobs instead of 9.');
-    expect(lines.at(-1)).toBe('Without the fix: 8 at 20 s, and 17 at 30.5 s');
-  });
-
-  it('names settings as the playground’s controls do', async () => {
-    expect((await drawAfter('set:arrivalRatePerSecond=2@20000')).headline).toMatch(/^You set “Load” to 2 jobs/);
-    expect((await drawAfter('set:idempotent=true@20000')).lines).toContainEqual(
-      expect.stringMatching(/^Idempotent workers/),
-    );
-  });
-
-  it('keeps earlier harm apart without a twin', async () => {
+  it('keeps earlier harm apart', async () => {
     expect((await drawAfter('set:maxAttempts=9@20000,set:workers=5@20000,crash:worker-1@20001')).headline).toBe(
       'You killed worker 1 at 20 s. Since then, no jobs were lost (8 before).',
     );
-  });
-
-  it('counts the stale reads before the fix that ends them', async () => {
-    const player = openPlayground('sandbox-reads').choose('reads', 'any').slide('cut-client-1', 2).wait(30);
-    const before = player.metric('staleReads');
-    const { session, state } = player.choose('reads', 'quorum').wait(10);
-    const { headline } = draw((await createReader(session))(state.viewMicros / SECOND));
-    expect(headline).toContain(`There were ${before} stale reads before “Reads from: A quorum”`);
-  });
-
-  it('counts a playground’s own harms, also if a scenario was open before', async () => {
-    const { state } = openPlayground('sandbox-reads').choose('reads', 'any').slide('cut-client-1', 2).wait(30);
-    const { session, readAt } = await open('kill-the-leader', []);
-    readAt(1);
-    session.getState().open(state.scenario);
-    const seconds = state.viewMicros / SECOND;
-    const readAfresh = await createReader(session);
-    expect(draw(readAt(seconds)).headline).toBe(draw(readAfresh(seconds)).headline);
-  });
-
-  it.each(WORLD_IDS)('names who switched on a fix in %s', async (worldId) => {
-    const player = openPlayground(worldId);
-    const { id, label } = player.playground.fixes.findLast(isSwitch)!;
-    const { session, state } = player.flip(id).wait(3);
-    session.setState({ otherActors: new Map([[Math.round(state.scenario.script[0]!.atMs * 1_000), 'Ada']]) });
-    for (const { headline } of drawLegibly((await createReader(session))(state.viewMicros / SECOND)))
-      expect(headline).toMatch(new RegExp(`^Ada switched on “${label}” at .+\\. Since then: `));
   });
 });
 

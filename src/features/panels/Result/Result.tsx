@@ -4,38 +4,50 @@ import type { Box } from '../../../scene/parts/box.ts';
 import { drawResult } from '../../../scene/result/drawResult.ts';
 import type { Viewport } from '../../../scene/scene.ts';
 import { Lazy, VisuallyHidden } from '../../../ui/index.ts';
-import type { MessagesProps } from '../Messages/Messages.tsx';
 import { useOverlayHeight } from '../overlayHeight.ts';
 import stage from '../Stage/Stage.module.css';
 import { SvgMarks } from '../Stage/SvgMarks.tsx';
 import { useViewport } from '../Stage/useViewport.ts';
+import type { StatesProps } from '../States/States.tsx';
 import { useSession } from '../useSession.ts';
+import { OutcomeCharts } from './outcomes/OutcomeCharts.tsx';
+import { useOutcomeHistory } from './outcomes/useOutcomeHistory.ts';
 import { getResultContentModule, type ResultContent } from './resultContent.ts';
 import { useResultModel } from './useResultModel.ts';
 
-/** The Result view: the evidence of what has happened in a run, or in both runs of a comparison, up to the playhead. */
-export default function Result(props: MessagesProps) {
+/** The Result view: a playground's outcomes, or else the evidence of what has happened up to the playhead. */
+export default function Result({ onController, canSeek = true }: StatesProps) {
   const world = useSession((state) => state.world.id);
+  const isPlayground = useSession((state) => state.isPlayground);
+  // The drawing leaves no free place for the question's card.
+  useEffect(() => onController?.({ findFreeArea: () => undefined }), [onController]);
+  if (isPlayground) return <PlaygroundResult canSeek={canSeek} />;
   return (
     <Lazy key={world} name="the result" module={getResultContentModule(world)}>
-      {(content) => <WorldResult content={content} {...props} />}
+      {(content) => <ScenarioResult content={content} />}
     </Lazy>
   );
 }
 
-function WorldResult({ content, onController }: MessagesProps & { readonly content: ResultContent }) {
-  const section = useRef<HTMLElement>(null);
-  const ruler = useRef<HTMLElement>(null);
-  const viewport = useViewport(section, ruler, { top: 0, bottom: useOverlayHeight() });
+function PlaygroundResult({ canSeek }: { readonly canSeek: boolean }) {
+  const { section, ruler, area } = useDrawingArea();
+  const history = useOutcomeHistory();
+  return (
+    <section ref={section} className={stage.stage} aria-label="Result" aria-busy={history === undefined}>
+      <i ref={ruler} className={stage.ruler} aria-hidden="true" />
+      {history && area && <OutcomeCharts history={history} canSeek={canSeek} {...area} />}
+    </section>
+  );
+}
+
+function ScenarioResult({ content }: { readonly content: ResultContent }) {
+  const { section, ruler, area } = useDrawingArea();
   const model = useResultModel(content);
-  // The drawing leaves no free place for the question's card.
-  useEffect(() => onController?.({ findFreeArea: () => undefined }), [onController]);
   const drawing = useMemo(() => {
-    if (model === undefined || viewport === undefined) return undefined;
-    const { x, y, ...size } = getDrawingBox(viewport);
-    const minFontPx = MIN_FONT_PX[viewport.isPhone ? 'y' : 'x'] * viewport.unit;
-    return { x, y, ...drawResult({ ...model, size, minFontPx }) };
-  }, [model, viewport]);
+    if (model === undefined || area === undefined) return undefined;
+    const { x, y, ...size } = area.box;
+    return { x, y, ...drawResult({ ...model, size, minFontPx: area.minFontPx }) };
+  }, [model, area]);
   return (
     <section ref={section} className={stage.stage} aria-label="Result" aria-busy={drawing === undefined}>
       <i ref={ruler} className={stage.ruler} aria-hidden="true" />
@@ -58,6 +70,18 @@ function WorldResult({ content, onController }: MessagesProps & { readonly conte
       )}
     </section>
   );
+}
+
+/** `area` is undefined until the elements with the two refs are measured. */
+function useDrawingArea() {
+  const section = useRef<HTMLElement>(null);
+  const ruler = useRef<HTMLElement>(null);
+  const viewport = useViewport(section, ruler, { top: 0, bottom: useOverlayHeight() });
+  const area = useMemo(() => {
+    if (viewport === undefined) return undefined;
+    return { box: getDrawingBox(viewport), minFontPx: MIN_FONT_PX[viewport.isPhone ? 'y' : 'x'] * viewport.unit };
+  }, [viewport]);
+  return { section, ruler, area };
 }
 
 /** In units. */

@@ -2,7 +2,6 @@ import { useLayoutEffect, useState } from 'react';
 import type { SessionState } from '../../../playback/types.ts';
 import { useEvidenceStore } from '../evidenceStore.ts';
 import { isMoving } from '../sessionThrottle.ts';
-import { getTwinStore } from '../twin/twinStore.ts';
 import { useSecondSession } from '../useSecondSession.ts';
 import { useSessionStore } from '../useSession.ts';
 import type { ResultContent } from './resultContent.ts';
@@ -40,18 +39,11 @@ export function useResultModel(content: ResultContent): ResultModel | undefined 
     function onChange(state: SessionState, before: SessionState): void {
       if (isSameMoment(state, before)) return;
       if (state.opened !== before.opened) setModel(undefined);
-      requestUpdate();
-    }
-    function requestUpdate(): void {
       if (sides.some((side) => isMoving(side.getState()))) timer ??= setTimeout(update, intervalMs);
       else update();
     }
     update();
-    const subscriptions = [
-      ...sides.map((side) => side.subscribe(onChange)),
-      useEvidenceStore.subscribe(update),
-      getTwinStore(first).subscribe(requestUpdate),
-    ];
+    const subscriptions = [...sides.map((side) => side.subscribe(onChange)), useEvidenceStore.subscribe(update)];
     return () => {
       clearTimeout(timer);
       for (const unsubscribe of subscriptions) unsubscribe();

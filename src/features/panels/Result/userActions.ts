@@ -31,7 +31,7 @@ function findUserActionKeys({ world, opened, scenario }: Run): ReadonlySet<strin
 }
 
 /** Tells the user's actions from those of the script. */
-export function getUserActionTest(run: Run): (action: Action) => boolean {
+export function getUserActionTest(run: Run): (action: Pick<Action, 'atMicros' | 'command'>) => boolean {
   const keys = findUserActionKeys(run);
   return ({ atMicros, command }) => keys.has(toKey(atMicros, command));
 }

@@ -1,11 +1,12 @@
 import { type ComparisonStore, createComparison } from '../../../playback/comparison.ts';
 import { createSession, type Session, type SessionOptions } from '../../../playback/session.ts';
 import type { Size } from '../../../scene/parts/box.ts';
+import type { TriedMove } from '../../../simulation/scenarios/linkFormat.ts';
 import type { SideName, Stop } from '../../../simulation/scenarios/types.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { sleep } from '../../../ui/sleep.ts';
 import { getResultContentModule } from '../Result/resultContent.ts';
-import { createResultPane } from '../Result/resultPane.ts';
+import { createResultPane, prepareResultPane } from '../Result/resultPane.ts';
 import { type CaptionLines, CLIP_FOOTER_PX, drawClipFooter, getCaptionHeight, wrapCaption } from './clipFooter.ts';
 import { type ClipPane, createClipPane } from './clipPane.ts';
 import { CLIP_TABS_PX, drawClipTabs } from './clipTabs.ts';
@@ -15,6 +16,8 @@ import { createStyleResolver } from './styleResolver.ts';
 export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'getPreset' | 'viewMicros' | 'isPlayground'> & {
   /** Draws the Result view instead of the picture. */
   readonly showsResult?: boolean;
+  /** The latest *Try it*, on which a playground's twin depends. */
+  readonly tried?: TriedMove | undefined;
   /** Draws only this side of a comparison. */
   readonly soleSide?: SideName | undefined;
 };
@@ -62,6 +65,7 @@ export async function createClipRenderer(
   let isSeeking = true;
   const now = () => (isSeeking ? performance.now() : 0);
   const session = createSession({ ...source, now });
+  session.restoreTriedMove(source.tried);
   const comparison = createComparison(session, { now });
 
   const probe = document.body.appendChild(document.createElement('span'));
@@ -107,6 +111,7 @@ export async function createClipRenderer(
     await Promise.all(['sans', 'mono'].map((font) => loadFont(resolve(`var(--font-${font})`), text)));
   }
   await finishSeek();
+  if (result) await prepareResultPane(session);
 
   return {
     canvas,

@@ -1,12 +1,9 @@
 import { findFixChange } from '../../../forks/twin/fixChange.ts';
 import { getSampleMicros } from '../../../playback/alarms.ts';
-import { getEntryMicros } from '../../../playback/editableScenario.ts';
 import type { MetricSample, MetricSampler } from '../../../playback/metricSamples.ts';
-import type { Period } from '../../../playback/scoreboard.ts';
+import { getOpeningMicros, type Period } from '../../../playback/scoreboard.ts';
 import type { Session } from '../../../playback/session.ts';
-import { msToMicros } from '../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
-import { isPlaygroundPreset } from '../../../simulation/scenarios/playgroundPreset.ts';
 import type { Playground } from '../../../worlds/shared/picture/playground.ts';
 
 /* Two samples are one second of viewing. */
@@ -52,10 +49,7 @@ export function readPeriods(
   const { scenario, world, viewMicros, tried } = session.getState();
   const step = getSampleMicros(scenario);
   const onGrid = (micros: Micros, size = step) => Math.floor(micros / size) * size;
-  // The first election is no harm, but whatever follows an action is.
-  const opensMicros = isPlaygroundPreset(scenario) ? msToMicros(scenario.opensAtMs ?? 0) : 0;
-  const firstActionMicros = scenario.script[0] ? getEntryMicros(scenario.script[0]) - 1 : nowMicros;
-  const opening = Math.max(0, Math.min(nowMicros, opensMicros, firstActionMicros));
+  const opening = getOpeningMicros(scenario, nowMicros);
   const change = findFixChange({ scenario, world, playground, tried }, viewMicros);
   const back = (count: number, ...limits: Micros[]) => Math.max(0, nowMicros - count * step, ...limits);
   const restart = change && change.atMicros <= back(MIN_SAMPLES) ? change.atMicros - 1 : 0;

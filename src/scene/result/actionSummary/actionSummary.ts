@@ -17,7 +17,7 @@ export type HarmCount = {
   readonly harm: Pick<Harm, 'severity' | 'unit' | 'outcome' | 'summarize'>;
   /** For each run, the count at the playhead. */
   readonly totals: readonly number[];
-  /** For each run, the count just before the action or the change that the headline names. */
+  /** For each run, the count just before the action that the headline names. */
   readonly before: readonly number[];
   /** It can fall, so its rise doesn't count what has happened. */
   readonly isLevel: boolean;
@@ -25,29 +25,11 @@ export type HarmCount = {
   readonly chart?: { readonly title: string; readonly lines: readonly (readonly CountSample[])[] };
 };
 
-/** A change under *Fix it*, compared with the run without it. */
-export type FixComparison = {
-  readonly atMicros: Micros;
-  /** "You switched on “Health checks”". */
-  readonly action: string;
-  /** "“Health checks”", or "“Health checks” went off". */
-  readonly change: string;
-  /** "no lost jobs instead of 9." */
-  readonly effect: string;
-  /** Set once the other run has ended. */
-  readonly lengthMicros: Micros | undefined;
-  /** The other run's name and counts, for the chart. */
-  readonly label: string;
-  readonly line: readonly CountSample[];
-};
-
 /** What the user did in a run without evidence, and the harm so far. */
 export type ActionSummary = {
   readonly period: AxisRange;
   /** `words` follow `actor`, which is "You" or a name. */
   readonly latestAction: { readonly actor: string; readonly words: string; readonly atMicros: Micros } | undefined;
-  /** It takes the latest action's place in the headline. */
-  readonly twin: FixComparison | undefined;
   /** For each run. */
   readonly lanes: readonly (readonly ActionLane[])[];
   readonly count: HarmCount | undefined;
@@ -84,8 +66,7 @@ export function findWorstCount(
 
 /** The latest action and the harm, in a sentence each, because the one need not have caused the other. */
 export function getSummaryHeadline(summary: ActionSummary, runs: readonly ResultRun[]): string | undefined {
-  const { latestAction, twin, count } = summary;
-  if (twin !== undefined) return describeFixComparison(twin, count);
+  const { latestAction } = summary;
   const action =
     latestAction && `${latestAction.actor} ${latestAction.words} at ${formatActionTime(latestAction.atMicros)}.`;
   return [action, describeHarm(summary, runs)].filter((sentence) => sentence !== undefined).join(' ') || undefined;
@@ -93,13 +74,6 @@ export function getSummaryHeadline(summary: ActionSummary, runs: readonly Result
 
 /** An action before the first Play comes a microsecond after time 0. */
 const formatActionTime = (micros: Micros): string => (micros < MICROS_PER_MS ? 'the start' : formatMs(micros / 1_000));
-
-function describeFixComparison(twin: FixComparison, count: HarmCount | undefined): string {
-  const hadHarm = count !== undefined && isSerious(count.harm) && !count.isLevel && count.before[0]! > 0;
-  const opening = hadHarm ? `${summarizePart(count.harm, count.before[0]!)} before ${twin.change}` : twin.action;
-  const period = twin.lengthMicros === undefined ? 'Since then' : `In the next ${formatDuration(twin.lengthMicros)}`;
-  return `${opening} at ${formatActionTime(twin.atMicros)}. ${period}: ${twin.effect}`;
-}
 
 /** A harm's summary is written for a whole run that has the harm. A part of the run is no total, and may have none. */
 function summarizePart(harm: HarmCount['harm'], amount: number): string {

@@ -25,8 +25,6 @@ type Line = {
   readonly label: string | undefined;
   readonly tone: Tone;
   readonly isDashed: boolean;
-  /** Set if it ends before the playhead. */
-  readonly endMicros?: number;
 };
 
 const BAR_HEIGHT = 18;
@@ -47,7 +45,7 @@ export function drawCountChart(input: FormInput, summary: ActionSummary, count: 
   const maxLanesHeight = box.height * MAX_LANES_SHARE;
   const rows = getRows(input, summary, period).slice(-Math.max(1, Math.floor(maxLanesHeight / LOW_ROW_HEIGHT)));
   const rowHeight = rows.length * ROW_HEIGHT <= maxLanesHeight ? ROW_HEIGHT : LOW_ROW_HEIGHT;
-  const lines = [...getLines(input, count), ...getTwinLines(summary)];
+  const lines = getLines(input, count);
   const top = getTopValue(max(lines, ({ samples }) => max(samples, (sample) => sample.count))!, 4);
   const namesWidth = Math.min(box.width * MAX_NAMES_SHARE, max(rows, ({ name }) => measure(name, NAME_STYLE)) ?? 0);
   const left = box.x + Math.max(namesWidth, measure(String(top))) + GAP;
@@ -60,9 +58,8 @@ export function drawCountChart(input: FormInput, summary: ActionSummary, count: 
   const legendBottom = writeLegend(sheet, count.chart.title, lines, { ...box, y: lanesBottom + GAP });
   const y = scaleLinear([0, top], [bottom, legendBottom + LINE / 2 + 4]);
   drawValueAxis(sheet, x, y, period, bottom - legendBottom > 8 * LINE ? 4 : 2);
-  const named = summary.twin ?? summary.latestAction;
-  if (named !== undefined) {
-    const at = x(named.atMicros);
+  if (summary.latestAction !== undefined) {
+    const at = x(summary.latestAction.atMicros);
     const points = [y(top), bottom].map((height) => ({ x: at, y: height }));
     sheet.line(points, 'var(--line-strong)', { isDashed: true });
   }
@@ -115,13 +112,6 @@ function getLines({ runs }: FormInput, { harm, totals, chart }: Required<HarmCou
   }));
 }
 
-function getTwinLines({ twin }: ActionSummary): Line[] {
-  if (twin === undefined) return [];
-  const last = twin.line.at(-1)!;
-  const end = twin.lengthMicros !== undefined && { endMicros: last.atMicros };
-  return [{ samples: twin.line, total: last.count, label: twin.label, tone: 'waiting', isDashed: true, ...end }];
-}
-
 /** The chart's title, and the name of each side's line. Wraps on a narrow stage, and returns its lower edge. */
 function writeLegend(sheet: Sheet, title: string, lines: readonly Line[], box: Box): number {
   let y = box.y + LINE / 2;
@@ -165,10 +155,8 @@ function drawRows(sheet: Sheet, rows: readonly Row[], first: Box, x: Scale, peri
 function drawLines(sheet: Sheet, lines: readonly Line[], x: Scale, y: Scale, untilMicros: number): void {
   const [bottom, top] = y.range() as [number, number];
   let ceiling = top;
-  for (const [index, { samples, total, tone, isDashed, endMicros }] of lines
-    .toSorted((a, b) => b.total - a.total)
-    .entries()) {
-    const right = x(endMicros ?? untilMicros);
+  for (const [index, { samples, total, tone, isDashed }] of lines.toSorted((a, b) => b.total - a.total).entries()) {
+    const right = x(untilMicros);
     const levels = samples.map(({ atMicros, count }) => ({ fromMicros: atMicros, value: count }));
     sheet.line(getStepPoints(levels, x, y, right), getLineColour(tone), { width: 2, isDashed });
     if (index > 0 && total === max(lines, (line) => line.total)) continue;

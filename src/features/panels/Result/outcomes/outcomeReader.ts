@@ -1,0 +1,204 @@
+import { type PlaygroundRun, toPlaygroundRun } from '../../../../forks/playgroundRun.ts';
+import type { Task } from '../../../../forks/task.ts';
+import { findFixChange, isSameChange, listEntries } from '../../../../forks/twin/fixChange.ts';
+import { Twin, type TwinResult } from '../../../../forks/twin/twin.ts';
+import { formatMoment, formatPlaybackClock } from '../../../../format/clock.ts';
+import { getSampleMicros } from '../../../../playback/alarms.ts';
+import { getEntryMicros } from '../../../../playback/editableScenario.ts';
+import { type MetricSample, MetricSampler } from '../../../../playback/metricSamples.ts';
+import { viewingToMicros } from '../../../../playback/playground.ts';
+import {
+  formatOutcome,
+  getOpeningMicros,
+  getScoreMicros,
+  readFigure,
+  takeSample,
+} from '../../../../playback/scoreboard.ts';
+import type { Session } from '../../../../playback/session.ts';
+import type { SessionState } from '../../../../playback/types.ts';
+import type { OutcomeHistory, OutcomeSeries } from '../../../../scene/result/outcomes/outcomeHistory.ts';
+import type { Command, Micros } from '../../../../simulation/kernel/types.ts';
+import { getPlayground } from '../../../../state/worldModules.ts';
+import { formatList } from '../../../../utils/text.ts';
+import type { Outcome } from '../../../../worlds/shared/picture/outcome.ts';
+import type { Playground } from '../../../../worlds/shared/picture/playground.ts';
+import { getUserActionTest } from '../userActions.ts';
+import { createActionNamer, type NamedAction } from './actionNames.ts';
+
+/** Half an hour of viewing has all of the meters' samples. A longer run has every second one, and so on. */
+const MAX_SAMPLES = 4_000;
+const MAX_PREVIEW_SAMPLES = 60;
+const STEP_MS = 4;
+/** Sampling that takes more steps than this gets a preview. */
+const STEPS_BEFORE_PREVIEW = 12;
+/** In viewing time. */
+const MIN_AXIS_MS = 20_000;
+const MIN_TOP = { count: 4, ms: 100 };
+const TONES = {
+  done: 'working',
+  waiting: 'delayed',
+  refused: 'failed',
+  failed: 'failed',
+  wrong: 'duplicate',
+  internal: 'waiting',
+} as const;
+
+/** Reads a playground's outcomes over its whole run. A task can be abandoned: the next one continues its work. */
+export class OutcomeReader {
+  private readonly sampler: MetricSampler;
+  private readonly previewSampler: MetricSampler;
+  private readonly nameActions = createActionNamer();
+  private twinAhead: Twin | undefined;
+
+  constructor(
+    private readonly session: Session,
+    readonly playground: Playground,
+    now?: () => number,
+  ) {
+    const { outcomes } = playground;
+    const labels = outcomes.map(({ label }) => label);
+    const createSampler = () => new MetricSampler(labels, now, (world, run) => takeSample(world, outcomes, run).values);
+    this.sampler = createSampler();
+    this.previewSampler = createSampler();
+  }
+
+  /** `current` is the twin at the playhead. A long run first reports a preview with fewer samples. */
+  *read(current: TwinResult | undefined, onPreview?: (history: OutcomeHistory) => void): Task<OutcomeHistory> {
+    const state = this.session.getState();
+    const run = toPlaygroundRun(this.session, this.playground);
+    const { world, scenario, history } = run;
+    const isRewound = state.viewMicros < state.frontierMicros;
+    const nowMicros = getMeterMicros(state, current);
+    const endMicros = isRewound ? state.frontierMicros : nowMicros;
+    const openingMicros = getOpeningMicros(scenario, endMicros);
+    const twin = isRewound ? yield* this.extendTwin(run, state, current) : current;
+    const actions = yield* this.listActions(run, state, twin);
+    const twinSamples = [...(twin?.twinSamples ?? []), ...(current?.twinSamples ?? [])];
+
+    function getTimes(maxCount: number): readonly Micros[] {
+      const grid = getGrid(getSampleMicros(scenario), endMicros, maxCount);
+      const times = new Set([...grid, openingMicros, nowMicros, endMicros, twinSamples[0]?.atMicros ?? 0]);
+      return [...times].sort((a, b) => a - b);
+    }
+    const toHistory = (samples: readonly MetricSample[]): OutcomeHistory => ({
+      times: samples.map(({ atMicros }) => atMicros),
+      playheadIndex: samples.findIndex(({ atMicros }) => atMicros === nowMicros),
+      untilMicros: Math.max(state.frontierMicros, viewingToMicros(scenario, MIN_AXIS_MS)),
+      series: toSeries(run.playground.outcomes, samples, twinSamples, openingMicros),
+      actions: actions.map(({ atMicros, label }) => {
+        const actor = state.otherActors?.get(atMicros);
+        return { atMicros, label: actor === undefined ? label : `${label} (${actor})` };
+      }),
+      formatTime: (micros) => formatPlaybackClock(micros, scenario.speed),
+      twinLabels: twin ? nameTwin(twin, actions) : [],
+    });
+    function* sample(sampler: MetricSampler, maxCount: number, maxSteps = Infinity): Task<OutcomeHistory | undefined> {
+      const times = getTimes(maxCount);
+      for (let step = 0; step < maxSteps; step++) {
+        const samples = sampler.readWithin(world, history, times, STEP_MS);
+        if (samples !== undefined) return toHistory(samples);
+        yield;
+      }
+      return undefined;
+    }
+
+    const prompt = yield* sample(this.sampler, MAX_SAMPLES, STEPS_BEFORE_PREVIEW);
+    if (prompt !== undefined) return prompt;
+    if (onPreview) onPreview((yield* sample(this.previewSampler, MAX_PREVIEW_SAMPLES))!);
+    return (yield* sample(this.sampler, MAX_SAMPLES))!;
+  }
+
+  /** After a seek into the past, the playhead's twin goes on to the run's end. If the playhead has none, the end's is shown. */
+  private *extendTwin(run: PlaygroundRun, state: SessionState, current?: TwinResult): Task<TwinResult | undefined> {
+    const { viewMicros, frontierMicros } = state;
+    const change = current?.change ?? findFixChange(run, viewMicros);
+    const changeMicros = change ? Math.max(...listEntries(change).map(getEntryMicros)) : frontierMicros;
+    const twin = Twin.of(run, changeMicros, this.twinAhead, frontierMicros);
+    this.twinAhead = twin;
+    if (twin !== undefined) yield* twin.catchUp(frontierMicros);
+    const ahead = twin?.read(frontierMicros);
+    if (current === undefined) return ahead;
+    return ahead && isSameChange(ahead.change, current.change) ? ahead : current;
+  }
+
+  /** The user's actions, and the twin's change, which after *Keep playing* may be the scenario's. */
+  private *listActions(run: PlaygroundRun, state: SessionState, twin?: TwinResult): Task<readonly NamedAction[]> {
+    const isUserAction = getUserActionTest(state);
+    const byInstant = new Map<Micros, readonly Command[]>();
+    for (const mark of state.marks) {
+      const { atMicros, command, missed } = mark;
+      const isMarked = (isUserAction(mark) && !missed) || (twin && isLeftOut(twin, atMicros, command));
+      if (isMarked && atMicros <= state.frontierMicros)
+        byInstant.set(atMicros, [...(byInstant.get(atMicros) ?? []), command]);
+    }
+    const actions: NamedAction[] = [];
+    for (const [atMicros, commands] of byInstant) {
+      actions.push(...this.nameActions(run, atMicros, commands));
+      yield;
+    }
+    return actions;
+  }
+}
+
+const readers = new WeakMap<Session, OutcomeReader>();
+
+/** A session keeps its reader, so that a long run is sampled once, however often the view opens. */
+export function getOutcomeReader(session: Session): OutcomeReader {
+  const playground = getPlayground(session.getState().scenario);
+  if (readers.get(session)?.playground !== playground) readers.set(session, new OutcomeReader(session, playground));
+  return readers.get(session)!;
+}
+
+/** The instant that the meters show. During playback, they wait for the twin. */
+export function getMeterMicros(state: SessionState, twin: TwinResult | undefined): Micros {
+  const twinMicros = twin && !twin.end ? twin.samples.at(-1)!.atMicros : Infinity;
+  return twinMicros <= state.viewMicros ? twinMicros : getScoreMicros(state);
+}
+
+/** The step doubles as the run grows, so that earlier samples are reused. */
+function getGrid(minStepMicros: Micros, endMicros: Micros, maxCount: number): readonly Micros[] {
+  let stepMicros = minStepMicros;
+  while (endMicros / stepMicros > maxCount) stepMicros *= 2;
+  return Array.from({ length: Math.ceil(endMicros / stepMicros) }, (_, index) => index * stepMicros);
+}
+
+function toSeries(
+  outcomes: readonly Outcome[],
+  samples: readonly MetricSample[],
+  twinSamples: readonly MetricSample[],
+  openingMicros: Micros,
+): readonly OutcomeSeries[] {
+  const opening = samples.find(({ atMicros }) => atMicros === openingMicros)!;
+  const twinByTime = new Map(twinSamples.map((sample) => [sample.atMicros, sample]));
+  const aligned = samples.map(({ atMicros }) => twinByTime.get(atMicros));
+  return outcomes.flatMap((outcome) => {
+    const read = (to: MetricSample) => readFigure(outcome, { from: to.atMicros < openingMicros ? to : opening, to });
+    const values = samples.map(read);
+    const twinValues = aligned.map((sample) => sample && read(sample));
+    if (outcome.isRare && ![...values, ...twinValues].some(Boolean)) return [];
+    return {
+      label: outcome.label,
+      tone: TONES[outcome.kind],
+      values,
+      twinValues,
+      minTop: Math.max(2, outcome.limit ?? MIN_TOP[outcome.unit ?? 'count']),
+      format: (value: number) => formatOutcome(outcome, value),
+    };
+  });
+}
+
+const isLeftOut = ({ change }: TwinResult, atMicros: Micros, command: Command): boolean =>
+  listEntries(change).some(
+    (entry) => getEntryMicros(entry) === atMicros && entry.do === command.do && entry.parameter === command.parameter,
+  );
+
+/** The twin is named by the marks that it lacks. */
+function nameTwin(twin: TwinResult, actions: readonly NamedAction[]): readonly string[] {
+  const names = actions
+    .filter(({ atMicros, commands }) => commands.some((command) => isLeftOut(twin, atMicros, command)))
+    .map(({ label }) => `“${label}”`);
+  const full = `Without ${formatList(names)}`;
+  const short = `Without the ${names.length > 1 ? 'changes' : 'change'} at ${formatMoment(twin.change.atMicros)}`;
+  const ended = twin.end ? [`${full}, simulated until ${formatMoment(twin.samples.at(-1)!.atMicros)}`] : [];
+  return [...ended, full, short];
+}

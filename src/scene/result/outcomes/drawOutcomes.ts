@@ -1,0 +1,163 @@
+import { max } from 'd3-array';
+import { formatDuration } from '../../../format/duration.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
+import { clamp } from '../../../utils/math.ts';
+import { getLinePath, getValueScale, layoutTimeAxis, type TimeAxis } from '../../charts/charts.ts';
+import type { Box, Point, Size } from '../../parts/box.ts';
+import { fitText } from '../../parts/text.ts';
+import type { Mark } from '../../scene.ts';
+import { AXIS_HEIGHT, getRoundedPeriod, type Scale } from '../axis.ts';
+import { FONT, getLineColour, LINE, measure, Sheet } from '../sheet.ts';
+import { ACTION_ROW_HEIGHT, drawActionMarks } from './actionMarks.ts';
+import type { OutcomeHistory, OutcomeSeries } from './outcomeHistory.ts';
+
+export type OutcomeDrawing = {
+  readonly marks: readonly Mark[];
+  /** The cursor and the figures at one of the history's times. They are apart, so that hovering draws no chart again. */
+  drawCursor(index: number): readonly Mark[];
+  /** Undefined over the charts' names. */
+  findMicros(xPx: number): Micros | undefined;
+};
+
+/** A stage larger than this, in units, shows the same composition scaled up. */
+const FULL_SIZE: Size = { width: 800, height: 400 };
+const GAP = 6;
+const SWATCH = 20;
+const HEADER_HEIGHT = LINE + GAP;
+const ONE_LINE_HEIGHT = LINE + 2;
+const TWO_LINE_HEIGHT = 2 * LINE + 3;
+const ACTION_ROWS = { min: 2, max: 3 };
+/** A value axis is rounded up to about this many whole steps. */
+const VALUE_STEPS = 5;
+const TWIN_COLOUR = 'var(--text-muted)';
+const STRONG = { isStrong: true } as const;
+const SOFT = { tone: 'soft' } as const;
+
+type Layout = {
+  readonly band: Box;
+  /** All charts together. */
+  readonly plot: Box;
+  readonly rows: readonly Row[];
+};
+
+type Row = {
+  readonly series: OutcomeSeries;
+  readonly box: Box;
+  readonly y: Scale;
+  readonly labelAt: Point;
+  readonly figureAt: Point;
+  readonly twinAt: Point;
+};
+
+/** One small chart for each outcome, on a shared time axis. */
+export function drawOutcomes(history: OutcomeHistory, size: Size, minFontPx: number): OutcomeDrawing {
+  const { times, playheadIndex, actions } = history;
+  const scale = getScale(history, size, minFontPx);
+  const createSheet = () => new Sheet({ width: size.width / scale, height: size.height / scale }, scale);
+  const sheet = createSheet();
+  const { band, plot, rows } = layOut(history, sheet.size);
+  const [, untilMicros] = getRoundedPeriod([0, history.untilMicros]);
+  const axis = layoutTimeAxis({ ...plot, untilMicros });
+  const getX = (micros: Micros) => plot.x + axis.x(micros);
+  const bottom = plot.y + plot.height;
+
+  writeLegend(sheet, history.twinLabels);
+  for (const { value } of axis.xTicks)
+    sheet.writeNear(formatDuration(value), { x: getX(value), y: bottom + AXIS_HEIGHT / 2 }, SOFT);
+  for (const row of rows) drawChart(sheet, row, times, axis);
+  const playheadX = getX(times[playheadIndex]!);
+  const future = { ...plot, x: playheadX, width: getX(times.at(-1)!) - playheadX };
+  sheet.rect(future, { fill: 'var(--surface)', opacity: 0.5 });
+  const placed = actions.map((action) => ({ ...action, x: getX(action.atMicros) }));
+  const writeKey = drawActionMarks(sheet, placed, band, bottom);
+
+  return {
+    marks: sheet.marks,
+    drawCursor(index) {
+      const cursor = createSheet();
+      const micros = times[index]!;
+      const x = getX(micros);
+      cursor.write(`At ${history.formatTime(micros)}`, { x: GAP, y: HEADER_HEIGHT / 2 }, STRONG);
+      cursor.rect({ ...plot, x: x - 0.5, width: 1 }, { fill: 'var(--text)' });
+      for (const row of rows) drawFigures(cursor, row, index, x);
+      writeKey?.(cursor, index === times.length - 1 ? untilMicros : micros);
+      return cursor.marks;
+    },
+    findMicros: (xPx) => (xPx / scale < plot.x - GAP ? undefined : axis.microsAt(xPx / scale - plot.x)),
+  };
+}
+
+/** In pixels per unit. Text goes below its smallest size only if a chart would otherwise be left out. */
+function getScale({ series }: OutcomeHistory, { width, height }: Size, minFontPx: number): number {
+  const minHeight = HEADER_HEIGHT + ACTION_ROWS.min * ACTION_ROW_HEIGHT + series.length * ONE_LINE_HEIGHT + AXIS_HEIGHT;
+  const wanted = Math.max(minFontPx / FONT, Math.min(width / FULL_SIZE.width, height / FULL_SIZE.height));
+  return Math.min(wanted, Math.max(1, height) / minHeight);
+}
+
+function layOut({ series, actions, twinLabels }: OutcomeHistory, { width, height }: Size): Layout {
+  const freeHeight = height - HEADER_HEIGHT - AXIS_HEIGHT;
+  const spareRows = Math.floor((freeHeight - series.length * TWO_LINE_HEIGHT) / ACTION_ROW_HEIGHT);
+  const actionRows = actions.length === 0 ? 0 : clamp(spareRows, ACTION_ROWS.min, ACTION_ROWS.max);
+  const band = { x: GAP, y: HEADER_HEIGHT, width: width - 2 * GAP, height: actionRows * ACTION_ROW_HEIGHT };
+  const rowHeight = (freeHeight - band.height) / series.length;
+  const padding = rowHeight / 8;
+  const chartHeight = rowHeight - 2 * padding;
+  const scales = series.map(({ values, twinValues, minTop }) =>
+    getValueScale([minTop, ...values, ...twinValues], chartHeight, VALUE_STEPS),
+  );
+
+  const labelWidth = max(series, ({ label }) => measure(label))! + GAP;
+  const tops = series.map(({ format }, index) => format(scales[index]!.domain()[1]!));
+  // A duration can be wider than its axis's top.
+  const figureWidth = max(['888 ms', ...tops], (text) => measure(text, STRONG))! + GAP / 2;
+  const figuresWidth = twinLabels.length === 0 ? figureWidth : 2 * figureWidth + measure('()');
+  const hasTwoLines = rowHeight >= TWO_LINE_HEIGHT;
+  const figureX = hasTwoLines ? GAP : GAP + labelWidth;
+  const left = Math.max(GAP + labelWidth, figureX + figuresWidth);
+  const right = width - max(tops, (top) => measure(`0–${top}`))! - GAP - 1;
+  const plot = { x: left, y: band.y + band.height, width: Math.max(1, right - left), height: freeHeight - band.height };
+
+  const rows = series.map((line, index): Row => {
+    const middle = plot.y + (index + 0.5) * rowHeight;
+    const offset = hasTwoLines ? LINE / 2 : 0;
+    return {
+      series: line,
+      box: { ...plot, y: middle - chartHeight / 2, height: chartHeight },
+      y: scales[index]!,
+      labelAt: { x: GAP, y: middle - offset },
+      figureAt: { x: figureX, y: middle + offset },
+      twinAt: { x: figureX + figureWidth, y: middle + offset },
+    };
+  });
+  return { band, plot, rows };
+}
+
+/** The twin's name is in brackets, as its figures are. */
+function writeLegend(sheet: Sheet, labels: readonly string[]): void {
+  if (labels.length === 0) return;
+  const at = { x: GAP + measure('At 88:88.888', STRONG) + GAP, y: HEADER_HEIGHT / 2 };
+  const textX = at.x + SWATCH + GAP;
+  const texts = labels.map((label) => `(${label})`);
+  sheet.line([at, { ...at, x: at.x + SWATCH }], TWIN_COLOUR, { width: 1.5, isDashed: true });
+  sheet.write(fitText(texts, sheet.size.width - textX, FONT) ?? '', { ...at, x: textX }, SOFT);
+}
+
+function drawChart(sheet: Sheet, { series, box, y, labelAt }: Row, times: readonly Micros[], { x }: TimeAxis): void {
+  const { label, tone, values, twinValues, format } = series;
+  const toPath = (line: OutcomeSeries['twinValues']) => getLinePath(line, (index) => x(times[index]!), y);
+  sheet.rect(box, { fill: 'var(--state-waiting-fill)', opacity: 0.12 });
+  sheet.path(toPath(twinValues), box, TWIN_COLOUR, { width: 1.5, isDashed: true });
+  sheet.path(toPath(values), box, getLineColour(tone), { width: 1.75 });
+  sheet.write(label, labelAt);
+  sheet.write(`0–${format(y.domain()[1]!)}`, { x: box.x + box.width + GAP, y: box.y + box.height / 2 }, SOFT);
+}
+
+function drawFigures(sheet: Sheet, { series, box, y, figureAt, twinAt }: Row, index: number, x: number): void {
+  const [value, twinValue] = [series.values[index]!, series.twinValues[index]];
+  sheet.write(series.format(value), figureAt, STRONG);
+  if (twinValue !== undefined) {
+    sheet.write(`(${series.format(twinValue)})`, twinAt, SOFT);
+    sheet.dot({ x, y: box.y + y(twinValue) }, 2.5, TWIN_COLOUR);
+  }
+  sheet.dot({ x, y: box.y + y(value) }, 3, getLineColour(series.tone));
+}

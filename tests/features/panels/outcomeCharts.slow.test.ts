@@ -130,6 +130,17 @@ describe('marks', () => {
       for (const texts of drawTexts({ ...history, actions }, index)) expect(texts).toContain(label);
   });
 
+  it.each([10, 31])('can all be read if 12 were made in a pause at %i s', (seconds) => {
+    const labels = Array.from({ length: 12 }, (_, n) => `Restart worker ${n}`);
+    const history = {
+      ...read(openLink(RETRIES)),
+      actions: labels.map((label) => ({ atMicros: seconds * SECOND, label })),
+    };
+    const { drawCursor } = drawOutcomes(history, STAGES[0]!.size, STAGES[0]!.minFontPx);
+    const texts = history.times.flatMap((_, index) => drawCursor(index).map(({ text }) => text));
+    expect(texts).toEqual(expect.arrayContaining(labels));
+  });
+
   it.each([
     ['sandbox-uneven', 'brokenWorkers', [2], 'Break worker 2'],
     ['sandbox-uneven', 'brokenWorkers', [], 'Broken workers: none'],

@@ -1,3 +1,4 @@
+import { bisectLeft, bisectRight } from 'd3-array';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { clamp } from '../../../utils/math.ts';
 import type { Box } from '../../parts/box.ts';
@@ -11,15 +12,17 @@ export const ACTION_ROW_HEIGHT = LINE + 2;
 const GAP = 4;
 /** The search for the flags' places is exponential. */
 const MAX_FLAGS = 6;
+/** The share of the time axis over which a line of the key stays in view. */
+const MIN_LINE_SHARE = 0.02;
 const NUMBER_STYLE = { isStrong: true, tone: 'active' } as const;
 
-export type PlacedAction = MarkedAction & { readonly x: number };
+type PlacedAction = MarkedAction & { readonly x: number };
 
 /** Row 0 is the lowest. */
 type Flag = PlacedAction & { readonly row: number; readonly left: number; readonly right: number };
 
-/** Writes the part of the key that is about a moment. */
-type KeyWriter = (sheet: Sheet, micros: Micros) => void;
+/** Writes the part of the key that is about one of the cursor's times. */
+type KeyWriter = (sheet: Sheet, index: number) => void;
 
 const countRows = (band: Box): number => Math.round(band.height / ACTION_ROW_HEIGHT);
 const getRowY = (band: Box, row: number): number => band.y + band.height - (row + 0.5) * ACTION_ROW_HEIGHT;
@@ -30,9 +33,10 @@ export function drawActionMarks(
   actions: readonly PlacedAction[],
   band: Box,
   bottom: number,
+  times: readonly Micros[],
 ): KeyWriter | undefined {
   function drawLine(x: number, top: number): void {
-    sheet.rect({ x: x - 0.5, y: top, width: 1, height: bottom - top }, { fill: 'var(--state-active)', opacity: 0.45 });
+    sheet.rect({ x: x - 0.5, y: top, width: 1, height: bottom - top }, { fill: 'var(--state-active)', opacity: 0.35 });
     sheet.dot({ x, y: top }, 2, 'var(--state-active)');
   }
   const flags = actions.length <= MAX_FLAGS ? placeFlags(actions, band) : undefined;
@@ -46,7 +50,7 @@ export function drawActionMarks(
   }
   for (const x of new Set(actions.map((action) => Math.round(action.x)))) drawLine(x, band.y + band.height + 1);
   writeNumbers(sheet, actions, band);
-  return createKeyWriter(actions, band);
+  return createKeyWriter(actions, band, times);
 }
 
 /** Finds by backtracking a place for every flag, at which it touches no other flag or line. */
@@ -95,7 +99,7 @@ function writeNumbers(sheet: Sheet, actions: readonly PlacedAction[], band: Box)
 }
 
 /** The key wraps like text. If it has too many lines, it scrolls to the latest action before the moment. */
-function createKeyWriter(actions: readonly PlacedAction[], band: Box): KeyWriter {
+function createKeyWriter(actions: readonly PlacedAction[], band: Box, times: readonly Micros[]): KeyWriter {
   let [x, line] = [0, 0];
   const entries = actions.map(({ atMicros, label }, index) => {
     const number = String(index + 1);
@@ -108,8 +112,13 @@ function createKeyWriter(actions: readonly PlacedAction[], band: Box): KeyWriter
     return entry;
   });
   const lineCount = countRows(band) - 1;
-  return (sheet, micros) => {
-    const lastLine = Math.max(lineCount - 1, entries.findLast(({ atMicros }) => atMicros <= micros)?.line ?? 0);
+  const hiddenStarts = entries.filter((entry) => entry.line >= lineCount && entry.x === band.x);
+  const scrollIndexes = spreadOut(
+    hiddenStarts.map(({ atMicros }) => bisectLeft(times, atMicros)),
+    times.length,
+  );
+  return (sheet, index) => {
+    const lastLine = lineCount - 1 + bisectRight(scrollIndexes, index);
     for (const entry of entries) {
       const row = lastLine - entry.line + 1;
       if (row < 1 || row > lineCount) continue;
@@ -118,4 +127,15 @@ function createKeyWriter(actions: readonly PlacedAction[], band: Box): KeyWriter
       sheet.write(entry.text, { x: entry.x + entry.indent, y });
     }
   };
+}
+
+/** Moves ascending indexes below `count` apart, so that the cursor can reach each line of a burst of actions. */
+function spreadOut(indexes: readonly number[], count: number): readonly number[] {
+  const gap = Math.min(Math.max(1, Math.floor(count * MIN_LINE_SHARE)), count / (indexes.length + 1));
+  const spread: number[] = [];
+  for (const index of indexes) {
+    const highest = count - 1 - (indexes.length - 1 - spread.length) * gap;
+    spread.push(Math.min(highest, Math.max(index, (spread.at(-1) ?? 0) + gap)));
+  }
+  return spread;
 }

@@ -69,7 +69,7 @@ export function drawOutcomes(history: OutcomeHistory, size: Size, minFontPx: num
   const future = { ...plot, x: playheadX, width: getX(times.at(-1)!) - playheadX };
   sheet.rect(future, { fill: 'var(--surface)', opacity: 0.5 });
   const placed = actions.map((action) => ({ ...action, x: getX(action.atMicros) }));
-  const writeKey = drawActionMarks(sheet, placed, band, bottom);
+  const writeKey = drawActionMarks(sheet, placed, band, bottom, times);
 
   return {
     marks: sheet.marks,
@@ -80,7 +80,7 @@ export function drawOutcomes(history: OutcomeHistory, size: Size, minFontPx: num
       cursor.write(`At ${history.formatTime(micros)}`, { x: GAP, y: HEADER_HEIGHT / 2 }, STRONG);
       cursor.rect({ ...plot, x: x - 0.5, width: 1 }, { fill: 'var(--text)' });
       for (const row of rows) drawFigures(cursor, row, index, x);
-      writeKey?.(cursor, index === times.length - 1 ? untilMicros : micros);
+      writeKey?.(cursor, index);
       return cursor.marks;
     },
     findMicros: (xPx) => (xPx / scale < plot.x - GAP ? undefined : axis.microsAt(xPx / scale - plot.x)),

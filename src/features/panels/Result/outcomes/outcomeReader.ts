@@ -3,6 +3,7 @@ import type { Task } from '../../../../forks/task.ts';
 import { findFixChange, isSameChange, listEntries } from '../../../../forks/twin/fixChange.ts';
 import { Twin, type TwinResult } from '../../../../forks/twin/twin.ts';
 import { formatMoment, formatPlaybackClock } from '../../../../format/clock.ts';
+import { formatCounted } from '../../../../format/format.ts';
 import { getSampleMicros } from '../../../../playback/alarms.ts';
 import { getEntryMicros } from '../../../../playback/editableScenario.ts';
 import { type MetricSample, MetricSampler } from '../../../../playback/metricSamples.ts';
@@ -198,7 +199,7 @@ function nameTwin(twin: TwinResult, actions: readonly NamedAction[]): readonly s
     .filter(({ atMicros, commands }) => commands.some((command) => isLeftOut(twin, atMicros, command)))
     .map(({ label }) => `“${label}”`);
   const full = `Without ${formatList(names)}`;
-  const short = `Without the ${names.length > 1 ? 'changes' : 'change'} at ${formatMoment(twin.change.atMicros)}`;
+  const short = `Without ${formatCounted(names.length, 'change')} at ${formatMoment(twin.change.atMicros)}`;
   const ended = twin.end ? [`${full}, simulated until ${formatMoment(twin.samples.at(-1)!.atMicros)}`] : [];
   return [...ended, full, short];
 }

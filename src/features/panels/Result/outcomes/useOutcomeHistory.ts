@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { shallow } from 'zustand/shallow';
-import type { OutcomeHistory } from '../../../../scene/result/outcomes/outcomeHistory.ts';
+import { findNearestIndex, type OutcomeHistory } from '../../../../scene/result/outcomes/outcomeHistory.ts';
+import type { Micros } from '../../../../simulation/kernel/types.ts';
 import { runInSlices } from '../../../../ui/runInSlices.ts';
 import { getTwinStore } from '../../twin/twinStore.ts';
 import { useSession, useSessionStore } from '../../useSession.ts';
@@ -33,6 +34,7 @@ export function useOutcomeHistory(): OutcomeHistory | undefined {
       if (shallow(run, lastRun) && (isTooSoon || shallow(moment, lastMoment))) return;
       [lastRun, lastMoment, startedMs] = [run, moment, performance.now()];
       cancel?.();
+      if (!playing) setHistory((shown) => shown && withPlayhead(shown, pendingSeekMicros ?? state.viewMicros));
       if (canRead) cancel = runInSlices(getOutcomeReader(session).read(twin, setHistory), SLICE_MS, setHistory);
     }
     update();
@@ -44,4 +46,10 @@ export function useOutcomeHistory(): OutcomeHistory | undefined {
     };
   }, [session, opened]);
   return history;
+}
+
+/** The cursor follows a seek at once, because the next reading may have to wait for a twin. */
+function withPlayhead(history: OutcomeHistory, micros: Micros): OutcomeHistory {
+  const playheadIndex = findNearestIndex(history, micros);
+  return playheadIndex === history.playheadIndex ? history : { ...history, playheadIndex };
 }

@@ -48,6 +48,12 @@ describe.each(Object.entries(VIEWPORTS))('shared state on a %s', (_, viewport) =
     expect(text('app-2')).toMatch(/1st\|SELECT.*4th\|UPDATE/);
   });
 
+  it('has no ordinals in the Counter playground', () => {
+    const { scene } = runTo(getPreset('sandbox-counter'), 5_000).drawPlaygroundFrame(viewport);
+    expect(getText(scene, 'database')).toMatch(/app \d (reads|writes)/);
+    for (const { address } of scene.nodes) expect(getText(scene, address)).not.toMatch(/\d(st|nd|rd|th)(\||$)/);
+  });
+
   it('says whose lock a blocked app awaits', () => {
     const text = drawTexts(stepInOrder('222111'), 7_000, viewport);
     expect(text('app-1')).toContain('waits for app 2’s lock');

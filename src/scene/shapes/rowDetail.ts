@@ -18,7 +18,7 @@ import {
 
 export type AccessAppearance = Label &
   Readonly<{
-    ordinal: number;
+    ordinal: number | undefined;
     hue: number;
     /** What came of it, if there is room. */
     note?: Label | undefined;
@@ -112,7 +112,9 @@ function drawAccess(access: AccessAppearance, slot: Box, painter: Painter): void
   const box = inflate(slot, -0.06 * slot.height);
   painter.box(box, getRowStyle(access, unit, access.isUncommitted), box.height / 2 / unit);
   const padding = Math.max(unit, (box.height - 1.55 * painter.fontSize()) / 2);
-  const space = drawOrdinal(access.ordinal, access.hue, trimBox(box, padding, padding + 5 * unit), painter);
+  const inside = trimBox(box, padding, padding + 5 * unit);
+  const space =
+    access.ordinal === undefined ? trimBox(inside, 7 * unit) : drawOrdinal(access.ordinal, access.hue, inside, painter);
   const rest = drawLabel(access, space, painter);
   if (access.note) drawLabel(access.note, rest, painter, { anchor: 'end' });
 }

@@ -108,6 +108,10 @@ function findOutcome({ by, statement, result, entry }: RowAccess, { view, fold }
   return commit && describeCommit(commit, Number(result.row.likes));
 }
 
+/** A playground never stops accessing its counter, so an ordinal there would only grow. */
+export const findOrdinal = (access: RowAccess | undefined, { isPlayground }: Context): number | undefined =>
+  isPlayground && access?.statement.table === 'counters' ? undefined : access?.ordinal;
+
 export function getAccessAppearances(history: RowHistory, context: Context): AccessAppearance[] {
   const { table, accesses } = history;
   const progress = new Map(accesses.map((access) => [access, getProgress(access, context)]));
@@ -129,13 +133,13 @@ export function getAccessAppearances(history: RowHistory, context: Context): Acc
     const outcome = progress.get(access) === 'finished' && !harm ? findOutcome(access, context) : undefined;
     const phrases = outcome?.phrases ?? describeAccess(access, progress.get(access)!, harm !== undefined);
     return {
-      // Where the name doesn't fit, the colour and the ordinal still identify the app.
+      // Where the name doesn't fit, the colour and any ordinal still identify the app.
       texts: [
         ...phrases.map((phrase) => `${getAppName(access.by)} ${phrase}`),
         ...phrases,
         ...(outcome ? [outcome.brief] : []),
       ],
-      ordinal: access.ordinal,
+      ordinal: findOrdinal(access, context),
       hue: getAppHue(access.by),
       tone: harm ?? outcome?.tone,
       note: getNote(access),

@@ -15,7 +15,7 @@ import { type App, getDatabase } from '../model/queries.ts';
 import { getDialect } from '../model/services.ts';
 import type { Row, RowStatement } from '../model/sql/statement.ts';
 import type { View } from '../model/types.ts';
-import { getFocusedRow, getHarm } from './accessProps.ts';
+import { findOrdinal, getFocusedRow, getHarm } from './accessProps.ts';
 import { type Context, getPhotoReads } from './context.ts';
 import { getAnsweringCopy } from './replicaProps.ts';
 
@@ -54,7 +54,7 @@ export function getLines(app: App, retry: LikeRetry | undefined, context: Contex
         code: formatLine(line, variables, view.parameters),
         state: 'current',
         result: describeCurrentLine(app, state, view),
-        ordinal: state === 'waiting' ? findAccess(data.seq)?.ordinal : undefined,
+        ordinal: state === 'waiting' ? findOrdinal(findAccess(data.seq), context) : undefined,
       };
     const code = formatLine(line, past?.variables ?? variables, view.parameters);
     if (past === undefined) {
@@ -65,7 +65,7 @@ export function getLines(app: App, retry: LikeRetry | undefined, context: Contex
     const access = findAccess(past.seq);
     const tone = row && access && getHarm(access, row);
     const result = tone ? { texts: ['1 row, no error', '1 row'], tone } : describeReply(line, past.reply, context);
-    return { code, state: 'done', result, ordinal: access?.ordinal };
+    return { code, state: 'done', result, ordinal: findOrdinal(access, context) };
   });
 }
 

@@ -71,6 +71,18 @@ test('on a phone, a tap on Kill does the same', async ({ open }) => {
   await expectElection(page, () => action(page, 'Kill').tap());
 });
 
+test('on a phone, the current state stays in view as it changes', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-stream&t=3000&view=states', PHONE);
+  const isInView = (name: string) =>
+    state(page, name).evaluate((element) => {
+      const { x, y, height } = element.getBoundingClientRect();
+      return element.ariaCurrent === 'true' && document.elementsFromPoint(x + 20, y + height / 2).includes(element);
+    });
+  await expect.poll(() => isInView('Committing')).toBe(true);
+  await page.keyboard.press('Home');
+  await expect.poll(() => isInView('Joining')).toBe(true);
+});
+
 test('the arrows and Space drive the run after a click on the switch, and the switch after Tab', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=600', LAPTOP);
   await waitForPlayer(page);

@@ -1,19 +1,20 @@
 import { type CSSProperties, type Ref, useState } from 'react';
+import { estimateTextWidth } from '../../../scene/parts/text.ts';
 import { type ChartArrow, getArrowId, OFF } from '../../../simulation/machines/statechart.ts';
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { cx, formatCounted } from '../../../ui/index.ts';
 import { sumBy } from '../../../utils/math.ts';
-import { formatCauses } from './arrowLabel.ts';
+import { formatCauses, LABEL_FONT_PX } from './arrowLabel.ts';
 import styles from './Chart.module.css';
 import type { ChartModel } from './chartModel.ts';
-import { type Box, CHARACTER_WIDTH, getNameWidth, type Layout, type Point } from './layout.ts';
+import { type Box, getNameWidth, type Layout, type Point } from './layout.ts';
 import { getStateId } from './processState.ts';
 import { Tokens } from './Tokens.tsx';
 
 const HEAD_LENGTH = 9;
 const MAX_CORNER_RADIUS = 20;
 
-type ChartProps = {
+export type ChartProps = {
   readonly model: ChartModel;
   readonly layout: Layout;
   readonly scale: number;
@@ -58,7 +59,8 @@ export function Chart({ model, layout, scale, selectedArrowId, selectedArrowRef,
   const textWidths = new Map(
     chart.states.map(({ id, label }) => {
       const loop = getInnerLabel(id);
-      const loopWidth = loop === undefined ? 0 : `${loop.text} ${loop.badge}`.length * CHARACTER_WIDTH.column + 12;
+      const loopWidth =
+        loop === undefined ? 0 : estimateTextWidth(`${loop.text} ${loop.badge}`, LABEL_FONT_PX.column) + 20;
       return [id, Math.max(getNameWidth(label, direction), loopWidth)];
     }),
   );
@@ -96,6 +98,7 @@ export function Chart({ model, layout, scale, selectedArrowId, selectedArrowRef,
           <fieldset
             key={id}
             aria-label={model.getStateName(id)}
+            aria-current={id === getStateId(focused) || undefined}
             title={description}
             className={cx(
               styles.state,

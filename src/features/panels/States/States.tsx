@@ -6,10 +6,10 @@ import type { MessagesProps } from '../Messages/Messages.tsx';
 import { usePauseAndSeek } from '../parts/usePauseAndSeek.ts';
 import { useViewport } from '../Stage/useViewport.ts';
 import { ArrowStepper } from './ArrowStepper.tsx';
-import { Chart } from './Chart.tsx';
 import { type ChartKind, useChartKinds, useChartModel } from './chartModel.ts';
 import { Details } from './Details.tsx';
 import { fitChart } from './fitChart.ts';
+import { PannableChart } from './PannableChart.tsx';
 import styles from './States.module.css';
 import type { TransitionStep } from './transitionLog.ts';
 
@@ -47,8 +47,8 @@ function KindView({ shown, kinds, viewport, canSeek }: KindViewProps) {
   const { chart, log } = model;
   const processCount = model.processes.length;
   const { layout, scale, details } = useMemo(() => {
-    const { size, unit } = viewport;
-    return fitChart(chart, { width: size.width / unit, height: size.height / unit }, processCount);
+    const { size, unit, isPhone } = viewport;
+    return fitChart(chart, { width: size.width / unit, height: size.height / unit }, processCount, isPhone);
   }, [chart, viewport, processCount]);
 
   const [selection, setSelection] = useState<{
@@ -76,17 +76,15 @@ function KindView({ shown, kinds, viewport, canSeek }: KindViewProps) {
 
   return (
     <div className={cx(styles.content, details === 'beside' && styles.sideBySide)}>
-      <div className={styles.scroller}>
-        <Chart
-          key={shown.kind}
-          model={model}
-          layout={layout}
-          scale={scale * viewport.unit}
-          selectedArrowId={arrow?.id}
-          selectedArrowRef={arrowButton}
-          onArrowClick={toggleArrow}
-        />
-      </div>
+      <PannableChart
+        key={shown.kind}
+        model={model}
+        layout={layout}
+        scale={scale * viewport.unit}
+        selectedArrowId={arrow?.id}
+        selectedArrowRef={arrowButton}
+        onArrowClick={toggleArrow}
+      />
       <Details
         model={model}
         kinds={kinds}

@@ -1,14 +1,14 @@
 import { useMemo, useRef } from 'react';
 import type { Viewport } from '../../../scene/scene.ts';
 import { useViewport } from '../Stage/useViewport.ts';
-import { Chart } from './Chart.tsx';
 import { type ChartKind, useChartKinds, useChartModel } from './chartModel.ts';
 import { layOutColumn } from './layout.ts';
+import { PannableChart } from './PannableChart.tsx';
 import styles from './States.module.css';
 
 const MARGIN = 8;
 
-/** The state machine of the selected process as one column, for a narrow pane. It scrolls if it is too tall. */
+/** The state machine of the selected process as one column, for a narrow pane. It scrolls if it is too large. */
 export function StatesColumn() {
   const section = useRef<HTMLDivElement>(null);
   const ruler = useRef<HTMLElement>(null);
@@ -18,9 +18,7 @@ export function StatesColumn() {
     <div ref={section} className={styles.states}>
       <i ref={ruler} className={styles.ruler} />
       <div className={styles.content}>
-        <div className={styles.scroller}>
-          {viewport && shown && <Column key={shown.kind} shown={shown} viewport={viewport} />}
-        </div>
+        {viewport && shown && <Column key={shown.kind} shown={shown} viewport={viewport} />}
       </div>
     </div>
   );
@@ -31,5 +29,5 @@ function Column({ shown, viewport: { size, unit } }: { readonly shown: ChartKind
   const width = size.width / unit - 2 * MARGIN;
   const height = size.height / unit - 2 * MARGIN;
   const layout = useMemo(() => layOutColumn(model.chart, width, height, true), [model.chart, width, height]);
-  return <Chart model={model} layout={layout} scale={unit * Math.min(1, width / layout.width)} />;
+  return <PannableChart model={model} layout={layout} scale={unit} />;
 }

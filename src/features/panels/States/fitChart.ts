@@ -15,14 +15,19 @@ const COLUMN_MARGIN = 4;
 const MIN_WIDTH_FOR_BESIDE = 520;
 /** Labels of 14 px stay at 12 px or more. */
 const MIN_SCALE = 0.86;
-/** A column beside its details would rather shrink than hide its last states. */
+/** On a large screen, a column beside its details would rather shrink than hide its last states. */
 const DENSE_SCALES = [1, 0.96, 0.92, 0.88, 0.84, 0.8, 0.76];
 const MAX_SCALE = 1.35;
 /** The width that the fullest usual chart needs. Wider stages enlarge the chart. */
 const FULL_WIDTH = 1_280;
 
-/** A row where it fits, if need be a little smaller. Otherwise a column, which gets denser, and scrolls as a last resort. */
-export function fitChart(chart: Statechart, { width, height }: Size, processCount: number): FittedChart {
+/** A row where it fits, if need be a little smaller. Otherwise a column, which gets denser, and is panned as a last resort. */
+export function fitChart(
+  chart: Statechart,
+  { width, height }: Size,
+  processCount: number,
+  isPhone = false,
+): FittedChart {
   const available = { width: width - 2 * ROW_MARGIN, height: height - DETAILS.belowHeight };
   for (const scale of [clamp(available.width / FULL_WIDTH, 1, MAX_SCALE), 1, (1 + MIN_SCALE) / 2, MIN_SCALE]) {
     const layout = layOutRow(chart, available.width / scale, processCount);
@@ -33,11 +38,14 @@ export function fitChart(chart: Statechart, { width, height }: Size, processCoun
   const columnWidth = width * (isBeside ? 1 - DETAILS.besideShare : 1) - 2 * COLUMN_MARGIN;
   const columnHeight = height - 2 * COLUMN_MARGIN - (isBeside ? 0 : DETAILS.compactHeight);
   const layout = layOutColumn(chart, columnWidth, columnHeight);
-  if (isBeside && Math.floor(layout.height) > columnHeight)
+  const details = isBeside ? 'beside' : 'compact';
+  const fits = (size: Size, scale: number) =>
+    Math.floor(size.height * scale) <= columnHeight && Math.floor(size.width * scale) <= columnWidth;
+  if (fits(layout, 1)) return { layout, scale: 1, details };
+  if (isBeside && !isPhone)
     for (const scale of DENSE_SCALES) {
       const dense = layOutColumn(chart, columnWidth / scale, columnHeight / scale, true);
-      if (Math.floor(dense.height * scale) <= columnHeight && Math.floor(dense.width * scale) <= columnWidth)
-        return { layout: dense, scale, details: 'beside' };
+      if (fits(dense, scale)) return { layout: dense, scale, details };
     }
-  return { layout, scale: Math.min(1, columnWidth / layout.width), details: isBeside ? 'beside' : 'compact' };
+  return { layout: layOutColumn(chart, columnWidth, columnHeight, true), scale: 1, details };
 }

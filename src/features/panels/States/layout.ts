@@ -1,5 +1,6 @@
 import { type ChartArrow, type ChartState, OFF, type Statechart } from '../../../simulation/machines/statechart.ts';
 import { clamp } from '../../../utils/math.ts';
+import { countNeededLines, type LabelRoom } from './arrowLabel.ts';
 
 /*
  * The machines are nearly chains, so no layout library is needed. States stand in one line, in the order of their definition.
@@ -11,14 +12,12 @@ export type Point = readonly [x: number, y: number];
 export type Box = { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
 export type LayoutDirection = 'row' | 'column';
 
-export type LabelPlacement = {
+type LabelPlacement = LabelRoom & {
   readonly at: Point;
   /** The part of the label that lies at that point. */
   readonly anchor: 'center' | 'bottom' | 'left' | 'right';
   readonly isVertical?: true;
   readonly isInState?: true;
-  readonly maxLength: number;
-  readonly maxLines: number;
 };
 
 type TransitionRoute = { readonly points: readonly Point[]; readonly label: LabelPlacement };
@@ -58,8 +57,12 @@ const COLUMN = {
   offHeight: 32,
   gap: { min: 30, max: 60 },
   stateWidth: { min: 200, max: 380 },
-  /** In narrower states, labels that share a gap need a third line. */
-  narrowWidth: 270,
+  /** The width of "takes no time". */
+  transientNoteWidth: 88,
+  /** Gaps grow up to this height to make the rails long enough for their labels. */
+  maxStretchedGap: 120,
+  railLabelLines: 2,
+  maxLabelLines: 6,
   parentPadding: 5,
   firstRail: 18,
   railPitch: 34,
@@ -70,11 +73,8 @@ const COLUMN = {
   arrowInset: 16,
 };
 
-/** A column on a stage that is wide but low: it spends width, so that each label takes one line and the gaps can shrink. */
+/** A column on a low stage: it spends width, so that labels take fewer lines and the gaps can shrink. */
 const DENSE_COLUMN = { stateHeight: 34, offHeight: 30, gap: 19, maxStateWidth: 560 };
-
-/** The average width of a label's character in Inter, at 14 px in a row and 12 px in a column. */
-export const CHARACTER_WIDTH = { row: 7.2, column: 6.2 } satisfies Record<LayoutDirection, number>;
 
 /** Room for one token, with its timer ring. */
 const TOKEN_PITCH = { row: 40, column: 44 } satisfies Record<LayoutDirection, number>;
@@ -85,23 +85,27 @@ export const getNameWidth = (name: string, direction: LayoutDirection): number =
 
 const interpolate = ({ min, max }: Range, share: number) => min + (max - min) * share;
 
-function stack(lengths: readonly number[], gap: number): readonly Span[] {
+function stack(lengths: readonly number[], getGapAfter: (index: number) => number): readonly Span[] {
   let start = 0;
-  return lengths.map((length) => {
+  return lengths.map((length, index) => {
     const span = { start, end: start + length };
-    start = span.end + gap;
+    start = span.end + getGapAfter(index);
     return span;
   });
 }
 
 /** An arrow with the indexes of its states. `side`: −1 for the rails before the line, 1 for those after it, 0 if straight. */
-type Edge = { readonly id: string; readonly from: number; readonly to: number; readonly side: -1 | 0 | 1 };
+type Edge = Pick<ChartArrow, 'id' | 'causes'> & {
+  readonly from: number;
+  readonly to: number;
+  readonly side: -1 | 0 | 1;
+};
 
-function toEdge({ id, from, to }: ChartArrow, states: readonly ChartState[], direction: LayoutDirection): Edge {
+function toEdge({ id, causes, from, to }: ChartArrow, states: readonly ChartState[], direction: LayoutDirection): Edge {
   const [source, target] = [from, to].map((stateId) => states.findIndex((state) => state.id === stateId));
   const distance = target! - source!;
   const isStraight = distance === 1 || (distance === -1 && direction === 'column');
-  return { id, from: source!, to: target!, side: isStraight ? 0 : distance < 0 ? 1 : -1 };
+  return { id, causes, from: source!, to: target!, side: isStraight ? 0 : distance < 0 ? 1 : -1 };
 }
 
 /** Where an edge meets a state, on the main axis. The ends at one side of a state are ordered so that nested arrows don't cross. */
@@ -178,7 +182,7 @@ function findLabelSpan(rail: Rail, rails: readonly Rail[]): Span {
 function getReach(rails: readonly Rail[], side: -1 | 1, direction: LayoutDirection): number {
   const labelRoom = ({ edge }: Rail) => {
     if (direction === 'row') return ROW.lineHeight * (isLoop(edge) ? 2 : 1) + 4;
-    return isLoop(edge) ? 2 : 2 * COLUMN.lineHeight + 2;
+    return isLoop(edge) ? 2 : COLUMN.railLabelLines * COLUMN.lineHeight + 2;
   };
   return Math.max(0, ...rails.filter(({ edge }) => edge.side === side).map((rail) => rail.depth + labelRoom(rail)));
 }
@@ -216,7 +220,7 @@ export function layOutRow({ states, arrows }: Statechart, width: number, process
   const share = clamp((width - getTotal(0)) / (getTotal(1) - getTotal(0)), 0, 1);
   const spans = stack(
     ranges.map((range) => interpolate(range, share)),
-    interpolate(ROW.gap, share),
+    () => interpolate(ROW.gap, share),
   );
   const tokenRows = processCount > Math.floor(interpolate(ROW.stateWidth, share) / TOKEN_PITCH.row) ? 2 : 1;
   const stateHeight = ROW.titleHeight + tokenRows * TOKEN_PITCH.row + ROW.bottomPadding;
@@ -285,48 +289,108 @@ function assignLoopGaps(edges: readonly Edge[], stateCount: number): ReadonlyMap
   return gaps;
 }
 
-/** The states take the width that the rails leave. Spare height goes to the gaps. */
+/** The left label's possible shares of a gap that holds two labels, in order of preference. */
+const GAP_SHARES = [0.5, 0.45, 0.55, 0.4, 0.6, 0.35, 0.65, 0.3, 0.7];
+
+/**
+ * A gap has the arrow down at the left. An arrow up or a loop may stand at the right, with the labels between them. Divides
+ * the width between the labels so that they take the fewest lines.
+ */
+function divideGap(width: number, down: Edge | undefined, other: Edge | undefined) {
+  const room = width - (other && isLoop(other) ? COLUMN.portPitch : 0);
+  const shares = down && other ? GAP_SHARES : [down ? 1 : 0];
+  return shares
+    .map((share) => {
+      const [left, right] = [share * room, (1 - share) * room];
+      return { left, right, lines: Math.max(countLabelLines(down, left), countLabelLines(other, right)) };
+    })
+    .reduce((best, division) => (division.lines < best.lines ? division : best));
+}
+
+const countLabelLines = (edge: Edge | undefined, maxLength: number): number =>
+  Math.min(countNeededLines(edge?.causes ?? [], maxLength), COLUMN.maxLabelLines);
+
+/** Stacks a column's states, and widens the gaps beside each rail that is too short for its label. */
+function stackForRails(
+  heights: readonly number[],
+  minGaps: readonly number[],
+  railEdges: readonly Edge[],
+): readonly Span[] {
+  const gaps = [...minGaps];
+  for (;;) {
+    const spans = stack(heights, (index) => gaps[index] ?? 0);
+    const rails = placeRails(railEdges, spans, 'column');
+    const tooShort = rails.flatMap((rail) => {
+      const span = findLabelSpan(rail, rails);
+      return isLoop(rail.edge) || countLabelLines(rail.edge, span.end - span.start) <= COLUMN.railLabelLines
+        ? []
+        : [span];
+    });
+    const growing = [...gaps.keys()].filter(
+      (index) =>
+        gaps[index]! < COLUMN.maxStretchedGap &&
+        tooShort.some(({ start, end }) => start < spans[index]!.end && spans[index]!.end < end),
+    );
+    if (growing.length === 0) return spans;
+    for (const index of growing) gaps[index]! += 2;
+  }
+}
+
+/**
+ * The states take the width that the rails leave. Each gap is as high as its labels need, and spare height goes to the gaps.
+ * If the labels need more room than there is, the result is larger than the given size.
+ */
 export function layOutColumn({ states, arrows }: Statechart, width: number, height: number, isDense = false): Layout {
   const edges = arrows.map((arrow) => toEdge(arrow, states, 'column'));
   const loopGaps = assignLoopGaps(edges, states.length);
   const railEdges = edges.filter((edge) => !loopGaps.has(edge));
-  const heights = states.map(({ id }, index) => {
-    const hasInnerLabel = railEdges.some((edge) => isLoop(edge) && edge.from === index);
-    const { offHeight, stateHeight } = isDense && !hasInnerLabel ? DENSE_COLUMN : COLUMN;
-    return id === OFF ? offHeight : stateHeight;
-  });
+  const { offHeight, stateHeight } = isDense ? DENSE_COLUMN : COLUMN;
+  const plainHeights = states.map(({ id }) => (id === OFF ? offHeight : stateHeight));
 
-  // How far the rails reach doesn't depend on the gaps.
-  const getSideReach = (side: -1 | 1) =>
-    Math.max(
-      getReach(placeRails(railEdges, stack(heights, COLUMN.gap.min), 'column'), side, 'column'),
-      COLUMN.parentPadding,
-    );
+  // How far the rails reach doesn't depend on the heights.
+  const draftRails = placeRails(
+    railEdges,
+    stack(plainHeights, () => COLUMN.gap.min),
+    'column',
+  );
+  const getSideReach = (side: -1 | 1) => Math.max(getReach(draftRails, side, 'column'), COLUMN.parentPadding);
   const [left, rightReach] = [getSideReach(-1), getSideReach(1)];
+  const contentWidths = states.map(
+    ({ label, isTransient }) =>
+      getNameWidth(label, 'column') + (isTransient ? COLUMN.transientNoteWidth : TOKEN_PITCH.column),
+  );
   const maxStateWidth = isDense ? DENSE_COLUMN.maxStateWidth : COLUMN.stateWidth.max;
-  const stateWidth = clamp(width - left - rightReach, COLUMN.stateWidth.min, maxStateWidth);
+  const stateWidth = clamp(width - left - rightReach, Math.max(COLUMN.stateWidth.min, ...contentWidths), maxStateWidth);
   const right = left + stateWidth;
-
-  // A gap has the arrow down at the left. An arrow up or a loop may stand at the right, with the labels between them.
-  const isShared = (gap: number) =>
-    edges.some((edge) => (edge.from === gap && edge.to === gap - 1) || loopGaps.get(edge) === gap);
-  const fitsOneLine = edges.every((edge, index) => {
-    const gap = edge.side === 0 ? Math.max(edge.from, edge.to) : loopGaps.get(edge);
-    if (gap === undefined) return true;
-    const room = (stateWidth - 2 * COLUMN.arrowInset) / (isShared(gap) ? 2 : 1) - (isLoop(edge) ? COLUMN.portPitch : 0);
-    const { causes } = arrows[index]!;
-    const suffix = causes.length > 1 ? ' (+9) 99×' : ' 99×';
-    return causes.every((cause) => (cause + suffix).length * CHARACTER_WIDTH.column <= room);
-  });
-  const isNarrow = stateWidth < COLUMN.narrowWidth && states.some((_, index) => isShared(index));
-  const maxLines = isDense && fitsOneLine ? 1 : isNarrow ? 3 : 2;
-  const minGap = maxLines === 1 ? DENSE_COLUMN.gap : COLUMN.gap.min + (maxLines - 2) * COLUMN.lineHeight;
-  const spare = height - heights.reduce((sum, rowHeight) => sum + rowHeight);
-  const spans = stack(heights, clamp(spare / (states.length - 1), Math.min(minGap, COLUMN.gap.max), COLUMN.gap.max));
   const [leftArrow, rightArrow] = [left + COLUMN.arrowInset, right - COLUMN.arrowInset];
+
+  const innerLabelLength = stateWidth - 6 - TOKEN_PITCH.column;
+  const heights = plainHeights.map((plainHeight, index) => {
+    const loop = railEdges.find((edge) => isLoop(edge) && edge.from === index);
+    return loop ? COLUMN.stateHeight + (countLabelLines(loop, innerLabelLength) - 1) * COLUMN.lineHeight : plainHeight;
+  });
+
+  /** By the index of the state below the gap. */
+  const divisions = states.map((_, gap) =>
+    divideGap(
+      rightArrow - leftArrow - 8,
+      edges.find(({ from, to }) => from === gap - 1 && to === gap),
+      edges.find((edge) => (edge.from === gap && edge.to === gap - 1) || loopGaps.get(edge) === gap),
+    ),
+  );
+  const minGap = isDense ? DENSE_COLUMN.gap : COLUMN.gap.min;
+  const labelGaps = divisions.slice(1).map(({ lines }) => Math.max(minGap, lines * COLUMN.lineHeight + 2));
+  const tightest = stackForRails(heights, labelGaps, railEdges);
+  const neededGaps = tightest.slice(1).map(({ start }, index) => start - tightest[index]!.end);
+  const stackWith = (gap: number) => stack(heights, (index) => Math.max(gap, neededGaps[index] ?? 0));
+  let usualGap = minGap;
+  while (usualGap < COLUMN.gap.max && stackWith(usualGap + 1).at(-1)!.end <= height) usualGap++;
+  const spans = stackWith(usualGap);
+
   const getGapLabel = (gap: number, anchor: 'left' | 'right', x: number): LabelPlacement => {
-    const limit = isShared(gap) ? (left + right) / 2 : rightArrow;
-    return { at: [x, (spans[gap - 1]!.end + spans[gap]!.start) / 2], anchor, maxLength: Math.abs(limit - x), maxLines };
+    const [top, bottom] = [spans[gap - 1]!.end, spans[gap]!.start];
+    const maxLines = Math.floor((bottom - top - 2) / COLUMN.lineHeight);
+    return { at: [x, (top + bottom) / 2], anchor, maxLength: divisions[gap]![anchor], maxLines };
   };
 
   const routes = new Map<string, TransitionRoute>();
@@ -364,21 +428,22 @@ export function layOutColumn({ states, arrows }: Statechart, width: number, heig
     const side = edge.side < 0 ? left : right;
     const x = side + edge.side * depth;
     const { start, end } = findLabelSpan(rail, rails);
+    const innerLines = countLabelLines(edge, innerLabelLength);
     // A loop's label stands in its state, below the name. The others run along the outside of their rails.
     const label: LabelPlacement = isLoop(edge)
       ? {
-          at: [left + 6, spans[edge.from]!.end - 11],
+          at: [left + 6, spans[edge.from]!.end - 4 - (innerLines * COLUMN.lineHeight) / 2],
           anchor: 'left',
           isInState: true,
-          maxLength: stateWidth - 12,
-          maxLines: 1,
+          maxLength: innerLabelLength,
+          maxLines: innerLines,
         }
       : {
           at: [x + edge.side * 2, (start + end) / 2],
           anchor: edge.side < 0 ? 'right' : 'left',
           isVertical: true,
           maxLength: end - start,
-          maxLines: 2,
+          maxLines: COLUMN.railLabelLines,
         };
     routes.set(edge.id, {
       points: [

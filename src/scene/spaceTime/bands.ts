@@ -47,7 +47,8 @@ export function getLaneBands(
     const to = Math.min(lanes.end, at(Math.min(untilMicros, last)));
     const { labels } = band.status;
     const px = lanes.fontPx - 2;
-    const hasLabel = lanes.bandPx >= MIN_LABELLED_BAND_PX;
+    // A fault's label matters enough to be higher than its band.
+    const hasLabel = (band.status.faultTone === undefined ? lanes.bandPx : lanes.step) >= MIN_LABELLED_BAND_PX;
     const availablePx = to - from - 2 * BAND_LABEL_PADDING * lanes.unit;
     const label = hasLabel
       ? labels.find((candidate) => fitText([candidate], availablePx, px, true) === candidate)

@@ -1,4 +1,4 @@
-import type { Address, ProcessView, WorldTypes, WorldView } from '../../simulation/kernel/types.ts';
+import type { Address, MessageOf, ProcessView, WorldTypes, WorldView } from '../../simulation/kernel/types.ts';
 import type { MessageAppearance, Tone } from '../scene.ts';
 import type { SceneDescription } from '../sceneDescription.ts';
 
@@ -10,6 +10,10 @@ export type LaneStatus = {
   readonly tone?: Tone;
   /** The process is not running. */
   readonly isDown?: boolean;
+  /** The tone of the process's most severe fault, if it has one. */
+  readonly faultTone?: Tone;
+  /** The job that the process works on. */
+  readonly jobId?: number;
 };
 
 /** How a world describes its lanes. */
@@ -21,6 +25,8 @@ export type LaneDescription<W extends WorldTypes = WorldTypes> = {
    * process.
    */
   getStatus(process: ProcessView<W>): LaneStatus | undefined;
+  /** The jobs that a message carries or refers to. A world that has this opens with one job's path in front. */
+  getJobIds?(message: MessageOf<W>): readonly number[];
   /** The legend: each message symbol, with its label. `isUsed` is for one that only some runs have. */
   readonly legend: readonly {
     readonly appearance: MessageAppearance;
@@ -32,4 +38,4 @@ export type LaneDescription<W extends WorldTypes = WorldTypes> = {
 };
 
 /** What the space-time diagram needs from a world. Messages look the same as in the scene. */
-export type LaneWorld = LaneDescription & Pick<SceneDescription, 'getMessageAppearance' | 'read'>;
+export type LaneWorld = LaneDescription & Pick<SceneDescription, 'getMessageAppearance' | 'getFaults' | 'read'>;

@@ -1,12 +1,13 @@
 import { compareAddresses, parseAddress } from '../../simulation/kernel/addresses.ts';
 import type { Address, Micros } from '../../simulation/kernel/types.ts';
 import type { ProcessDescription } from '../../simulation/scenarios/types.ts';
-import { clamp } from '../../utils/math.ts';
+import { clamp, sum } from '../../utils/math.ts';
 import type { Sides } from '../partitionGroups.ts';
 import type { Point } from '../parts/box.ts';
 import { estimateTextWidth, fitText } from '../parts/text.ts';
 import type { Viewport } from '../scene.ts';
 import type { TimeWindow } from './timeWindow.ts';
+import type { TraceSegment } from './traceSegment.ts';
 
 /** One process's lane. `at` is its centre line, across the time axis. */
 type Lane = {
@@ -25,7 +26,7 @@ export type LaneLayout = {
   readonly unit: number;
   readonly lanes: readonly Lane[];
   readonly positions: ReadonlyMap<Address, number>;
-  /** The distance between adjacent lanes on the same side of a partition. */
+  /** The smallest distance between adjacent lanes. */
   readonly step: number;
   /** The thickness of a status band. */
   readonly bandPx: number;
@@ -55,14 +56,31 @@ const PARTITION_GAP = 0.8;
 const MIN_NAME_WIDTH_EM = 2.7;
 /** A long name may overflow its column by this factor, because its neighbours are short. */
 const NAME_OVERFLOW = 1.15;
+/** Lanes move no closer than this to make room for names. */
+const MIN_STEP_PX = 2;
+const ROUNDING_PX = 0.01;
 
 export type LaneLayoutOptions = {
   readonly getName: (address: Address) => string;
-  /** These processes' names have priority when not all names fit. */
+  /** When not all names fit, the other lanes move closer to make room for these processes' names. */
   readonly first?: ReadonlySet<Address>;
   /** Partition sides, whose lanes are set apart. */
   readonly sides?: Sides;
 };
+
+/**
+ * The processes that get a lane. The vertical layout is narrow, so while a causal chain is shown, it leaves out the
+ * healthy processes that take no part in it.
+ */
+export function selectLaneAddresses(
+  segments: readonly TraceSegment[],
+  axis: 'x' | 'y',
+  faulty: Iterable<Address>,
+  inChain: ReadonlySet<Address> = new Set(),
+): ReadonlySet<Address> {
+  const others = axis === 'y' && inChain.size > 1 ? [] : segments.flatMap(({ participants }) => [...participants]);
+  return new Set([...faulty, ...inChain, ...others]);
+}
 
 /** Sorts addresses in pipeline order, as in the scene, and then by number. */
 export function sortByProcessKind(
@@ -88,7 +106,7 @@ function groupBySide(addresses: readonly Address[], sides: Sides): Sides {
 
 export function layoutLanes(
   all: readonly Address[],
-  { size, unit, insets }: Viewport,
+  { size, unit, insets, isPhone }: Viewport,
   axis: 'x' | 'y',
   { getName, first = new Set(), sides = [] }: LaneLayoutOptions,
 ): LaneLayout {
@@ -101,22 +119,33 @@ export function layoutLanes(
   const across = isHorizontal
     ? { from: insets.top + AXIS_SIZE.x * unit, to: size.height - insets.bottom - margin / 2 }
     : { from: AXIS_SIZE.y * unit, to: size.width - margin / 2 };
-  const step = Math.max(1, (across.to - across.from) / count);
-  const centreAt = (place: number) => across.from + (place + gaps[place]! + 0.5) * step;
-  const fontPx = clamp(isHorizontal ? step / LINE_HEIGHT : 99, MIN_FONT_PX[axis], FONT_SIZE[axis] * unit);
+  const extent = across.to - across.from;
+  const evenStep = Math.max(1, extent / count);
+  const fontPx = clamp(isHorizontal ? evenStep / LINE_HEIGHT : 99, MIN_FONT_PX[axis], FONT_SIZE[axis] * unit);
   const names = addresses.map((address) => getName(address));
   const widest = Math.max(0, ...names.map((name) => estimateTextWidth(name, fontPx, true)));
   const namesPx = isHorizontal ? Math.min(widest, MAX_NAMES_FRACTION * size.width) + 1.6 * margin : fontPx * 2;
-  const minNamePx = fontPx * (isHorizontal ? LINE_HEIGHT : MIN_NAME_WIDTH_EM);
+  const lineHeight = isPhone ? 1 : LINE_HEIGHT;
+  const minNamePx = fontPx * (isHorizontal ? lineHeight : MIN_NAME_WIDTH_EM);
+
+  const firstCount = addresses.filter((address) => first.has(address)).length;
+  const reducedStep = (extent - firstCount * minNamePx) / (count - firstCount);
+  const makesRoom = evenStep < minNamePx && firstCount > 0 && reducedStep >= MIN_STEP_PX;
+  const step = makesRoom ? reducedStep : evenStep;
+  const widths = addresses.map((address) => (makesRoom && first.has(address) ? minNamePx : step));
+  const centres = widths.map(
+    (width, place) => across.from + sum(widths.slice(0, place)) + gaps[place]! * step + width / 2,
+  );
+
   /** With narrow lanes, only every nth lane can be named. */
-  const nameStride = Math.max(1, Math.ceil(minNamePx / step));
-  const shown = selectNamesThatFit(addresses, nameStride, first);
-  const availablePx = isHorizontal ? namesPx - margin : NAME_OVERFLOW * nameStride * step;
+  const namePitch = makesRoom ? minNamePx : Math.ceil(minNamePx / step) * step;
+  const shown = selectNamesThatFit(addresses, centres, namePitch, first);
+  const availablePx = isHorizontal ? namesPx - margin : NAME_OVERFLOW * namePitch;
   const lanes = addresses.map((address, place): Lane => {
     const name = shown.has(address)
       ? fitText(getNameCandidates(address, names[place]!), availablePx, fontPx, true)
       : undefined;
-    return { address, at: centreAt(place), name };
+    return { address, at: centres[place]!, name };
   });
   return {
     axis,
@@ -143,10 +172,10 @@ const getNameCandidates = (address: Address, name: string): readonly string[] =>
  */
 function selectNamesThatFit(
   addresses: readonly Address[],
-  nameStride: number,
+  centres: readonly number[],
+  namePitch: number,
   first: ReadonlySet<Address>,
 ): ReadonlySet<Address> {
-  if (nameStride === 1) return new Set(addresses);
   const getRank = (address: Address): number => {
     const { number } = parseAddress(address);
     return first.has(address)
@@ -162,7 +191,7 @@ function selectNamesThatFit(
   const taken: number[] = [];
   const shown = new Set<Address>();
   for (const [place, address] of [...addresses.entries()].sort(([, a], [, b]) => getRank(a) - getRank(b))) {
-    if (taken.some((other) => Math.abs(other - place) < nameStride)) continue;
+    if (taken.some((other) => Math.abs(centres[other]! - centres[place]!) < namePitch - ROUNDING_PX)) continue;
     taken.push(place);
     shown.add(address);
   }

@@ -60,6 +60,8 @@ export type MessageLineOptions = {
   readonly getLatencyMicros: (from: Address, to: Address) => Micros;
   /** Skip messages of lower rank. By default none are skipped. */
   readonly minRank?: number;
+  /** Skip messages that don't concern this job. */
+  readonly jobId?: number;
 };
 
 export type DrawingOptions = MessageLineOptions & {
@@ -100,7 +102,7 @@ export function forEachMessageLine(
   lanes: LaneLayout,
   segments: readonly TraceSegment[],
   window: TimeWindow,
-  { knownMicros, getDueMicros, getLatencyMicros, minRank = RANK_ACK }: MessageLineOptions,
+  { knownMicros, getDueMicros, getLatencyMicros, minRank = RANK_ACK, jobId }: MessageLineOptions,
   visit: (
     segment: TraceSegment,
     row: number,
@@ -126,6 +128,7 @@ export function forEachMessageLine(
     for (let index = 0; index < (rows ?? ids).length; index++) {
       const row = rows?.[index] ?? index;
       if (ranks[row]! < minRank) continue;
+      if (jobId !== undefined && !segment.jobIds[row]?.includes(jobId)) continue;
       const sentMicros = sent[row]!;
       if (sentMicros > toMicros || sentMicros > knownMicros) continue;
       let endMicros = ended[row]!;
@@ -142,9 +145,10 @@ export function forEachMessageLine(
       if (fromAcross === undefined || toAcross === undefined || fromAcross === toAcross) continue;
       const start = at(sentMicros);
       if (end === LOST_IN_TRANSIT) {
-        const along = start + BREAK_FRACTION * getLatencyMicros(from[row]!, to[row]!) * perMicro;
+        const fraction = 1 - (BREAK_DISTANCE * lanes.step) / Math.abs(toAcross - fromAcross);
+        const along = start + fraction * getLatencyMicros(from[row]!, to[row]!) * perMicro;
         if (along >= lanes.start)
-          visit(segment, row, start, fromAcross, along, fromAcross + BREAK_FRACTION * (toAcross - fromAcross), end);
+          visit(segment, row, start, fromAcross, along, fromAcross + fraction * (toAcross - fromAcross), end);
         continue;
       }
       const stop = at(endMicros);
@@ -170,8 +174,8 @@ export function forEachMessageLine(
 /** An upper bound on the duration of a lost message's line. */
 const MAX_LOST_LINE_MICROS: Micros = 5_000_000;
 
-/** The fraction of its line at which a lost message breaks off. */
-const BREAK_FRACTION = 0.45;
+/** A lost message breaks off this many lanes before its recipient, so that its cross is on no other process's lane. */
+const BREAK_DISTANCE = 0.45;
 
 function findMessageEnd(segments: readonly TraceSegment[], from: number, id: number) {
   for (let k = from; k < segments.length; k++) {
@@ -246,11 +250,16 @@ function countByRank(segments: readonly TraceSegment[], { fromMicros, toMicros }
   return sums;
 }
 
-/** Candidate positions for a symbol, as fractions of its line, in order of preference. */
-const SYMBOL_POSITIONS = [0.5, 0.38, 0.62, 0.28, 0.72];
+/** Candidate positions for a symbol between adjacent lanes, as fractions of its line, in order of preference. */
+const MIDDLE_FRACTIONS = [0.5, 0.38, 0.62, 0.28, 0.72];
+/** Candidate distances from an end of the line, in lanes. */
+const END_DISTANCES = [0.45, 0.3, 0.15, 0];
 
-/** Places a message's symbol near the middle of its line. Undefined if every candidate is occupied. */
-function placeSymbol(
+/**
+ * Places a message's symbol beside its recipient, or else its sender. On a lane that the line merely crosses, it would
+ * look like that process's message. Undefined if every candidate is occupied.
+ */
+export function placeSymbol(
   lanes: LaneLayout,
   appearance: MessageAppearance,
   line: readonly number[],
@@ -258,10 +267,17 @@ function placeSymbol(
 ): MessageSymbol | undefined {
   const [along1, across1, along2, across2] = line as [number, number, number, number];
   const { width, height } = SYMBOL_SIZES[appearance.form];
-  for (const fraction of SYMBOL_POSITIONS) {
+  const otherLanes = lanes.lanes.filter(({ at }) => at !== across1 && at !== across2);
+  const crossesLanes = otherLanes.some(({ at }) => at > Math.min(across1, across2) && at < Math.max(across1, across2));
+  const nearSender = END_DISTANCES.map((distance) => (distance * lanes.step) / Math.abs(across2 - across1));
+  const nearRecipient = nearSender.map((fraction) => 1 - fraction);
+  const clearance = ((lanes.axis === 'x' ? height : width) * lanes.unit + lanes.bandPx) / 2;
+  for (const fraction of crossesLanes ? [...nearRecipient, ...nearSender] : MIDDLE_FRACTIONS) {
     const along = along1 + fraction * (along2 - along1);
     if (along < lanes.start || along > lanes.end) continue;
-    const at = toDiagramPoint(lanes, along, across1 + fraction * (across2 - across1));
+    const across = across1 + fraction * (across2 - across1);
+    if (otherLanes.some((lane) => Math.abs(lane.at - across) < clearance)) continue;
+    const at = toDiagramPoint(lanes, along, across);
     const box = centredBox(at, width * lanes.unit, height * lanes.unit);
     if (taken.some((other) => overlap(other, box))) continue;
     taken.push(box);

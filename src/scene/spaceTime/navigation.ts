@@ -25,7 +25,9 @@ export function hitTestDiagram(
 ): DiagramTarget | undefined {
   const [along, across] = lanes.axis === 'x' ? [point.x, point.y] : [point.y, point.x];
   if (along < lanes.start) {
-    const lane = lanes.lanes.find(({ at }) => Math.abs(at - across) <= lanes.step / 2);
+    const lane =
+      lanes.lanes.find(({ at, name }) => name !== undefined && Math.abs(at - across) <= lanes.fontPx / 2) ??
+      lanes.lanes.find(({ at }) => Math.abs(at - across) <= lanes.step / 2);
     return lane && { kind: 'address', address: lane.address };
   }
   const { microsAt } = createTimeScale(lanes, window);

@@ -1,16 +1,8 @@
 import { isKind } from '../../simulation/kernel/trace.ts';
-import type {
-  Address,
-  Message,
-  Micros,
-  ProcessView,
-  Rule,
-  TraceEntry,
-  WorldView,
-} from '../../simulation/kernel/types.ts';
-import { getStatusLabel, getStatusTone } from '../faults.ts';
+import type { Address, Message, Micros, Rule, TraceEntry, WorldView } from '../../simulation/kernel/types.ts';
 import { getPartitionSides, type Sides } from '../partitionGroups.ts';
-import type { MessageAppearance } from '../scene.ts';
+import type { MessageAppearance, Tone } from '../scene.ts';
+import { findLaneStatus } from './laneStatus.ts';
 import type { LaneStatus, LaneWorld } from './laneWorld.ts';
 import type { TimeWindow } from './timeWindow.ts';
 
@@ -60,6 +52,7 @@ export class TraceSegment {
   readonly from: Address[] = [];
   readonly to: Address[] = [];
   readonly messageAppearances: (MessageAppearance | undefined)[] = [];
+  readonly jobIds: (readonly number[] | undefined)[] = [];
   readonly ended: Micros[] = [];
   readonly outcomes: number[] = [];
   readonly ranks: number[] = [];
@@ -70,7 +63,7 @@ export class TraceSegment {
   readonly changes: StatusChange[] = [];
   /** The partition sides from each time on; empty when there is no partition. */
   readonly partitions: { readonly atMicros: Micros; readonly sides: Sides }[] = [];
-  /** Every sender and recipient. */
+  /** Every sender and recipient, and every process with a fault. */
   readonly participants = new Set<Address>();
   /** The ends of messages sent in earlier segments, by id. */
   readonly earlierMessageEnds = new Map<number, MessageEnd>();
@@ -96,10 +89,10 @@ export class TraceSegment {
 
   addEntry(entry: TraceEntry, view: WorldView): void {
     const { id, kind, address, atMicros, causeId } = entry;
-    if (this.firstId === 0) {
-      this.firstId = id;
+    // A network rule or a setting can give any process a fault, without an entry of its own.
+    if (this.firstId === 0 || view.rules() !== this.rules || kind === 'parameterChanged')
       for (const address of view.addresses()) this.recordStatus(id, address, atMicros, view);
-    }
+    this.firstId ||= id;
     if (view.rules() !== this.rules) {
       this.rules = view.rules();
       this.partitions.push({ atMicros, sides: getPartitionSides(view) });
@@ -110,11 +103,12 @@ export class TraceSegment {
     this.isStop.push(!IGNORED_KINDS.has(kind) && kind !== 'stateEntered');
     this.isEnd.push(kind === 'messageDelivered' || kind === 'messageDropped');
     if (isKind(entry, 'messageSent')) {
-      this.send(id, atMicros, address, entry.data.to, this.getAppearance(entry.data.message, address, view));
+      const { to, message } = entry.data;
+      this.send(id, atMicros, address, to, this.getAppearance(message, address, view), this.world.getJobIds?.(message));
     } else if (isKind(entry, 'messageDelivered')) {
       this.end(causeId, { atMicros, outcome: ARRIVED });
     } else if (isKind(entry, 'messageDuplicated')) {
-      this.send(entry.data.messageId, atMicros, address, entry.data.to, undefined);
+      this.send(entry.data.messageId, atMicros, address, entry.data.to);
     } else if (isKind(entry, 'messageDropped')) {
       const { messageId, reason } = entry.data;
       const outcome = reason === 'recipientDown' || reason === 'noSuchRecipient' ? LOST_AT_RECIPIENT : LOST_IN_TRANSIT;
@@ -129,7 +123,8 @@ export class TraceSegment {
     atMicros: Micros,
     from: Address,
     to: Address,
-    appearance: MessageAppearance | undefined,
+    appearance?: MessageAppearance,
+    jobIds?: readonly number[],
   ): void {
     const row = this.ids.length;
     const original = this.open.get(id);
@@ -138,6 +133,7 @@ export class TraceSegment {
     this.from.push(from);
     this.to.push(to);
     this.messageAppearances.push(appearance ?? (original && this.messageAppearances[original[0]!]));
+    this.jobIds.push(jobIds ?? (original && this.jobIds[original[0]!]));
     this.ended.push(Number.POSITIVE_INFINITY);
     this.outcomes.push(IN_FLIGHT);
     const rank = getMessageRank(this.messageAppearances[row]);
@@ -183,21 +179,12 @@ export class TraceSegment {
   private recordStatus(id: number, address: Address, atMicros: Micros, view: WorldView): void {
     const process = view.process(address);
     if (process === undefined && !this.statusLabels.has(address)) return;
-    const status = process && this.getLaneStatus(process);
+    const status = process && findLaneStatus(process, view, this.world);
     const label = status?.labels[0];
     if (this.statusLabels.has(address) && this.statusLabels.get(address) === label) return;
     this.statusLabels.set(address, label);
+    if (status?.faultTone !== undefined) this.participants.add(address);
     this.changes.push({ id, address, atMicros, status });
-  }
-
-  private getLaneStatus(process: ProcessView): LaneStatus | undefined {
-    const tone = getStatusTone(process);
-    if (tone !== undefined) return { labels: [getStatusLabel(process)], tone, isDown: true };
-    // A process has no data before it boots.
-    const status = process.data === undefined ? undefined : this.world.getStatus?.(process);
-    if (process.termination === undefined) return status;
-    const detailed = status?.labels.map((label) => `draining: ${label}`) ?? [];
-    return { labels: [...detailed, 'draining'], tone: 'suspect' };
   }
 }
 
@@ -209,6 +196,22 @@ export function getLastPartition(segments: readonly TraceSegment[], { fromMicros
     if (sides.length > 0 || atMicros <= fromMicros) last = sides;
   }
   return last;
+}
+
+/** The processes that have a fault at some time in a window. The tone is undefined if it ends within the window. */
+export function getFaultTones(
+  segments: readonly TraceSegment[],
+  { fromMicros, toMicros }: TimeWindow,
+): ReadonlyMap<Address, Tone | undefined> {
+  const tones = new Map<Address, Tone | undefined>();
+  for (const { changes } of segments)
+    for (const { address, atMicros, status } of changes) {
+      if (atMicros > toMicros) break;
+      if (status?.faultTone !== undefined) tones.set(address, status.faultTone);
+      else if (atMicros <= fromMicros) tones.delete(address);
+      else if (tones.has(address)) tones.set(address, undefined);
+    }
+  return tones;
 }
 
 /** Vote requests, votes and rejections are decisive. */

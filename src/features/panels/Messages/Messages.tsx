@@ -103,7 +103,7 @@ function WorldMessages({ world, onController }: MessagesProps & { readonly world
       ))}
       <span ref={probe} className={styles.probe} aria-hidden="true" />
       {tip ? <Tooltip {...tip} /> : announcement && <CursorTooltip diagram={diagram!} text={announcement} />}
-      {viewport && <Legend ref={legend} world={world} />}
+      {viewport && <Legend ref={legend} world={world} jobFocus={diagram?.jobFocus} />}
       {diagram && <ChainList diagram={diagram} world={world} />}
     </section>
   );

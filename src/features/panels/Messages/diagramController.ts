@@ -4,7 +4,7 @@ import type { Session } from '../../../playback/session.ts';
 import { TraceReplay } from '../../../playback/traceReplay.ts';
 import type { Sides } from '../../../scene/partitionGroups.ts';
 import type { Box, Point, Size } from '../../../scene/parts/box.ts';
-import type { MessageAppearance, Viewport } from '../../../scene/scene.ts';
+import type { MessageAppearance, Tone, Viewport } from '../../../scene/scene.ts';
 import { getBandLabelBoxes, getLaneBands, type LaneBand } from '../../../scene/spaceTime/bands.ts';
 import {
   buildCausalChain,
@@ -14,10 +14,12 @@ import {
   getChainTimeSpan,
   placeChainLabels,
 } from '../../../scene/spaceTime/causalChain.ts';
+import { type JobPath, layoutJobPath } from '../../../scene/spaceTime/jobPath.ts';
 import {
   createTimeScale,
   type LaneLayout,
   layoutLanes,
+  selectLaneAddresses,
   sortByProcessKind,
   toDiagramPoint,
 } from '../../../scene/spaceTime/lanes.ts';
@@ -37,12 +39,13 @@ import {
   type TimeWindow,
   windowAround,
 } from '../../../scene/spaceTime/timeWindow.ts';
-import { getLastPartition, TraceSegment } from '../../../scene/spaceTime/traceSegment.ts';
+import { getFaultTones, getLastPartition, TraceSegment } from '../../../scene/spaceTime/traceSegment.ts';
 import { distributionMean } from '../../../simulation/kernel/distributions.ts';
 import type { Address, Micros, TraceEntry } from '../../../simulation/kernel/types.ts';
 import { getBands } from '../bands.ts';
 import type { StyleResolver } from '../Stage/paintMarks.ts';
 import { setVisibleRange } from '../visibleRangeStore.ts';
+import { createJobFocus } from './jobFocus.ts';
 import { LanePainter, paintChain, paintChainLabels, paintDiagram } from './paintDiagram.ts';
 import { paintPlayhead } from './paintPlayhead.ts';
 
@@ -91,6 +94,8 @@ export function createDiagramController(
   let bands: readonly LaneBand[] = [];
   let leaderless: readonly TimeWindow[] = [];
   let messageLines: MessageLines | undefined;
+  let faultTones: ReadonlyMap<Address, Tone | undefined> = new Map();
+  let jobPath: JobPath | undefined;
   let steps: readonly Pick<WhyStep, 'entryIds' | 'silence'>[] | undefined;
   let queriedId: number | undefined;
   let chain: CausalChain | undefined;
@@ -112,6 +117,8 @@ export function createDiagramController(
   let playheadInputs: readonly unknown[] = [];
   let frame: number | undefined;
   const store = createStore<{ readonly chain: CausalChain | undefined }>(() => ({ chain: undefined }));
+  const { selection } = session.getState();
+  const jobFocus = world.getJobIds && createJobFocus(selection?.kind === 'item' ? selection.id : undefined, repaint);
 
   function getDefaultWidth(): Micros {
     return INITIAL_WINDOW_S * 1_000_000 * session.getState().opened.speed;
@@ -157,25 +164,27 @@ export function createDiagramController(
     };
   }
 
-  /**
-   * Lays out a lane for every process in the replayed segments. The vertical layout shows only those in the causal
-   * chain, if there is one.
-   */
   function layOut(): LaneLayout {
     const { frontier, world: definition } = session.getState();
-    const present = new Set<Address>();
-    for (const segment of getSegments()) {
-      for (const address of segment.participants) present.add(address);
-    }
-    const all = present.size > 0 ? present : new Set(frontier.view.addresses());
-    const isNarrow = axis === 'y' && chain !== undefined && chain.addresses.size > 1;
-    const shown = isNarrow ? [...all].filter((address) => chain!.addresses.has(address)) : all;
-    const first = chain?.addresses;
+    const selected = selectLaneAddresses(getSegments(), axis, faultTones.keys(), chain?.addresses);
+    const hasMessages = getSegments().some(({ ids }) => ids.length > 0);
+    const shown = hasMessages ? selected : [...selected, ...frontier.view.addresses()];
     return layoutLanes(sortByProcessKind(shown, definition.processes), viewport!, axis, {
       getName: (address) => world.shortName(address, frontier.view),
       sides,
-      ...(first !== undefined && { first }),
+      first: new Set([...faultTones.keys(), ...(chain?.addresses ?? [])]),
     });
+  }
+
+  /** The job whose path is in front. An answer's causal chain takes its place. */
+  function updateFocusedJob(): number | undefined {
+    if (jobFocus === undefined) return undefined;
+    const { viewMicros, playing, pendingSeekMicros } = session.getState();
+    // What comes after the playhead is faded, so the job is chosen from what came before.
+    const toMicros = viewMicros > window.fromMicros ? Math.min(viewMicros, window.toMicros) : window.toMicros;
+    if (isReplayed && pendingSeekMicros === undefined) jobFocus.update(getSegments(), { ...window, toMicros }, playing);
+    const { isOn, jobId } = jobFocus.store.getState();
+    return isOn && chain === undefined ? jobId : undefined;
   }
 
   function moveTo(next: TimeWindow): void {
@@ -293,14 +302,15 @@ export function createDiagramController(
       isStale = false;
       isPainted = false;
       drawnMs = performance.now();
+      faultTones = getFaultTones(getSegments(), window);
       const next = layOut();
       if (JSON.stringify(next) !== JSON.stringify(lanes)) lanes = next;
       leaderless = getLeaderlessPeriods(frontierMicros);
       bands = getLaneBands(lanes!, getSegments(), window, frontierMicros);
-      messageLines = layoutMessageLines(lanes!, getSegments(), window, {
-        ...getLineOptions(),
-        labelBoxes: getBandLabelBoxes(lanes!, bands),
-      });
+      const options = { ...getLineOptions(), labelBoxes: getBandLabelBoxes(lanes!, bands) };
+      messageLines = layoutMessageLines(lanes!, getSegments(), window, options);
+      const jobId = updateFocusedJob();
+      jobPath = jobId === undefined ? undefined : layoutJobPath(jobId, lanes!, getSegments(), window, options);
       chainLabels = chain === undefined ? [] : placeChainLabels(chain, lanes!, window);
     }
     // The first layout and paints are slow, so spread them over several frames.
@@ -330,7 +340,7 @@ export function createDiagramController(
   function paintAll(): void {
     isPainted = true;
     const picture = resetCanvas(canvases.picture);
-    const inputs = { lanes: lanes!, window, leaderless, bands, messageLines: messageLines! };
+    const inputs = { lanes: lanes!, window, leaderless, bands, faultTones, jobPath, messageLines: messageLines! };
     if (picture !== null) paintDiagram(new LanePainter(picture, lanes!, resolve), inputs, chain && chainLabels);
     canvases.chain.hidden = chain === undefined;
     const overlayContext = chain && resetCanvas(canvases.chain);
@@ -338,6 +348,12 @@ export function createDiagramController(
     const painter = new LanePainter(overlayContext, lanes!, resolve);
     paintChain(painter, chain, window);
     paintChainLabels(painter, chainLabels);
+  }
+
+  function repaint(): void {
+    playheadInputs = [];
+    isStale = true;
+    requestDraw();
   }
 
   function requestDraw(): void {
@@ -349,6 +365,7 @@ export function createDiagramController(
     const isNear = before.frontierMicros <= window.toMicros + OVERSCAN * getWindowWidth(window);
     if (state.scenario !== before.scenario || (isNear && state.frontierMicros !== before.frontierMicros))
       isReplayed = false;
+    if (state.pendingSeekMicros !== before.pendingSeekMicros) isStale = true;
     if (state.viewMicros !== before.viewMicros && !state.playing) isFollowing = true;
     requestDraw();
   });
@@ -363,11 +380,8 @@ export function createDiagramController(
       requestDraw();
     },
     /** Repaints after a change of theme or fonts. */
-    repaint() {
-      playheadInputs = [];
-      isStale = true;
-      requestDraw();
-    },
+    repaint,
+    jobFocus,
     /** Sets the steps of the "Why?" answer to highlight. */
     setAnswer(next: typeof steps, about?: number) {
       steps = next;

@@ -59,8 +59,9 @@ export function useDiagramKeyboard(session: Session, diagram: DiagramController 
     const lanes = diagram?.lanes();
     if (diagram === undefined || lanes === undefined || event.ctrlKey || event.metaKey || event.altKey) return false;
     const { viewMicros, untilMicros, frontierMicros } = session.getState();
-    const addresses = lanes.lanes.map(({ address }) => address);
     const segments = diagram.getSegments();
+    // A process that has long been down has a lane, but nothing on it to stop at.
+    const addresses = lanes.lanes.map(({ address }) => address).filter((address) => nextStop(segments, address, 0, 1));
     const cursor = diagram.getCursor();
     const isHorizontal = lanes.axis === 'x';
     const last = addresses.find((candidate) => candidate === lane.current) ?? addresses[0]!;

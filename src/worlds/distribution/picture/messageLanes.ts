@@ -5,6 +5,7 @@ import {
   JOB_LEGEND_ENTRY,
   shortName,
 } from '../../shared/picture/laneHelpers.ts';
+import { getCarriedJobs } from '../model/protocol/messages.ts';
 import type { Distribution } from '../model/types.ts';
 
 /** The lanes of the Messages view. */
@@ -16,5 +17,6 @@ export const lanes: LaneDescription<Distribution> = {
         ? getWorkingStatus(data.pods.at(-1)!.id, 'pod')
         : getWorkingStatus(data?.working?.id)
       : undefined,
+  getJobIds: (message) => ('itemId' in message ? [message.itemId] : getCarriedJobs(message).map(({ id }) => id)),
   legend: [JOB_LEGEND_ENTRY, ANSWER_LEGEND_ENTRY],
 };

@@ -29,7 +29,7 @@ export const abbreviateAddress = (kind: string, address: Address): string | unde
 
 /** A worker's lane status: its current job, in the job's hue. */
 export const getWorkingStatus = (jobId: number | undefined, noun = 'job'): LaneStatus | undefined =>
-  jobId === undefined ? undefined : { labels: [`${noun} ${jobId}`, String(jobId)], hue: getItemHue(jobId) };
+  jobId === undefined ? undefined : { labels: [`${noun} ${jobId}`, String(jobId)], hue: getItemHue(jobId), jobId };
 
 export const JOB_LEGEND_ENTRY = { appearance: { form: 'card', job: { id: 1 } }, label: 'a job on its way' } as const;
 export const ANSWER_LEGEND_ENTRY = {

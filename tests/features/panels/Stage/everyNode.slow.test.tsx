@@ -69,7 +69,7 @@ beforeEach(() => mockStageSize(1_900, 900));
 afterEach(() => vi.restoreAllMocks());
 
 it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
-  'every node’s menu offers the actions of its kind, and can crash it: %s',
+  'every node’s menu offers the actions of its kind, and can kill it: %s',
   async (id, world) => {
     const first = catalogue.presets.find((one) => one.world === id)!;
     const row = WORLDS[id] ?? { scenario: first.preset!, parameters: {}, offers: {} };
@@ -96,7 +96,8 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
         address,
       ).toBe(buttons.length > 1);
       fireEvent.click(items[labels.indexOf('Kill')]!);
-      expect(session.getState().frame.view.process(address)!.status, address).toBe('crashed');
+      const killed = address === 'photo-store' ? { state: 'outage' } : { status: 'crashed' };
+      expect(session.getState().frame.view.process(address), address).toMatchObject(killed);
     }
     expect([...clickedKinds, ...unseen].toSorted()).toEqual(world.processes.map(({ kind }) => kind).toSorted());
   },

@@ -79,7 +79,7 @@ test('on a phone, the current state stays in view as it changes', async ({ open 
       return element.ariaCurrent === 'true' && document.elementsFromPoint(x + 20, y + height / 2).includes(element);
     });
   await expect.poll(() => isInView('Committing')).toBe(true);
-  await page.keyboard.press('Home');
+  await scrubTo(page, 50);
   await expect.poll(() => isInView('Joining')).toBe(true);
 });
 

@@ -26,7 +26,7 @@ function describeValue(condition: DareCondition, value: number): string {
   const { min = 0, max = Infinity, format = formatCount } = condition;
   const shown = format(value);
   if (isWithin(value, condition)) return shown;
-  if (min === max) return `${shown}, needs ${format(min)}`;
-  if (value > max) return `${shown}, at most ${format(max)}`;
-  return `${shown} of ${format(min)}`;
+  if (value > max && min < max) return `${shown}, at most ${format(max)}`;
+  const isTally = condition.format === undefined && min < max;
+  return isTally ? `${shown} of ${min}` : `${shown}, needs ${format(min)}`;
 }

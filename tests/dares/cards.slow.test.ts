@@ -4,6 +4,7 @@ import { openLink } from '../forks/support.ts';
 import { getPlayground } from '../support/playground/driver.ts';
 import { playSetup, type Step } from './playSetup.ts';
 import { readProgress } from './readProgress.ts';
+import toolSolutions from './toolSolutions.json' with { type: 'json' };
 
 const click = (second: number, verb: string, target: string): Step => [second, 'command', { do: verb, target }];
 const cut = (second: number, from: string, to: string): Step => [second, 'command', { do: 'cut', from, to }];
@@ -54,3 +55,11 @@ it('promises nothing about the return of a follower that goes on to depose the l
   );
   expect(readProgress(player)[1]!.lesson).toMatch(/doesn’t undo the terms/);
 });
+
+// Model-written from the cards' texts alone, with the picture's tools wherever they can do the job.
+it.each(toolSolutions as unknown as [string, number, number, Step[]][])(
+  '%s: dare %d is solved in another way',
+  (preset, number, seconds, steps) => {
+    expect(playSetup(preset, steps, seconds).progress[number - 1]!.lesson).toBeDefined();
+  },
+);

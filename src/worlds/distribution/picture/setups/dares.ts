@@ -215,8 +215,8 @@ const sinkhole: Dare<Distribution> = {
   entryKinds: ['breakerOpened'],
   stages: [
     {
-      say: 'Make a broken worker attract jobs',
-      when: [count('Failures above its share', readExtraFailures, { min: 3 })],
+      say: 'Under high load, make a broken worker attract jobs',
+      when: [count('More failures than round robin', readExtraFailures, { min: 3 })],
       forMs: 10_000,
     },
     {

@@ -88,7 +88,7 @@ const zombie: Dare<LeaderElection> = {
       findNotice: noticeFreeze,
     },
   ],
-  hint: 'A paused leader can’t look at its clock. Freeze the leader, and do it again with fencing tokens.',
+  hint: 'With “Step down in time” on, press “Freeze the leader”. Then do that again with fencing tokens.',
   getLesson: () =>
     'A write can arrive long after its leader checked the lease, so storage has to check the fencing token.',
 };

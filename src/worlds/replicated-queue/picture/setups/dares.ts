@@ -1,6 +1,7 @@
 import { formatExactMs, formatMs } from '../../../../format/duration.ts';
 import { areConnected } from '../../../../simulation/kernel/network.ts';
 import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
+import { microsToMs } from '../../../../simulation/kernel/time.ts';
 import type { Address, EntryOf } from '../../../../simulation/kernel/types.ts';
 import { maxOf } from '../../../../utils/math.ts';
 import { type Dare, type DareMoment, isInStage, isInTouch, typedConditions } from '../../../shared/picture/dare.ts';
@@ -124,7 +125,7 @@ const electionStorm: Dare<ReplicatedQueue> = {
       findNotice: noticeNoMajority,
     },
   ],
-  hint: 'Choose the shortest election timeout, and kill the leader. Then choose a longer one.',
+  hint: 'At a delay of 60 ms, choose the shortest election timeout, and kill the leader. Then choose a longer one.',
   getLesson: (moment) =>
     isInStage(
       findLast(moment, ['parameterChanged'], ({ data }) => data.name === 'electionTimeoutMaxMs'),
@@ -136,6 +137,8 @@ const electionStorm: Dare<ReplicatedQueue> = {
 
 export const electionsDares = [loseTwo, climbingTerm, electionStorm] as const;
 
+const clientUp = flag('Client 1', ['down', 'up'], (view) => view.process('client-1')?.status === 'up');
+
 const oneSide: Dare<ReplicatedQueue> = {
   id: 'one-side',
   say: 'Leave client 1 without answers while client 2 carries on.',
@@ -143,7 +146,7 @@ const oneSide: Dare<ReplicatedQueue> = {
     {
       say: 'For 400 ms, serve only client 2',
       when: [
-        flag('Client 1', ['down', 'up'], (view) => view.process('client-1')?.status === 'up'),
+        clientUp,
         count('Client 1 OK', rise('answered:client-1'), { max: 0 }),
         count('Client 2 OK', rise('answered:client-2'), { min: 4 }),
       ],
@@ -200,12 +203,19 @@ const cutOffClients = level('Clients cut off from the leader', (moment) => listC
   min: 1,
 });
 
+function noticeUnreachableServer({ view }: Moment): string | undefined {
+  if (view.parameters.readMode !== 'stale') return undefined;
+  const number = CLIENTS.find((client) => !listServersInTouch(view, `client-${client}`).includes(`server-${client}`));
+  return number && `Client ${number} sends its reads to server ${number}, which it can’t reach.`;
+}
+
 const cap: Dare<ReplicatedQueue> = {
   id: 'cap',
   say: 'Get answers to both sides of a partition. What are they worth?',
   stages: [
     {
       say: 'Cut one client off, and still answer both',
+      findNotice: noticeUnreachableServer,
       when: [
         cutOffClients,
         ...CLIENTS.map((number) => count(`Client ${number} OK`, rise(`answered:client-${number}`), { min: 3 })),
@@ -273,20 +283,45 @@ const once: Dare<ReplicatedQueue> = {
   getLesson: () => 'Exactly-once processing is at-least-once delivery plus a receiver that recognises repeats.',
 };
 
+const LONG_WAIT_MS = 1_000;
+
+const longAwaitedAnswers = occurrences(
+  ['operationReturned'],
+  ({ address, atMicros, data: { number, status } }, moment) => {
+    const start = findLast(
+      moment,
+      ['operationInvoked'],
+      (entry) => entry.address === address && entry.data.number === number,
+    );
+    return (
+      address === 'client-1' &&
+      status === 'ok' &&
+      start !== undefined &&
+      microsToMs(atMicros - start.atMicros) >= LONG_WAIT_MS
+    );
+  },
+);
+
 const waitForEver: Dare<ReplicatedQueue> = {
   id: 'wait-for-ever',
   say: 'Keep a client that retries waiting for a whole second. Then get it its answer.',
+  entryKinds: ['operationInvoked', 'operationRetried', 'operationReturned'],
   stages: [
     {
       say: 'Keep a retrying client waiting for 1 s',
       when: [
-        flag('Retries', ['off', 'on'], ({ parameters }) => parameters.delivery !== 'atMostOnce'),
-        level('Client wait', metric('clientWaitMs'), { min: 1_000, format: formatMs }),
+        clientUp,
+        count(
+          'Retries',
+          occurrences(['operationRetried'], ({ address }) => address === 'client-1'),
+          { min: 1 },
+        ),
+        level('Client wait', metric('clientWaitMs'), { min: LONG_WAIT_MS, format: formatMs }),
       ],
     },
     {
-      say: 'Get the client an answer',
-      when: [count('Answers', rise('operationsOk'), { min: 1 })],
+      say: 'Get that request its answer',
+      when: [count('Answers after a wait of 1 s', longAwaitedAnswers, { min: 1 })],
       findNotice: noticeNoMajority,
     },
   ],

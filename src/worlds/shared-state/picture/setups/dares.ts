@@ -1,4 +1,5 @@
 import { msToMicros } from '../../../../simulation/kernel/time.ts';
+import type { EntryOf } from '../../../../simulation/kernel/types.ts';
 import {
   type Dare,
   type DareMoment,
@@ -21,10 +22,6 @@ const FAULT_KINDS = ['crashed', 'paused'];
 
 const runningApps = (min: number) =>
   level('Running apps', ({ view }) => getApps(view).filter((app) => isInTouch(view, app, DATABASE)).length, { min });
-
-/** `settleMs` is how long the harm takes to show. */
-const noticeHarmlessKill = (settleMs: number, notice: string) => (moment: Moment) =>
-  findSettledFault(moment, settleMs)?.kind === 'crashed' ? notice : undefined;
 
 const readRepeats = (moment: Moment): number => rise('duplicates')(moment) + rise('duplicatesIgnored')(moment);
 
@@ -86,38 +83,43 @@ const convoy: Dare<SharedState> = {
   getLesson: () => 'The apps all waited for the same locked row, until SKIP LOCKED sent each to the next free one.',
 };
 
-/** One of the two results comes from an app that was still at work when its claim expired. */
-const repeatsAfterExpiry = occurrences(['effectApplied'], ({ data: { itemId, times } }, moment) => {
-  const expiry = times > 1 ? findLast(moment, ['claimExpired'], ({ data }) => data.itemId === itemId) : undefined;
-  const start = expiry && findLast(moment, ['workStarted'], ({ id, data }) => id < expiry.id && data.itemId === itemId);
-  if (expiry === undefined || start === undefined) return false;
-  const restart = findLast(moment, ['workStarted'], ({ id, data }) => id > expiry.id && data.itemId === itemId);
-  const result = findLast(moment, ['effectApplied'], ({ data }) => data.itemId === itemId && data.by === start.address);
-  return restart !== undefined && result !== undefined;
+/** The job's claim expired between its last two starts. Otherwise, two apps have just raced for it. */
+const repeatsAfterExpiry = occurrences(['effectApplied', 'duplicateRecognised'], (result, moment) => {
+  if (result.kind === 'effectApplied' && result.data.times === 1) return false;
+  const findBefore = (kind: 'workStarted' | 'claimExpired', end: { readonly id: number } | undefined) =>
+    end && findLast(moment, [kind], ({ id, data }) => id < end.id && data.itemId === result.data.itemId);
+  const second = findBefore('workStarted', result);
+  const first = findBefore('workStarted', second);
+  const expiry = findBefore('claimExpired', second);
+  return first !== undefined && expiry !== undefined && expiry.id > first.id;
 });
 
 const claimExpires: Dare<SharedState> = {
   id: 'claim-expires',
   say: 'Orphan a job, and free it. Then make that fix cause a duplicate.',
-  entryKinds: [...FAULT_KINDS, 'claimExpired', 'workStarted', 'effectApplied'],
+  entryKinds: [...FAULT_KINDS, 'claimExpired', 'workStarted', 'effectApplied', 'duplicateRecognised'],
   stages: [
     {
       say: 'Orphan a job',
       when: [level('Orphaned', metric('forgotten'), { min: 1 })],
-      findNotice: noticeHarmlessKill(
-        1_500,
-        'That kill orphaned nothing. The app has to hold a claim that nothing releases.',
-      ),
+      findNotice: (moment) =>
+        findSettledFault(moment, 1_500)?.kind === 'crashed'
+          ? 'That kill orphaned nothing. The app has to hold a claim that nothing releases.'
+          : undefined,
     },
     { say: 'Free it', when: [count('Claims freed', rise('claimsExpired'), { min: 1 })] },
     {
       say: 'Have an expired claim repeat a job',
+      findNotice: (moment, previous) =>
+        readRepeats(moment) > 0
+          ? 'That duplicate came from a race between two apps, and not from the timeout.'
+          : previous,
       when: [count('Duplicates after an expiry', repeatsAfterExpiry, { min: 1 })],
     },
   ],
-  hint: 'Press “Kill an app”, and turn on the claim timeout. Then give two apps jobs of 6 s.',
+  hint: 'With three apps and conditional writes, press “Kill an app”. Turn on the claim timeout, with jobs of 6 s.',
   getLesson: () =>
-    'A claim timeout can’t tell a crashed app from a slow one, so the result still has to be idempotent.',
+    'A claim timeout can’t tell whether an app will finish its job, so the result still has to be idempotent.',
 };
 
 export const claimsDares = [race, convoy, claimExpires] as const;
@@ -143,6 +145,9 @@ const loseALike: Dare<SharedState> = {
 
 function noticeHarmlessFreeze(moment: Moment): string | undefined {
   const fault = findSettledFault(moment, 3_000);
+  const isStalled = fault !== undefined && metric('blocked')(moment) > 0 && (findCommit(moment)?.id ?? 0) < fault.id;
+  if (isStalled && fault.kind === 'crashed')
+    return 'A killed app tells the database nothing, so the kill released no lock.';
   if (fault?.kind !== 'paused') return undefined;
   if (getApps(moment.view).length < 2) return 'There is no other app that could wait for its lock.';
   const hasHeldLock =
@@ -156,8 +161,12 @@ function noticeHarmlessFreeze(moment: Moment): string | undefined {
   return write && !hasHeldLock ? 'That freeze came at a harmless moment: the app held no lock.' : undefined;
 }
 
+const findCommit = (moment: Moment, beforeId = Number.POSITIVE_INFINITY) =>
+  findLast(moment, ['rowCommitted'], ({ id }) => id < beforeId);
+
+/** A commit shows that the first stage's stall was over, so this is another one. */
 const findRollback = (moment: Moment) =>
-  findLast(moment, ['sessionClosed'], (entry) => entry.data.isRolledBack && isInStage(entry, moment));
+  findLast(moment, ['sessionClosed'], ({ id, data }) => data.isRolledBack && isInStage(findCommit(moment, id), moment));
 
 const heldLock: Dare<SharedState> = {
   id: 'held-lock',
@@ -174,9 +183,9 @@ const heldLock: Dare<SharedState> = {
       findNotice: noticeHarmlessFreeze,
     },
     {
-      say: 'Get a silent app’s lock released for the others',
+      say: 'Once they run, freeze again, and get the lock freed',
       when: [
-        level('Silent transactions ended', (moment) => Number(findRollback(moment) !== undefined), { min: 1 }),
+        level('New stalls ended by a rollback', (moment) => Number(findRollback(moment) !== undefined), { min: 1 }),
         newLikes(2),
       ],
       findNotice: noticeHarmlessFreeze,
@@ -213,10 +222,16 @@ const twoFixes: Dare<SharedState> = {
 
 export const counterDares = [loseALike, heldLock, twoFixes] as const;
 
-const noticeMissedGap = noticeHarmlessKill(
-  3_000,
-  'That kill did no such harm. It has to fall between the web app’s two writes.',
-);
+/** The kill's moment is to blame only if the order of the writes could do the harm. */
+const noticeWebApp = (publishing: string, advice: string) => (moment: Moment) => {
+  const isDown = moment.view.process(WEB_APP)?.status === 'crashed';
+  const kill = findSettledFault(moment, 4_000);
+  const isHarmless = kill?.kind === 'crashed' && kill.address === WEB_APP;
+  if (isHarmless && moment.view.parameters.publishing === publishing) return advice;
+  return isDown ? 'The web app is down, and saves nothing until you restart it.' : undefined;
+};
+
+const MISSED_GAP = 'That kill shows no harm so far. It has to fall between the web app’s two writes.';
 
 const dualWrite: Dare<SharedState> = {
   id: 'dual-write',
@@ -232,7 +247,7 @@ const dualWrite: Dare<SharedState> = {
           { min: 1 },
         ),
       ],
-      findNotice: noticeMissedGap,
+      findNotice: noticeWebApp('afterCommit', MISSED_GAP),
     },
   ],
   hint: 'Send the job after the commit, and press “Kill the web app”.',
@@ -255,60 +270,60 @@ const swapTheOrder: Dare<SharedState> = {
     {
       say: 'Get a job without a row',
       when: [count('Row missing', rise('missingRows'), { min: 1 })],
-      findNotice: noticeMissedGap,
+      findNotice: noticeWebApp('beforeCommit', MISSED_GAP),
     },
     {
       say: 'Crash after a commit, and still get its job sent',
       when: [count('Sent despite a crash', sentDespiteCrash, { min: 1 })],
-      findNotice: (moment) =>
-        moment.view.parameters.publishing === 'outbox'
-          ? noticeHarmlessKill(
-              3_000,
-              'No job has been sent for a crashed web app. Kill it just after a commit.',
-            )(moment)
-          : undefined,
+      findNotice: noticeWebApp(
+        'outbox',
+        'No job was sent after that kill. Restart the web app, and kill it just after a commit.',
+      ),
     },
   ],
-  hint: 'Press “Kill the web app”. Then restart it, choose the outbox, and kill it again.',
+  hint: 'Send before the commit, and press “Kill the web app”. Restart it, choose the outbox, and kill it again.',
   getLesson: () =>
     'An outbox commits the row and its job together, so the relay could send the job after the web app had crashed.',
 };
 
-/** A worker's crash repeats jobs too, but those were sent once. */
-const relayDuplicates = occurrences(
-  ['effectApplied'],
-  ({ data: { itemId, times } }, { entries }) =>
-    times > 1 &&
-    entries.filter(({ kind, data }) => kind === 'jobQueued' && data.by === RELAY && data.itemId === itemId).length > 1,
-);
+/** A worker's crash repeats jobs too, but those were sent once. The relay sends in order, so a repeat follows its original. */
+const isResend = ({ id, data: { by, itemId } }: EntryOf<SharedState, 'jobQueued'>, moment: Moment): boolean =>
+  by === RELAY &&
+  findLast(moment, ['jobQueued'], (entry) => entry.id < id && entry.data.by === RELAY)?.data.itemId === itemId;
+
+const resends = count('Jobs sent twice', occurrences(['jobQueued'], isResend), { min: 1 });
+
+const skippedResends = occurrences(['jobSkipped'], ({ data: { reason, itemId } }, moment) => {
+  const send = findLast(moment, ['jobQueued'], ({ data }) => data.itemId === itemId);
+  return reason === 'inInbox' && isInStage(send, moment) && isResend(send!, moment);
+});
 
 function noticeRelay(moment: Moment): string | undefined {
   if (moment.view.process(RELAY)?.status === 'crashed')
     return 'The relay is down, and sends nothing until you restart it.';
-  const last = findLast(moment, ['restarted', 'duplicateRecognised', 'effectApplied'], (entry) =>
-    entry.kind === 'effectApplied' ? entry.data.times > 1 : entry.kind !== 'restarted' || entry.address === RELAY,
-  );
-  if (last === undefined || !isInStage(last, moment)) return undefined;
-  if (last.kind === 'duplicateRecognised')
-    return 'The album ignored that duplicate, but the worker still did the work.';
-  return last.kind === 'restarted' && moment.view.nowMicros - last.atMicros > msToMicros(6_000)
-    ? 'No duplicate has come of that kill. It has to fall between a send and its delete.'
-    : undefined;
+  const restart = findLast(moment, ['restarted'], ({ address }) => address === RELAY);
+  if (restart === undefined || !isInStage(restart, moment)) return undefined;
+  const send = moment.entries.find((entry) => entry.id > restart.id && entry.kind === 'jobQueued');
+  if (send?.kind !== 'jobQueued') return undefined;
+  if (!isResend(send, moment))
+    return 'That kill came at a harmless moment. It has to fall between a send and its delete.';
+  const ignored = findLast(moment, ['duplicateRecognised'], ({ data }) => data.itemId === send.data.itemId);
+  return ignored && 'The album ignored that duplicate, but the worker still did the work.';
 }
 
 const relayRepeats: Dare<SharedState> = {
   id: 'relay-repeats',
   say: 'Make the outbox cause a duplicate. Then have the worker skip the next one.',
-  entryKinds: ['jobQueued', 'effectApplied', 'duplicateRecognised', 'restarted'],
+  entryKinds: ['jobQueued', 'jobSkipped', 'duplicateRecognised', 'restarted'],
   stages: [
     {
       say: 'Have the outbox send a job twice',
-      when: [count('Duplicates from the outbox', relayDuplicates, { min: 1 })],
+      when: [resends],
       findNotice: noticeRelay,
     },
     {
-      say: 'Have the worker skip a duplicate',
-      when: [count('Skipped by the worker', rise('duplicatesSkipped'), { min: 1 })],
+      say: 'Do it again, and have the worker skip the repeat',
+      when: [resends, count('Skipped by the worker', skippedResends, { min: 1 })],
       findNotice: noticeRelay,
     },
   ],

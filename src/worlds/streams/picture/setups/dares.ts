@@ -87,7 +87,11 @@ const commitFirst: Dare<Streams> = {
   stages: [
     {
       say: 'Get a duplicate',
-      when: [count('Duplicates', rise('duplicates'), { min: 1 })],
+      when: [
+        count('Records done twice', (moment) => rise('duplicates')(moment) + rise('duplicatesIgnored')(moment), {
+          min: 1,
+        }),
+      ],
       findNotice: noticeHarmlessFault('duplicated'),
     },
     {

@@ -1,3 +1,4 @@
+import { formatCounted } from '../../../../format/format.ts';
 import { areConnected } from '../../../../simulation/kernel/network.ts';
 import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import { msToMicros } from '../../../../simulation/kernel/time.ts';
@@ -40,11 +41,11 @@ const redrive: Dare<WorkQueue> = {
     { say: 'Get 2 dead letters', when: [level('Dead letters', metric('deadLetters'), { min: 2 })] },
     {
       say: 'Get 2 dead letters done after all',
-      when: [count('Redriven and done', redrivenAndDone, { min: 2 })],
+      when: [count('Dead letters done', redrivenAndDone, { min: 2 })],
       findNotice: noticeFailedRedrive,
     },
   ],
-  hint: 'Poison two jobs, and then fix the bug. Open the dead-letter queue, and choose Redrive all.',
+  hint: 'Poison two jobs. Once they are dead letters, fix the bug, click on them, and choose Redrive all.',
   getLesson: () => 'A dead-letter queue keeps failed jobs, so that you can send them again once they can succeed.',
 };
 
@@ -128,10 +129,13 @@ const rideOutAnOutage: Dare<WorkQueue> = {
     },
   ],
   hint: 'Four quick attempts are used up in seconds. Set Retries to Backoff.',
-  getLesson: (moment) =>
-    hasUsedBackoff(moment)
-      ? 'Backoff spread the attempts over those 10 s, so they weren’t used up. The price was a long wait.'
-      : 'Nothing was given up in those 10 s, because the jobs were stuck instead of failing. The price was a long wait.',
+  getLesson(moment) {
+    const reason = hasUsedBackoff(moment)
+      ? 'Backoff spread the attempts, so they lasted for those 10 s.'
+      : 'In those 10 s, the jobs were stuck instead of failing.';
+    const givenUp = metric('lost')(moment) + metric('deadLettered')(moment);
+    return `${reason} ${givenUp > 0 ? `At other times, this run gave up ${formatCounted(givenUp, 'job')}.` : 'The price was a long wait.'}`;
+  },
 };
 
 export const retriesDares = [redrive, doneTwice, rideOutAnOutage] as const;

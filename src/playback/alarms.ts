@@ -5,7 +5,7 @@ import type { PlaygroundAlarm, PlaygroundMoment } from '../worlds/shared/picture
 import { viewingToMicros } from './playground.ts';
 
 /** In viewing time. */
-export const SAMPLE_INTERVAL_MS = 500;
+const SAMPLE_INTERVAL_MS = 500;
 
 /** How often meters, alarms and forks read a run. */
 export const getSampleMicros = (scenario: Scenario): Micros => viewingToMicros(scenario, SAMPLE_INTERVAL_MS);

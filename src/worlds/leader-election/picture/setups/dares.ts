@@ -24,7 +24,7 @@ function explainOneLeader(moment: Moment): string {
   const cutOff = listCutOff(moment).map(({ address }) => address);
   const end = findLast(moment, ['leadershipEnded', 'crashed', 'paused'], ({ address }) => cutOff.includes(address));
   if (end === undefined || !isInStage(end, moment))
-    return 'The cut-off leader still leads without a lease. It is alone only because no other coordinator has taken over.';
+    return 'The isolated leader still leads without a lease. It is alone only because no other coordinator has taken over.';
   if (end.kind !== 'leadershipEnded')
     return 'The lock service couldn’t tell the old leader that it had been replaced, so you had to stop it by hand.';
   return end.data.because === 'deadline'

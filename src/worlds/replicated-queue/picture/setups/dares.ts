@@ -92,7 +92,7 @@ const climbingTerm: Dare<ReplicatedQueue> = {
   ],
   hint: 'Partition 3 of 5, and watch the two servers that have no leader. Then switch on pre-vote.',
   getLesson: () =>
-    'With pre-vote, the cut-off server’s term stopped climbing. That doesn’t undo the terms that it had added.',
+    'With pre-vote, the isolated server’s term stopped climbing. That doesn’t undo the terms that it had added.',
 };
 
 /** A server that is cut off starts elections too, but those stop nothing. */

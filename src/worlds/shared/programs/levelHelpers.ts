@@ -1,0 +1,8 @@
+import type { RecordedRun } from '../../../narration/runHistory.ts';
+import type { EntryKind, EntryOf, WorldTypes } from '../../../simulation/kernel/types.ts';
+
+export const listEntries = <W extends WorldTypes, K extends EntryKind<W>>({ entries }: RecordedRun<W>, kind: K) =>
+  entries.filter((entry) => entry.kind === kind) as readonly unknown[] as readonly EntryOf<W, K>[];
+
+/** Spreads a fault over three seconds, so that the seeds hit every line of a program. */
+export const around = (ms: number, seed: number): number => ms + ((seed * 1_150) % 3_000);

@@ -1,0 +1,95 @@
+import type { RecordedRun } from '../../../narration/runHistory.ts';
+import type { Address, Micros, ParamOverrides, Process, WorldTypes } from '../../../simulation/kernel/types.ts';
+import { RESTART_MICROS } from '../../../simulation/programs/protocol.ts';
+import type { ScenarioEntry, World } from '../../../simulation/scenarios/types.ts';
+
+export const SEEDS_PER_LEVEL = 20;
+
+/** A measured outcome that fails a check. The sentence never guesses at the code. */
+export type Harm = {
+  readonly atMicros: Micros;
+  readonly sentence: string;
+  /** The evidence is the calls with this subject, or else the calls of these processes, or else all calls. */
+  readonly subject?: string;
+  readonly processes?: readonly Address[];
+  /** Further evidence: the calls with these names that `processes` made, or were waiting for, since `fromMicros`. */
+  readonly related?: { readonly names: readonly string[]; readonly fromMicros: Micros };
+  /** What the world did to a process without a call, such as "lease expired". */
+  readonly events?: readonly { readonly atMicros: Micros; readonly process: Address; readonly text: string }[];
+};
+
+export type Check<W extends WorldTypes = WorldTypes> = {
+  /** The goal, in a few words: "Every photo reaches the album". */
+  readonly title: string;
+  findHarm(run: RecordedRun<W>): Harm | undefined;
+};
+
+/** `link` is the route of its recipe. */
+export type Pattern = { readonly name: string; readonly sentence: string; readonly link: string };
+
+export type Level<W extends WorldTypes = WorldTypes> = {
+  readonly id: string;
+  /** One or two words, for its tab. */
+  readonly title: string;
+  /** What goes wrong here, in one or two sentences. */
+  readonly brief: string;
+  /** Its new idea, in a sentence that doesn't give the code away. */
+  readonly idea?: string;
+  readonly hint: string;
+  /** Names what a run that has passed was measured to do. */
+  getPattern?(run: RecordedRun<W>): Pattern;
+  /** Two typical wrong edits of the previous level's solution. A phone offers them beside this level's. */
+  readonly wrongEdits?: readonly [string, string];
+  /** A program that passes this level and all before it. */
+  readonly solution: string;
+  readonly untilMs: number;
+  readonly parameters: ParamOverrides<W>;
+  /** For what a program must not be able to learn by heart. */
+  getParameters?(seed: number): ParamOverrides<W>;
+  /** The names of the API's entries that stand below the code. By default all do. */
+  readonly introduces?: readonly string[];
+  /** Seeds count from 1. */
+  getScript(seed: number): readonly ScenarioEntry<W>[];
+  /** A run is reported by the first of them that it fails. */
+  readonly checks: readonly Check<W>[];
+};
+
+/** A process that the learner writes as a whole.  */
+export type Program<W extends WorldTypes = WorldTypes> = {
+  /** Also the name of the function that the program exports. */
+  readonly id: string;
+  readonly title: string;
+  readonly world: string;
+  /** The kind of process that runs the learner's code, and the process that takes its place. */
+  readonly processKind: string;
+  readonly driver: Process;
+  /** The platform restarts a killed process, as it does one that has crashed by itself. */
+  readonly restartsAfterKill?: true;
+  readonly starter: string;
+  /** What a program that passes every level still doesn't guarantee, in a sentence each. */
+  readonly limitations?: readonly string[];
+  /** A signature with brackets, such as `queue.delete(job)`, defines a call. Any other only documents a value. */
+  readonly api: readonly { readonly signature: string; readonly sentence: string }[];
+  readonly levels: readonly Level<W>[];
+};
+
+/** The world in which a program's runs are recorded and replayed. No other run needs to load the driver. */
+export function withProgram(world: World, { processKind, driver, restartsAfterKill }: Program): World {
+  const { kernel } = world;
+  const runsProgram = (address: Address) => address === processKind || address.startsWith(`${processKind}-`);
+  return {
+    ...world,
+    kernel: {
+      ...kernel,
+      processes: (parameters) =>
+        kernel
+          .processes(parameters)
+          .map((member) => (runsProgram(member.address) ? { ...member, process: driver } : member)),
+      getRestartDelayMicros: (address, view) =>
+        restartsAfterKill && runsProgram(address) ? RESTART_MICROS : kernel.getRestartDelayMicros?.(address, view),
+    },
+  };
+}
+
+export const getCallNames = ({ api }: Pick<Program, 'api'>): readonly string[] =>
+  api.flatMap(({ signature }) => /^[a-z][\w.]*(?=\()/.exec(signature) ?? []);

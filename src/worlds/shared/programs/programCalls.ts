@@ -1,0 +1,18 @@
+import type { Json } from '../../../simulation/kernel/types.ts';
+import { type PendingCall, ProgramError } from '../../../simulation/programs/protocol.ts';
+
+/* What the drivers of learners' programs share. */
+
+/** Undefined if the argument is no object, or has no such field. */
+export const readField = ({ args }: PendingCall, index: number, field: string): Json | undefined =>
+  (Object(args[index]) as { readonly [field: string]: Json })[field];
+
+/** Reads an argument that must be one of the values that the program was given. */
+export function readKnown<T>({ name, line }: PendingCall, value: unknown, known: readonly T[], expected: string): T {
+  if (!known.includes(value as T)) throw new ProgramError(`${name} needs ${expected}.`, line);
+  return value as T;
+}
+
+export function update<D>(turn: { data: D }, change: Partial<NoInfer<D>>): void {
+  turn.data = { ...turn.data, ...change };
+}

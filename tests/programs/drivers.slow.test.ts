@@ -1,0 +1,69 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { startRun } from '../../src/analysis/run.ts';
+import { getLevelScenario, getProgramWorld, gradeLevel, runProgram } from '../../src/grader/programs/levels.ts';
+import { compileProgram } from '../../src/grader/programs/runtime.ts';
+import { loadEngine } from '../../src/grader/sandbox/sandbox.ts';
+import { getProcess, getProcesses } from '../../src/simulation/kernel/processLookup.ts';
+import { msToMicros } from '../../src/simulation/kernel/time.ts';
+import type { ProcessView } from '../../src/simulation/kernel/types.ts';
+import { getPendingCalls } from '../../src/simulation/programs/protocol.ts';
+import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
+import type { View as DistributionView } from '../../src/worlds/distribution/model/types.ts';
+import type { View as ElectionView } from '../../src/worlds/leader-election/model/types.ts';
+import { catalogue } from '../../src/worlds/registry/library.ts';
+import { findProgram } from '../../src/worlds/registry/programs.ts';
+import type { RaftView } from '../../src/worlds/replicated-queue/model/types.ts';
+import { stages } from '../support/stages.ts';
+
+const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
+
+const countCalls = (process: ProcessView | undefined, name: string): number =>
+  getPendingCalls(process)?.filter((call) => call.name === name).length ?? 0;
+
+/** What each picture reads must agree with the program's open calls. */
+const LAWS = {
+  coordinator(view: ElectionView) {
+    for (const process of getProcesses(view, 'coordinator')) {
+      expect(process.data?.round !== undefined).toBe(countCalls(process, 'jobs.plan') > 0);
+      if (countCalls(process, 'storage.write') > 0) expect(process.data?.role).toBe('leading');
+    }
+  },
+  balancer(view: DistributionView) {
+    const process = getProcess(view, 'dispatcher');
+    expect(process?.data?.unfinished.reduce((a, b) => a + b, 0) ?? 0).toBe(countCalls(process, 'http.send'));
+  },
+  client(view: RaftView) {
+    for (const process of getProcesses(view, 'client'))
+      expect(process.data?.asker.open.length ?? 0).toBe(countCalls(process, 'cluster.send'));
+  },
+};
+
+describe.each(Object.entries(LAWS))('%s', (id, law) => {
+  const program = findProgram(id)!;
+  const programs = [program.starter, ...program.levels.map(({ solution }) => solution)];
+
+  test.each(program.levels)('$id needs a change, and its failing run can be shared and shown', async (level) => {
+    const before = compileProgram(engine, program, programs[program.levels.indexOf(level)]!);
+    const { failed } = await gradeLevel(program, level, before, 1);
+    const solution = compileProgram(engine, program, level.solution);
+    const passed = await runProgram(program, level, getLevelScenario(program, level, 1), solution);
+    expect(failed).toBeDefined();
+    expect(passed.harms.filter(Boolean)).toEqual([]);
+    for (const { scenario } of [failed!, passed]) {
+      expect(checkScenario(scenario, catalogue)).toMatchObject({ ok: true });
+      const run = startRun(scenario, getProgramWorld(program));
+      for (let ms = 0; ms <= level.untilMs; ms += 370) {
+        run.runUntil(msToMicros(ms));
+        law(run.view as never);
+        const context = {
+          view: run.view,
+          fold: <S>(fold: string) => run.foldState(fold) as S,
+          ruleName: scenario.rule!.name,
+        };
+        const nodes = run.view.addresses().map((address) => stages[program.world]!.describeNode(address, context));
+        expect(JSON.stringify(nodes)).not.toMatch(/undefined|NaN|round.robin/i);
+      }
+    }
+  });
+});

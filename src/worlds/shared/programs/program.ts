@@ -70,6 +70,8 @@ export type Program<W extends WorldTypes = WorldTypes> = {
   readonly limitations?: readonly string[];
   /** A signature with brackets, such as `queue.delete(job)`, defines a call. Any other only documents a value. */
   readonly api: readonly { readonly signature: string; readonly sentence: string }[];
+  /** The calls that need no `await`. Any other gets a warning without one. */
+  readonly backgroundCalls?: readonly string[];
   readonly levels: readonly Level<W>[];
 };
 

@@ -38,6 +38,7 @@ export const balancerProgram: Program<Distribution> = {
     { signature: 'workers', sentence: 'Four names. A worker does one job a second, and queues the others.' },
     { signature: 'error.name', sentence: 'ServerError, or Timeout (by default after 10 s). The worker isn’t told.' },
   ],
+  backgroundCalls: ['requests.reject', 'http.send'],
   levels: [
     {
       id: 'spread',

@@ -45,6 +45,7 @@ export const clientProgram: Program<ReplicatedQueue> = {
     { signature: 'request.id', sentence: 'The same when the app repeats a request after a crash.' },
     { signature: 'error.name', sentence: 'Timeout or LeaderChanged. The request may still have taken effect.' },
   ],
+  backgroundCalls: ['app.reply'],
   levels: [
     {
       id: 'find-leader',

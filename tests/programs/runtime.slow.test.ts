@@ -122,7 +122,7 @@ test.each([
   ['await sleep(Math.Pow(2, 3));', '`Math.pow`'],
   ['Console.WriteLine("int i = 1;");', '`console.log(…)`'],
   ['await queue.ReceiveAsync();', 'Write queue.receive.'],
-  ['if ([].Count > 0) {}', '`length`'],
+  ['const list = []; if (list.Count > 0) {}', '`length`'],
   ['try { throw new Error() } catch (e) { console.log(e.Message) }', '`message`'],
   ['if (count instanceof Timeout) {}', "`count.name === 'Timeout'`"],
   ['typo(); // Task.Delay', 'typo is not defined'],

@@ -1,8 +1,19 @@
 import { readFileSync } from 'node:fs';
+import { gradeLevel } from '../../src/grader/programs/levels.ts';
 import { compileProgram } from '../../src/grader/programs/runtime.ts';
 import { loadEngine } from '../../src/grader/sandbox/sandbox.ts';
 import type { Program } from '../../src/worlds/shared/programs/program.ts';
 
-export const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
+const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
 
 export const compile = (program: Program, code: string) => compileProgram(engine, program, code);
+
+/** Describes the first run that fails. */
+export async function findFailure(program: Program, code: string, levels: Program['levels'], seeds?: number) {
+  const open = compile(program, code);
+  for (const level of levels) {
+    const { failed } = await gradeLevel(program, level, open, seeds);
+    if (failed) return `${level.id}, seed ${failed.scenario.seed}: ${failed.harms.find(Boolean)!.sentence}`;
+  }
+  return undefined;
+}

@@ -1,0 +1,28 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { programs } from '../../src/worlds/registry/programs.ts';
+import { SEEDS_PER_LEVEL } from '../../src/worlds/shared/programs/program.ts';
+import { findFailure } from './support.ts';
+
+/* Model-written and model-labelled programs: one for each structure of a right answer, and for each bug. */
+
+/** `TEST_RUNS` gives the right programs all their seeds, which takes minutes. */
+const RIGHT_SEEDS = process.env.TEST_RUNS ? SEEDS_PER_LEVEL : 4;
+
+describe.each(programs)('$id', (program) => {
+  const folder = join(import.meta.dirname, 'cases', program.id);
+  const read = (file: string) => readFileSync(join(folder, file), 'utf8');
+  const expected: Record<string, 'right' | { fails: string }> = JSON.parse(read('expected.json'));
+
+  test('labels every case', () => {
+    expect(readdirSync(folder).toSorted()).toEqual([...Object.keys(expected), 'expected.json'].toSorted());
+  });
+
+  test.each(Object.entries(expected))('%s: %j', async (file, label) => {
+    if (label === 'right')
+      return expect(await findFailure(program, read(file), program.levels, RIGHT_SEEDS)).toBeUndefined();
+    const levels = program.levels.filter(({ id }) => id === label.fails);
+    expect(await findFailure(program, read(file), levels)).toBeDefined();
+  });
+});

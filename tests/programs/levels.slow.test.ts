@@ -1,0 +1,34 @@
+import { describe, expect, test } from 'vitest';
+import { getLevelScenario, gradeLevel, replayProgram, runProgram } from '../../src/grader/programs/levels.ts';
+import { programs } from '../../src/worlds/registry/programs.ts';
+import { compile, findFailure } from './support.ts';
+
+describe.each(programs)('$id', (program) => {
+  const { levels, starter } = program;
+
+  describe.each(levels)('$id', (level) => {
+    const index = levels.indexOf(level);
+
+    test('breaks the answer to the level before in its first run, and that tape replays', async () => {
+      const { failed } = await gradeLevel(program, level, compile(program, levels[index - 1]?.solution ?? starter), 1);
+      expect(replayProgram(program, level, failed!.scenario)).toEqual({ ...failed, warnings: [] });
+    });
+
+    test('has a solution that passes it and the levels before, without a warning', async () => {
+      expect(await findFailure(program, level.solution, [level])).toBeUndefined();
+      expect(await findFailure(program, level.solution, levels.slice(0, index), 2)).toBeUndefined();
+      const run = await runProgram(
+        program,
+        level,
+        getLevelScenario(program, level, 1),
+        compile(program, level.solution),
+      );
+      expect(run.warnings).toEqual([]);
+    });
+
+    for (const [place, code] of (level.wrongEdits ?? []).entries())
+      test(`fails its wrong edit ${place + 1}`, async () => {
+        expect(await findFailure(program, code, levels.slice(0, index + 1).toReversed())).toBeDefined();
+      });
+  });
+});

@@ -1,6 +1,7 @@
 import { invariant } from '../simulation/kernel/invariant.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Fold, Micros } from '../simulation/kernel/types.ts';
+import { isProgramRun } from '../simulation/programs/protocol.ts';
 import { getSideScenario } from '../simulation/scenarios/compare.ts';
 import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
 import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
@@ -42,6 +43,8 @@ export class Recording {
   opened: Scenario;
   current: EditableScenario;
   history: History;
+  /** A program's tape holds only up to the first change of the script, so the run halts at its next step after that. */
+  private tapeEndMicros: Micros | undefined;
   private readonly stateOfRun = new WeakMap<CapturedRun, EditableScenario>();
 
   constructor(private readonly options: RecordingOptions) {
@@ -95,13 +98,16 @@ export class Recording {
     const comparisonFolds = fullScenario.compare === undefined ? [] : [divergenceFold];
     const folds: readonly Fold[] = [...world.checkers, ...world.metrics, ...playbackFolds, ...comparisonFolds];
     requireDistinctIds(folds);
+    this.tapeEndMicros = undefined;
+    const isTapeStale = () =>
+      this.tapeEndMicros !== undefined && this.history.frontier.lastEventMicros >= this.tapeEndMicros;
     return new History({
       world: world.kernel,
       parameters: scenario.parameters,
       seed: scenario.seed,
       script: toKernelScript(scenario, world),
       start: scenario.start,
-      decider: getRecordedDecider(scenario),
+      decider: getRecordedDecider(scenario, isTapeStale),
       folds,
       describeEntry: world.describeEntry,
       now: this.now,
@@ -120,7 +126,9 @@ export class Recording {
     this.current = { scenario, own, off, isPlayground, tried };
     if (haveSameStart(before, after)) {
       const fromMicros = findFirstScriptDifference(before.script, after.script);
-      if (fromMicros !== undefined) this.history.branch(fromMicros, toKernelScript(after, this.world));
+      if (fromMicros === undefined) return;
+      if (isProgramRun(after)) this.tapeEndMicros = Math.min(fromMicros, this.tapeEndMicros ?? fromMicros);
+      this.history.branch(fromMicros, toKernelScript(after, this.world));
     } else this.startHistory();
   }
 

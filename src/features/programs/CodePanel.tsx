@@ -6,6 +6,7 @@ import { capitalize } from '../../utils/text.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import { Editor } from '../exercises/lazyEditor.ts';
 import type { LineMark } from '../exercises/lineMarks.ts';
+import { EarlierVersions, UnsavedWarning } from './EarlierVersions.tsx';
 import styles from './Program.module.css';
 import { getPositions } from './positions.ts';
 import type { ProgramStore } from './programStore.ts';
@@ -70,6 +71,7 @@ export function CodePanel({ store }: Props) {
           {renderInlineCode(mistake.line ? `Line ${mistake.line}: ${mistake.sentence}` : capitalize(mistake.sentence))}
         </p>
       )}
+      <UnsavedWarning store={store} />
       <footer>
         {ranCode !== undefined && <Hint store={store} />}
         {canEdit && (
@@ -77,6 +79,7 @@ export function CodePanel({ store }: Props) {
             All calls
           </Button>
         )}
+        <EarlierVersions store={store} />
         <PrimaryButton store={store} />
       </footer>
     </aside>
@@ -126,11 +129,6 @@ function ProgramEditor({ store, isReadOnly }: Props & { readonly isReadOnly: boo
   );
 }
 
-function runInstead(store: ProgramStore, code: string): void {
-  store.edit(code);
-  store.run();
-}
-
 function Hint({ store }: Props) {
   const { hint, solution } = useStore(store, (state) => state.level);
   const replacements = { 'Use a solution': solution, 'Start over': store.program.starter };
@@ -143,9 +141,9 @@ function Hint({ store }: Props) {
             <Button
               key={label}
               size="small"
-              title="Undo in the editor brings your code back."
+              title="“Versions” brings your code back."
               onClick={() => {
-                runInstead(store, code);
+                store.replaceCode(code);
                 close();
               }}
             >
@@ -182,7 +180,7 @@ function PrimaryButton({ store }: Props) {
     if (results[next.id] === undefined) return <p>Trying the other levels …</p>;
     return button(isEarlier ? `Now “${next.title}” fails` : `Next: ${next.title}`, () => store.selectLevel(next));
   }
-  if (!canType) return button('Show the fix', () => runInstead(store, level.solution));
+  if (!canType) return button('Show the fix', () => store.replaceCode(level.solution));
   return (
     <Button kind="primary" icon={<PlayIcon />} title="Run (Ctrl+Enter)" onClick={store.run}>
       Run

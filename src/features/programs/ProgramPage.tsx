@@ -2,9 +2,9 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { startFrameLoop } from '../../playback/frameLoop.ts';
 import type { Session } from '../../playback/session.ts';
-import { toProgramRule } from '../../simulation/programs/protocol.ts';
-import { openLink } from '../../state/openLink.ts';
-import { queryToLink } from '../../state/queryLink.ts';
+import { accept } from '../../simulation/scenarios/validation.ts';
+import { getLoadedWorld } from '../../state/catalogues.ts';
+import { isProgramLink, readProgramLink } from '../../state/programLink.ts';
 import { getWorldModule } from '../../state/worldModules.ts';
 import { Lazy, useIsPhone } from '../../ui/index.ts';
 import { findProgram } from '../../worlds/registry/programs.ts';
@@ -19,6 +19,7 @@ import { PlayerLayout } from '../player/PlayerLayout.tsx';
 import { areSingleKeysEnabled } from '../player/useKeyboardShortcuts.ts';
 import { CodePanel } from './CodePanel.tsx';
 import { Evidence } from './Evidence.tsx';
+import { LinkNotice, UnreadableLink } from './LinkNotice.tsx';
 import styles from './Program.module.css';
 import { ProgramBar } from './ProgramBar.tsx';
 import { ProgramTools } from './ProgramTools.tsx';
@@ -43,16 +44,15 @@ export default function ProgramPage(props: ProgramPageProps) {
   );
 }
 
-function OpenedProgram({ program, query, siteMenu, notFound }: ProgramPageProps & { readonly program: Program }) {
+function OpenedProgram({ program, query, siteMenu }: ProgramPageProps & { readonly program: Program }) {
   // Another address mounts it again.
   const [store] = useState(() => {
-    if (!query.has('d')) return createProgramStore(program, query.get('level'), undefined);
-    const link = openLink(queryToLink(query, undefined));
-    return link.ok && link.value.scenario.rule?.name === toProgramRule(program.id)
-      ? createProgramStore(program, null, link.value)
-      : undefined;
+    if (!isProgramLink(query)) return accept(createProgramStore(program, query.get('level'), undefined));
+    const link = readProgramLink(getLoadedWorld(program.world)!, program, query);
+    return link.ok ? accept(createProgramStore(program, null, link.value)) : link;
   });
-  return store === undefined ? notFound : <ProgramPlayer store={store} siteMenu={siteMenu} />;
+  if (!store.ok) return <UnreadableLink programId={program.id} sentence={store.problem.sentence} />;
+  return <ProgramPlayer store={store.value} siteMenu={siteMenu} />;
 }
 
 function ProgramPlayer({ store, siteMenu }: { readonly store: ProgramStore; readonly siteMenu: ReactNode }) {
@@ -71,7 +71,7 @@ function ProgramPlayer({ store, siteMenu }: { readonly store: ProgramStore; read
           attributes={{ 'data-mode': 'build', 'data-screen': screen, 'data-tool-row': 'shown', 'data-time': 'full' }}
           bar={<ProgramBar store={store} siteMenu={siteMenu} />}
           tools={session && <ProgramTools store={store} />}
-          stage={<div className={styles.stage}>{session && <Stage />}</div>}
+          stage={<div className={styles.stage}>{session ? <Stage /> : <LinkNotice store={store} />}</div>}
           readout={session && <Evidence store={store} />}
           time={session && <Transport />}
           panel={<CodePanel store={store} />}

@@ -13,7 +13,10 @@ export function ProgramTools({ store }: { readonly store: ProgramStore }) {
   const isPhone = useIsPhone();
   const canAct = useCanInjectFaults();
   const stopped = useSession((state) => getPositions(state, run!.calls).find(({ status }) => status !== 'up')?.title);
-  const hint = ranCode === undefined ? 'This is a recording. Its code has not run on your device.' : undefined;
+  const hint =
+    ranCode === undefined
+      ? 'This is the link’s recording. It may not come from this code, which has not run here.'
+      : undefined;
   return (
     <div className={styles.tools}>
       {ranCode !== undefined && (

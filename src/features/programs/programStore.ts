@@ -3,16 +3,19 @@ import type { ProgramRun } from '../../grader/programs/levels.ts';
 import type { CodeError } from '../../grader/ruleCodeError.ts';
 import { createSession, type Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
+import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
-import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
-import { isString, readStored, writeStored } from '../../state/storage.ts';
-import type { Harm, Level, Program } from '../../worlds/shared/programs/program.ts';
-import { withProgram } from '../../worlds/shared/programs/program.ts';
+import { createProgramLinks, type LinkedRun, type OpenedProgramLink } from '../../state/programLink.ts';
+import { addPassedLevels, readOpenLevel, readPassedLevels, saveOpenLevel } from '../../state/programProgress.ts';
+import { subscribeToStorage } from '../../state/storage.ts';
+import { createLevelScenario } from '../../worlds/shared/programs/levelScenario.ts';
+import { type Harm, type Level, type Program, withProgram } from '../../worlds/shared/programs/program.ts';
 import { runCode } from '../exercises/runCode.ts';
+import { openDraft } from './draft.ts';
+import type { CodeVersion } from './savedCode.ts';
 
 /** A level that the learner enters plays this much before its harm. */
 const LEAD_IN_MICROS = 8_000_000;
@@ -21,11 +24,18 @@ export type ProgramState = {
   readonly level: Level;
   /** The text in the editor. */
   readonly code: string;
-  /** The code that the results are about. Undefined while a link's recording plays, because its code has not run. */
+  /** The code that the results are about. Undefined until the user agrees to run a link's code. */
   readonly ranCode?: string;
   readonly mistake?: CodeError;
-  /** By level, its first failing seed. */
+  /** By level, its first failing seed. Each *Run* empties it. */
   readonly results: { readonly [level: string]: number | 'passed' };
+  /** The ids of the levels that any version of the code has passed, together with all before them. It never shrinks. */
+  readonly passedLevels: readonly string[];
+  readonly versions: readonly CodeVersion[];
+  /** The browser's storage is full or blocked, so only this tab has the code. */
+  readonly isUnsaved: boolean;
+  /** Why a link's recording was refused. */
+  readonly linkProblem?: string;
   readonly run?: ProgramRun;
   /** The playhead has reached the run's harm. */
   readonly isHarmShown: boolean;
@@ -36,44 +46,58 @@ export type ProgramStore = ReturnType<typeof createProgramStore>;
 
 export const getHarm = (run: ProgramRun | undefined): Harm | undefined => run?.harms.find((harm) => harm !== undefined);
 
-/** Keeps the code, the levels' results and the run on the stage in step. A page that a link has opened stores nothing. */
-export function createProgramStore(program: Program, levelId: string | null, link: OpenedLink | undefined) {
-  const read = (name: string) => readStored(`lockstep.build.${program.id}.${name}`, isString);
-  const write = (name: string, value: string) =>
-    link === undefined && writeStored(`lockstep.build.${program.id}.${name}`, value);
-  const isOpened = ({ id, title }: Level) =>
-    link ? link.scenario.title.endsWith(`: ${title}`) : id === (levelId ?? read('level'));
+const mayAutoplay = (): boolean => !window.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
+
+const withoutTape = ({ rule: _, ...scenario }: Scenario): Scenario => scenario;
+
+/** Keeps the code, the levels' results and the run on the stage in step. A link's code never counts as the user's progress. */
+export function createProgramStore(program: Program, levelId: string | null, link: OpenedProgramLink | undefined) {
+  const world = getLoadedWorld(program.world)!;
+  const draft = openDraft(program, link?.code);
+  const findLevel = (wanted: string | null | undefined) => program.levels.find(({ id }) => id === wanted);
   const store = createStore<ProgramState>(() => ({
-    level: program.levels.find(isOpened) ?? program.levels[0]!,
-    code: link ? (link.scenario.code ?? '') : (read('code') ?? program.starter),
+    level: link?.level ?? findLevel(levelId) ?? findLevel(readOpenLevel(program.id)) ?? program.levels[0]!,
+    code: draft.read(),
+    ...draft.getStatus(),
     results: {},
+    passedLevels: link === undefined ? readPassedLevels(program.id) : [],
+    linkProblem: link?.problem,
     isHarmShown: false,
   }));
   const { getState: get, setState: set } = store;
   let cancelTape = () => {};
   let cancelGrading = () => {};
-  /** Set while a click waits for its tape: whether the run plays on then. */
-  let resumes: boolean | undefined;
+  /** Set while a click waits for its tape. */
+  let pendingClick: { readonly wasPlaying: boolean } | undefined;
+  /** The level of the run on the stage. It stays behind the selected one while the code has a mistake. */
+  let stagedLevel: Level | undefined;
 
-  function requestTape(of: Scenario | number, onRun: (run: ProgramRun) => void): void {
-    const { level, ranCode: code } = get();
+  /** Records a scenario or a seed. Until the user has agreed to run the code, it replays the scenario's tape instead. */
+  function requestRun(level: Level, of: Scenario | number, onRun: (run: ProgramRun) => void): void {
+    const code = get().ranCode;
+    cancelTape();
     cancelTape = runCode({ do: 'tape', exercise: program.id, level: level.id, code, of }, (event) => {
-      if (event.kind === 'mistake') set({ mistake: event.mistake });
-      if (event.kind === 'taped') onRun(event.run);
+      if (event.kind === 'taped') {
+        stagedLevel = level;
+        onRun(event.run);
+      } else if (event.kind === 'mistake') {
+        set(code === undefined ? { linkProblem: event.mistake.sentence } : { mistake: event.mistake });
+      }
     });
+  }
+
+  function startSession(scenario: Scenario): Session {
+    // `onSessionChange` knows a new tape by its identity, so a new session starts with a copy.
+    const copy = { ...scenario, rule: { ...scenario.rule! } };
+    const session = createSession({ world: withProgram(world, program), scenario: copy });
+    session.subscribe(onSessionChange);
+    return session;
   }
 
   function open(run: ProgramRun, viewMicros: Micros, plays: boolean): void {
     const { scenario } = run;
-    // `onSessionChange` knows a new tape by its identity, so a new session starts with a copy.
-    const session =
-      get().session ??
-      createSession({
-        world: withProgram(getLoadedWorld(program.world)!, program),
-        scenario: { ...scenario, rule: { ...scenario.rule! } },
-      });
-    if (get().session === undefined) session.subscribe(onSessionChange);
-    resumes = undefined;
+    const session = get().session ?? startSession(scenario);
+    pendingClick = undefined;
     set({ run, session, isHarmShown: false });
     // Undo must not lead back to a run of other code.
     session.getState().open(scenario, { viewMicros, isUrlNavigation: true });
@@ -82,87 +106,133 @@ export function createProgramStore(program: Program, levelId: string | null, lin
   }
 
   function showSeed(seed: number, hasLeadIn: boolean): void {
-    const mayPlay = !window.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
-    requestTape(seed, (run) => {
+    requestRun(get().level, seed, (run) => {
       const harm = getHarm(run);
-      if (harm === undefined) open(run, 0, mayPlay);
-      else if (hasLeadIn && mayPlay) open(run, Math.max(0, harm.atMicros - LEAD_IN_MICROS * run.scenario.speed), true);
-      else open(run, harm.atMicros, false);
+      if (harm === undefined) return open(run, 0, mayAutoplay());
+      if (!hasLeadIn || !mayAutoplay()) return open(run, harm.atMicros, false);
+      open(run, Math.max(0, harm.atMicros - LEAD_IN_MICROS * run.scenario.speed), true);
     });
   }
 
+  function showLinkedRun({ level, scenario, viewMs }: LinkedRun): void {
+    const linkedMicros = viewMs === undefined ? undefined : msToMicros(viewMs);
+    const viewMicros = get().session?.getState().viewMicros ?? linkedMicros;
+    requestRun(level, scenario, (run) => open(run, viewMicros ?? getHarm(run)?.atMicros ?? 0, false));
+  }
+
   /** The old tape ends at a click, so the run waits there for the new one. */
-  function retape(state: SessionState, wasPlaying: boolean): void {
-    const { pause, play, setRule } = get().session!.getState();
-    resumes ??= wasPlaying;
-    if (state.playing) pause();
-    requestTape(state.scenario, (run) => {
-      const plays = resumes;
+  function recordAgain(session: Session, wasPlaying: boolean): void {
+    const { scenario, playing, pause, play, seek, setRule } = session.getState();
+    pendingClick ??= { wasPlaying };
+    if (playing) pause();
+    requestRun(stagedLevel!, withoutTape(scenario), (run) => {
+      const plays = pendingClick?.wasPlaying || session.getState().playing;
       const wasShown = get().isHarmShown && getHarm(get().run)?.atMicros === getHarm(run)?.atMicros;
-      resumes = undefined;
+      const { viewMicros, pendingSeekMicros } = session.getState();
+      // A restart or a resume needs the program's answer at once, so the run has halted just before it.
+      const isHalted = session.history().halt?.atMicros === viewMicros + 1;
+      const targetMicros = isHalted ? viewMicros + 1 : pendingSeekMicros;
+      pendingClick = undefined;
       set({ run, isHarmShown: wasShown });
       setRule(run.scenario.rule!, run.scenario.code);
+      if (targetMicros !== undefined) seek(targetMicros);
       if (plays && get().isHarmShown === wasShown) play();
     });
   }
 
   function onSessionChange(state: SessionState, before: SessionState): void {
-    const { run, session, isHarmShown } = get();
-    const isOwnTape = state.scenario.rule === run!.scenario.rule && state.scenario.rule !== before.scenario.rule;
-    if (state.scenario !== before.scenario && !isOwnTape) return retape(state, before.playing);
+    const { run, session, isHarmShown, ranCode } = get();
+    const isNewTape = state.scenario.rule === run!.scenario.rule && state.scenario.rule !== before.scenario.rule;
+    const isEdited = state.scenario !== before.scenario && !isNewTape;
+    if (isEdited && ranCode !== undefined) return recordAgain(session!, before.playing);
     const harm = getHarm(run);
-    if (isHarmShown || resumes !== undefined || harm === undefined || state.viewMicros < harm.atMicros) return;
+    if (isHarmShown || pendingClick !== undefined || harm === undefined || state.viewMicros < harm.atMicros) return;
     set({ isHarmShown: true });
     if (state.playing) session!.getState().lookAt(harm.atMicros, harm.sentence);
+  }
+
+  function addResult(gradedId: string, result: number | 'passed'): void {
+    const results = { ...get().results, [gradedId]: result };
+    const ids = program.levels.map(({ id }) => id);
+    const firstOpen = ids.findIndex((id) => results[id] !== 'passed');
+    const passed = firstOpen < 0 ? ids : ids.slice(0, firstOpen);
+    if (link === undefined) addPassedLevels(program.id, passed);
+    set({ results, passedLevels: [...new Set([...get().passedLevels, ...passed])] });
   }
 
   /** Shows the level's first run at once, and its first failing run as soon as that is known. */
   function runAll(hasLeadIn = false): void {
     const { code, level, ranCode, session } = get();
     // A link's run stays on the stage, with its faults.
-    const linked = ranCode === undefined ? session?.getState() : undefined;
+    const linkedRun = ranCode === undefined ? link : undefined;
     allowCode(code);
     session?.getState().pause();
-    set({ ranCode: code, results: {}, mistake: undefined });
-    if (linked) retape(linked, false);
+    set({ ranCode: code, results: {}, mistake: undefined, linkProblem: undefined });
+    if (linkedRun) showLinkedRun(linkedRun);
     else showSeed(1, hasLeadIn);
+    cancelGrading();
     cancelGrading = runCode({ do: 'levels', exercise: program.id, level: level.id, code }, (event) => {
       if (event.kind === 'mistake') set({ mistake: event.mistake });
       if (event.kind !== 'graded') return;
       const { failedSeed } = event;
-      set({ results: { ...get().results, [event.level]: failedSeed ?? 'passed' } });
-      if (!linked && event.level === get().level.id && failedSeed !== undefined && failedSeed > 1)
-        showSeed(failedSeed, hasLeadIn);
+      addResult(event.level, failedSeed ?? 'passed');
+      if (linkedRun || event.level !== get().level.id) return;
+      if (failedSeed !== undefined && failedSeed > 1) showSeed(failedSeed, hasLeadIn);
     });
+  }
+
+  function setCode(code: string, replaced?: string): void {
+    set({ code, mistake: undefined });
+    draft.save(code, replaced);
+    set(draft.getStatus());
+  }
+
+  /** The editor's code in the selected level. It has a tape only if the stage shows a run of just that. */
+  function getSharedRun(): LinkedRun {
+    const { code, level, session, ranCode } = get();
+    if (session === undefined || stagedLevel !== level) {
+      const waiting = ranCode === undefined ? link : undefined;
+      const scenario = waiting?.scenario ?? createLevelScenario(world, program, level, 1);
+      return { level, code, scenario: withoutTape(scenario), viewMs: waiting?.viewMs };
+    }
+    const { scenario, viewMicros } = session.getState();
+    const isRecorded = scenario.code === code && pendingClick === undefined;
+    return { level, code, scenario: isRecorded ? scenario : withoutTape(scenario), viewMs: microsToMs(viewMicros) };
   }
 
   return Object.assign(store, {
     program,
+    link,
     run: () => runAll(),
     /** Returns a function that stops all work. */
     start(): () => void {
-      const viewMs = link?.view.viewMs;
+      draft.retrySaving();
+      set(draft.getStatus());
       if (link === undefined) runAll(true);
-      else
-        requestTape(link.scenario, (run) =>
-          open(run, viewMs === undefined ? (getHarm(run)?.atMicros ?? 0) : msToMicros(viewMs), false),
-        );
+      else if (link.scenario.rule !== undefined) showLinkedRun(link);
+      const unsubscribe = subscribeToStorage(() => set(draft.getStatus()));
       return () => {
+        unsubscribe();
         cancelTape();
         cancelGrading();
       };
     },
-    edit(code: string): void {
-      set({ code, mistake: undefined });
-      write('code', code);
+    /** For typing. */
+    edit: (code: string) => setCode(code),
+    /** Replaces the whole program, and runs it. The code before becomes an earlier version. */
+    replaceCode(code: string): void {
+      setCode(code, get().code);
+      runAll();
     },
     selectLevel(level: Level): void {
       const { code, ranCode, results } = get();
+      if (ranCode === undefined) return;
       const result = results[level.id];
       set({ level, isHarmShown: false });
-      write('level', level.id);
+      if (link === undefined) saveOpenLevel(program.id, level.id);
       if (code !== ranCode) runAll(true);
       else showSeed(typeof result === 'number' ? result : 1, true);
     },
+    createLinks: () => createProgramLinks(world, program, getSharedRun()),
   });
 }

@@ -49,8 +49,8 @@ function compress(json: string): string {
   return encodeBase64url(deflateSync(strToU8(json), { level: 9 }));
 }
 
-/** The inverse of `encodeBlob`. The error says how the link was damaged. */
-export function decodeBlob(d: string, covered: string): Checked<JsonObject> {
+/** The inverse of `encodeBlob`. The error says how the link was damaged, and calls the blob `name`. */
+export function decodeBlob(d: string, covered: string, name = 'd'): Checked<JsonObject> {
   const [version = '', checksum, sent, ...more] = d.split('.');
   const newest = BLOB_FORMATS.at(-1)!;
   if (/^[0-9]{1,6}$/.test(version) && Number(version) > Number(newest)) {
@@ -72,8 +72,9 @@ export function decodeBlob(d: string, covered: string): Checked<JsonObject> {
   }
   if (checksum !== computeChecksum(`${covered}|${blob}`, blob.length)) return refuseCorrupted();
   const bytes = decodeBase64url(blob);
-  if (bytes === undefined) return refuse('d', "the link's d is not canonical base64url. It was not made by Lockstep");
-  return readContent(bytes);
+  if (bytes === undefined)
+    return refuse('d', `the link's ${name} is not canonical base64url. It was not made by Lockstep`);
+  return readContent(bytes, name);
 }
 
 function refuseTruncated(how: string) {
@@ -84,20 +85,20 @@ function refuseCorrupted() {
   return refuse('d', `the link was changed on the way: its checksum does not fit. ${RETRY_HINT}`);
 }
 
-function readContent(bytes: Uint8Array): Checked<JsonObject> {
+function readContent(bytes: Uint8Array, name: string): Checked<JsonObject> {
   let text: string | undefined;
   try {
     text = decompress(bytes);
   } catch {
-    return refuse('d', "the link's d can't be unpacked. It was not made by Lockstep");
+    return refuse('d', `the link's ${name} can't be unpacked. It was not made by Lockstep`);
   }
   if (text === undefined) {
-    return refuse('d', `the link's d unpacks to more than ${MAX_BLOB_BYTES} bytes: expected at most as many`);
+    return refuse('d', `the link's ${name} unpacks to more than ${MAX_BLOB_BYTES} bytes: expected at most as many`);
   }
-  const parsed = parseJson(text, "the link's d");
+  const parsed = parseJson(text, `the link's ${name}`);
   if (!parsed.ok) return parsed;
   if (!isJsonObject(parsed.value))
-    return refuse('d', `the link's d holds ${describeValue(parsed.value)}: expected an object`);
+    return refuse('d', `the link's ${name} holds ${describeValue(parsed.value)}: expected an object`);
   return accept(parsed.value);
 }
 

@@ -21,6 +21,9 @@ export const MAX_CAPTIONED_EVENTS = 300_000;
 /** A twin runs on the page's thread, beside playback. */
 export const MAX_TWIN_EVENTS = 200_000;
 
+/** A program's tape is replayed as soon as its link opens. */
+export const MAX_TAPE_EVENTS = 200_000;
+
 /** *What helps* plays a dozen trials or more while its user waits. */
 export const MAX_TRIAL_EVENTS = 20_000;
 

@@ -7,8 +7,8 @@ export const RECORDING_EXHAUSTED_MESSAGE = 'This run was recorded. To change it,
 /** The error that ends a run at a question without a recorded decision. */
 export type UnansweredQuestionError = Error & { readonly question: Json };
 
-/** Replays recorded decisions: each new question gets the next one. */
-function replayRule({ name, decisions }: RecordedRule): Decider {
+/** Replays recorded decisions: each new question gets the next one, unless the rest of the recording is stale. */
+function replayRule({ name, decisions }: RecordedRule, isStale?: () => boolean): Decider {
   const answers = new Map<string, Json>();
   return {
     rule: name,
@@ -16,7 +16,7 @@ function replayRule({ name, decisions }: RecordedRule): Decider {
       const key = JSON.stringify(question);
       const before = answers.get(key);
       if (before !== undefined) return before;
-      if (answers.size === decisions.length)
+      if (answers.size === decisions.length || isStale?.())
         throw Object.assign(new Error(RECORDING_EXHAUSTED_MESSAGE), { question }) satisfies UnansweredQuestionError;
       const decision = decisions[answers.size]!;
       answers.set(key, decision);
@@ -45,4 +45,5 @@ export function recordRule(decider: Decider): { readonly decider: Decider; reado
   };
 }
 
-export const getRecordedDecider = ({ rule }: Scenario): Decider | undefined => rule && replayRule(rule);
+export const getRecordedDecider = ({ rule }: Scenario, isStale?: () => boolean): Decider | undefined =>
+  rule && replayRule(rule, isStale);

@@ -1,0 +1,63 @@
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { saveFile } from '../../state/saveFile.ts';
+import { Button, Dialog } from '../../ui/index.ts';
+import styles from './EarlierVersions.module.css';
+import type { ProgramStore } from './programStore.ts';
+import type { CodeVersion } from './savedCode.ts';
+
+type Props = { readonly store: ProgramStore };
+
+function describeVersion({ savedAtMs, linkEntry }: CodeVersion): string {
+  const time = new Date(savedAtMs).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
+  return linkEntry === undefined ? `Replaced ${time}` : `Edited from a link, ${time}`;
+}
+
+/** A button that brings back replaced code. It shows only if there is some. */
+export function EarlierVersions({ store }: Props) {
+  const { versions, code, ranCode } = useStore(store);
+  const [isOpen, setOpen] = useState(false);
+  const others = versions.filter((version) => version.code !== code);
+  if (others.length === 0 || ranCode === undefined) return null;
+  function restore(version: CodeVersion): void {
+    setOpen(false);
+    store.replaceCode(version.code);
+  }
+  return (
+    <>
+      <Button kind="plain" aria-haspopup="dialog" title="Earlier versions of your code" onClick={() => setOpen(true)}>
+        Versions
+      </Button>
+      {isOpen && (
+        <Dialog title="Earlier versions" onClose={() => setOpen(false)}>
+          <p>If you restore one, what you have written since is kept here too.</p>
+          <ol className={styles.versions}>
+            {others.map((version) => (
+              <li key={version.linkEntry ?? version.code}>
+                {describeVersion(version)}
+                <Button size="small" onClick={() => restore(version)}>
+                  Restore
+                </Button>
+                <pre>{version.code}</pre>
+              </li>
+            ))}
+          </ol>
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+/** Shows only while the browser refuses to store the code. */
+export function UnsavedWarning({ store }: Props) {
+  const isUnsaved = useStore(store, (state) => state.isUnsaved);
+  if (!isUnsaved) return null;
+  return (
+    <p role="alert" className={styles.unsaved}>
+      This browser’s storage is full or blocked, so only this tab has your code.
+      <Button size="small" onClick={() => saveFile(`${store.program.id}.ts`, store.getState().code, 'text/plain')}>
+        Download
+      </Button>
+    </p>
+  );
+}

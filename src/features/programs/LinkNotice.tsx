@@ -1,0 +1,37 @@
+import { useStore } from 'zustand';
+import { asSentence } from '../../simulation/scenarios/validation.ts';
+import { to } from '../../state/route.ts';
+import { ErrorMessage, LinkButton } from '../../ui/index.ts';
+import styles from './Links.module.css';
+import type { ProgramStore } from './programStore.ts';
+
+/** Stands in for the picture while a link has no recording to play. */
+export function LinkNotice({ store }: { readonly store: ProgramStore }) {
+  const { ranCode, linkProblem } = useStore(store);
+  const { link, program } = store;
+  if (link === undefined || ranCode !== undefined) return null;
+  const isReplaying = link.scenario.rule !== undefined && linkProblem === undefined;
+  if (isReplaying) return null;
+  return (
+    <div className={styles.notice}>
+      {linkProblem && <ErrorMessage title="This link’s run can’t be shown">{asSentence(linkProblem)}</ErrorMessage>}
+      <p>This code comes from a link. Nothing runs until you press “Run this code”.</p>
+      <p>
+        <a href={to.build(program.id)}>Your own {program.id}</a> stays as it is.
+      </p>
+    </div>
+  );
+}
+
+/** For a link of which not even the code can be read. */
+export function UnreadableLink({ programId, sentence }: { readonly programId: string; readonly sentence: string }) {
+  return (
+    <div className={styles.notice}>
+      <h1>This link can’t be opened</h1>
+      <p role="alert">{asSentence(sentence)}</p>
+      <LinkButton kind="primary" href={to.build(programId)}>
+        Open your own {programId}
+      </LinkButton>
+    </div>
+  );
+}

@@ -1,0 +1,79 @@
+import { useState } from 'react';
+import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
+import type { Checked } from '../../simulation/scenarios/types.ts';
+import { asSentence } from '../../simulation/scenarios/validation.ts';
+import { getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
+import { useLiveSession } from '../../state/liveSession.ts';
+import type { ProgramLinks } from '../../state/programLink.ts';
+import { saveFile } from '../../state/saveFile.ts';
+import { CopyButton } from '../../ui/CopyButton.tsx';
+import { Button, Dialog, DownloadIcon, ShareIcon, useIsPhone } from '../../ui/index.ts';
+import { QrCode } from '../../ui/QrCode.tsx';
+import styles from './Links.module.css';
+import type { ProgramStore } from './programStore.ts';
+
+const fitsInChat = (url: string): boolean => ['qr', 'chat'].includes(linkClass(url.length));
+
+/** Offers the run's links, as they are at the moment of the press. */
+export function ShareButton({ store }: { readonly store: ProgramStore }) {
+  const [links, setLinks] = useState<Checked<ProgramLinks>>();
+  const isPhone = useIsPhone();
+  const download = () => saveFile(`${store.program.id}.ts`, store.getState().code, 'text/plain');
+  return (
+    <>
+      <Button
+        kind="plain"
+        icon={<ShareIcon size={18} />}
+        aria-label="Share"
+        aria-haspopup="dialog"
+        onClick={() => setLinks(store.createLinks())}
+      >
+        {isPhone ? undefined : 'Share'}
+      </Button>
+      {links && (
+        <Dialog title="Share this program" onClose={() => setLinks(undefined)}>
+          <div className={styles.share}>
+            {links.ok ? <Links {...links.value} /> : <p role="alert">{asSentence(links.problem.sentence)}</p>}
+            <Button kind="plain" icon={<DownloadIcon />} onClick={download}>
+              Download the code
+            </Button>
+          </div>
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function Links({ full, short }: ProgramLinks) {
+  const live = useLiveSession();
+  const fullUrl = getPermanentUrl(full, live);
+  const qrUrl = getLiveUrl(short, live);
+  const hasTape = full !== short;
+  return (
+    <>
+      {hasTape && (
+        <LinkField url={fullUrl} action="Copy link">
+          {`With a recording, which plays without running any code.${fitsInChat(fullUrl) ? '' : ' Some chat apps cut it off.'}`}
+        </LinkField>
+      )}
+      <LinkField url={getPermanentUrl(short, live)} action={hasTape ? 'Copy short link' : 'Copy link'}>
+        Without a recording. It shows the code, and waits for “Run this code”.
+      </LinkField>
+      {fitsInChat(qrUrl) && <QrCode text={qrUrl} label="QR code of the link without a recording" />}
+    </>
+  );
+}
+
+type LinkFieldProps = { readonly url: string; readonly action: string; readonly children: string };
+
+function LinkField({ url, action, children }: LinkFieldProps) {
+  return (
+    <div className={styles.field}>
+      <label>
+        {children}
+        <input readOnly value={url} onFocus={(event) => event.target.select()} />
+      </label>
+      <CopyButton text={url}>{action}</CopyButton>
+    </div>
+  );
+}

@@ -1,0 +1,144 @@
+import { toProgramRule } from '../simulation/programs/protocol.ts';
+import { decodeBlob, encodeBlob, MAX_BLOB_BYTES } from '../simulation/scenarios/blob.ts';
+import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
+import { type JsonObject, sortedJson } from '../simulation/scenarios/json.ts';
+import { MAX_LINK_LENGTH, MS_PATTERN } from '../simulation/scenarios/linkFormat.ts';
+import { differingParameters } from '../simulation/scenarios/scenario.ts';
+import { checkScenario } from '../simulation/scenarios/schema.ts';
+import type { Checked, RecordedRule, Scenario, World } from '../simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
+import { isObject } from '../utils/values.ts';
+import { createLevelScenario } from '../worlds/shared/programs/levelScenario.ts';
+import { type Level, type Program, SEEDS_PER_LEVEL } from '../worlds/shared/programs/program.ts';
+import { checkTape } from '../worlds/shared/programs/tapeSchema.ts';
+import { splitFragment, to } from './route.ts';
+
+/*
+ * `#/build/<program>?level=<id>&r=<seed>&t=<ms>&e=<engine>&d=<blob>&tape=<blob>`
+ *
+ * `d` has the code, and what the user changed in the level's run. The tape comes last and has its own checksum, so a
+ * link that a chat app cuts off still has its code.
+ */
+
+const MAX_UNTIL_MS = 3_600_000;
+
+/** `scenario.rule` is the tape, if there is one. Nothing proves that a link's tape came from its code. */
+export type LinkedRun = {
+  readonly level: Level;
+  readonly scenario: Scenario;
+  readonly code: string;
+  readonly viewMs?: number | undefined;
+};
+
+/** `problem` says why the tape, or the whole run, was refused. The code can still be read and run. */
+export type OpenedProgramLink = LinkedRun & { readonly problem?: string };
+
+/** Both start at `#/`. `full` is the same as `short`, which has no tape, if the tape doesn't fit. */
+export type ProgramLinks = { readonly full: string; readonly short: string };
+
+/** The links to a run. Each is returned only if it opens. */
+export function createProgramLinks(world: World, program: Program, run: LinkedRun): Checked<ProgramLinks> {
+  const { level, scenario, code, viewMs } = run;
+  const query = new URLSearchParams({ level: level.id, r: String(scenario.seed) });
+  if (viewMs !== undefined) query.set('t', String(viewMs));
+  query.set('e', String(ENGINE_VERSION));
+  const changes = getChanges(scenario, createLevelScenario(world, program, level, scenario.seed));
+  query.set('d', encodeBlob({ code, ...changes }, getRunKeys(program, query)));
+
+  function opens(link: string): boolean {
+    const opened = readProgramLink(world, program, splitFragment(link).query);
+    return opened.ok && opened.value.problem === undefined;
+  }
+  const short = `${to.build(program.id)}?${query}`;
+  if (!opens(short)) return refuse('link', 'this program or its run is too long for a link');
+  const steps = scenario.rule?.decisions;
+  // Don't compress megabytes only to find that they don't fit.
+  if (steps === undefined || JSON.stringify(steps).length > MAX_BLOB_BYTES) return accept({ short, full: short });
+  const full = `${short}&tape=${encodeBlob({ steps }, query.get('d')!)}`;
+  return accept({ short, full: opens(full) ? full : short });
+}
+
+function getChanges(scenario: Scenario, original: Scenario): JsonObject {
+  const { script, untilMs } = scenario;
+  const parameters = differingParameters(scenario, original);
+  return {
+    ...(sortedJson(script) !== sortedJson(original.script) && { script }),
+    ...(untilMs !== original.untilMs && { untilMs }),
+    ...(Object.keys(parameters).length > 0 && { parameters }),
+  };
+}
+
+/** What the checksum of `d` covers besides its blob. */
+const getRunKeys = ({ id }: Program, query: URLSearchParams): string =>
+  [id, ...['level', 'r', 'e'].map((key) => query.get(key))].join('|');
+
+/** Mail programs break long lines. */
+const getBlob = (query: URLSearchParams, key: string): string => (query.get(key) ?? '').replace(/[\s>]/g, '');
+
+/** Whether an address names a run, as opposed to the user's own program. */
+export const isProgramLink = (query: URLSearchParams): boolean => ['r', 'd', 'tape'].some((key) => query.has(key));
+
+/** Refuses a link only if its code can't be read. Never throws, and runs nothing. */
+export function readProgramLink(world: World, program: Program, query: URLSearchParams): Checked<OpenedProgramLink> {
+  const blob = getBlob(query, 'd');
+  if (blob === '') return refuse('d', 'the link was cut off on the way: its code is missing. Copy the link again');
+  if (blob.length > MAX_LINK_LENGTH) return refuseLength(blob.length);
+  const content = decodeBlob(blob, getRunKeys(program, query));
+  if (!content.ok) return content;
+  const { code } = content.value;
+  if (typeof code !== 'string') return refuse('code', `the link’s code is ${describeValue(code)}: expected text`);
+
+  const run = readRun(world, program, query, content.value);
+  if (!run.ok) {
+    const level = findLevel(program, query) ?? program.levels[0]!;
+    const scenario = createLevelScenario(world, program, level, 1);
+    return accept({ level, scenario, code, problem: run.problem.sentence });
+  }
+  const opened = { ...run.value, code };
+  if (!query.has('tape')) return accept(opened);
+  const tape = readTape(program, query);
+  if (!tape.ok) return accept({ ...opened, problem: tape.problem.sentence });
+  return accept({ ...opened, scenario: { ...opened.scenario, code, rule: tape.value } });
+}
+
+const findLevel = ({ levels }: Program, query: URLSearchParams) => levels.find(({ id }) => id === query.get('level'));
+
+const refuseLength = (length: number) =>
+  refuse('link', `the link has ${length} characters of data: expected at most ${MAX_LINK_LENGTH}`);
+
+function readRun(
+  world: World,
+  program: Program,
+  query: URLSearchParams,
+  changes: JsonObject,
+): Checked<Omit<LinkedRun, 'code'>> {
+  const refuseKey = (key: string, expected: string) =>
+    refuse(key, `the link’s ${key} is ${describeValue(query.get(key) ?? undefined)}: expected ${expected}`);
+  const level = findLevel(program, query);
+  if (level === undefined) return refuseKey('level', formatAlternatives(program.levels.map(({ id }) => id)));
+  const seed = Number(query.get('r'));
+  if (!Number.isInteger(seed) || seed < 1 || seed > SEEDS_PER_LEVEL)
+    return refuseKey('r', `a seed from 1 to ${SEEDS_PER_LEVEL}`);
+  const time = query.get('t');
+  if (time !== null && !MS_PATTERN.test(time)) return refuseKey('t', 'milliseconds');
+
+  const original = createLevelScenario(world, program, level, seed);
+  const { script = original.script, untilMs = original.untilMs, parameters: changed = {} } = changes;
+  const parameters = isObject(changed) ? { ...original.parameters, ...changed } : changed;
+  const scenario = checkScenario({ ...original, script, untilMs, parameters }, { worlds: [world], presets: [] });
+  if (!scenario.ok) return refuse('d', `in the link, ${scenario.problem.sentence}`);
+  if (scenario.value.untilMs > MAX_UNTIL_MS)
+    return refuse('d', `the link’s run lasts ${untilMs} ms: expected at most ${MAX_UNTIL_MS}`);
+  return accept({ level, scenario: scenario.value, viewMs: time === null ? undefined : Number(time) });
+}
+
+function readTape(program: Program, query: URLSearchParams): Checked<RecordedRule> {
+  const blob = getBlob(query, 'tape');
+  const covered = getBlob(query, 'd');
+  if (covered.length + blob.length > MAX_LINK_LENGTH) return refuseLength(covered.length + blob.length);
+  const content = decodeBlob(blob, covered, 'recording');
+  if (!content.ok) return content;
+  const steps = checkTape(content.value.steps, program);
+  if (!steps.ok) return refuse('tape', `in the link’s recording, ${steps.problem.sentence}`);
+  return accept({ name: toProgramRule(program.id), decisions: steps.value });
+}

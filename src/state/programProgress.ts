@@ -1,0 +1,25 @@
+import { isString, readStored, writeStored } from './storage.ts';
+
+const NONE: readonly string[] = [];
+
+export const getProgramKey = (programId: string, name: 'code' | 'versions' | 'unsaved' | 'level' | 'passed'): string =>
+  `lockstep.build.${programId}.${name}`;
+
+const isIdList = (value: unknown): value is readonly string[] => Array.isArray(value) && value.every(isString);
+
+/** The ids of the levels that the user's code has ever passed. */
+export const readPassedLevels = (programId: string): readonly string[] =>
+  readStored(getProgramKey(programId, 'passed'), isIdList) ?? NONE;
+
+export function addPassedLevels(programId: string, levelIds: readonly string[]): void {
+  const stored = readPassedLevels(programId);
+  const added = levelIds.filter((id) => !stored.includes(id));
+  if (added.length > 0) writeStored(getProgramKey(programId, 'passed'), [...stored, ...added]);
+}
+
+export const readOpenLevel = (programId: string): string | undefined =>
+  readStored(getProgramKey(programId, 'level'), isString);
+
+export function saveOpenLevel(programId: string, levelId: string): void {
+  writeStored(getProgramKey(programId, 'level'), levelId);
+}

@@ -1,20 +1,35 @@
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
+import { formatRunningSeconds } from '../../../../format/clock.ts';
 import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
+import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { formatList } from '../../../../utils/text.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Check } from '../../../shared/programs/program.ts';
-import type { LeaderElection } from '../../model/types.ts';
+import type { Check, Harm } from '../../../shared/programs/program.ts';
+import { getCoordinators } from '../../model/protocol/addresses.ts';
+import type { Entry, LeaderElection } from '../../model/types.ts';
+import {
+  findLeaseChange,
+  formatCoordinator,
+  getStatus,
+  listEvents,
+  listPendingCalls,
+  listProgramFacts,
+  type Run,
+} from './history.ts';
 
-/* The checks read only what the job board and storage have recorded. */
+/* Only what the job board and storage have recorded decides a check. Leases and calls are its evidence. */
+
+type Write = Entry<'writeAccepted'>;
+
+const LOCK_CALLS = ['lock.acquire', 'lock.renew', 'lock.release'];
 
 export const assignedOnce: Check<LeaderElection> = {
   title: 'No job is assigned twice',
   findHarm(run) {
-    const writers = new Map<number, string>();
-    for (const { atMicros, data } of listEntries(run, 'writeAccepted')) {
-      const [first, writer] = [writers.get(data.jobId), formatAddress(data.from)];
-      const sentence = `Job ${data.jobId} is assigned twice: by ${first}, and now by ${writer}.`;
-      if (first !== undefined) return { atMicros, subject: `job ${data.jobId}`, sentence };
-      writers.set(data.jobId, writer);
+    const firstWrites = new Map<number, Write>();
+    for (const write of listEntries(run, 'writeAccepted')) {
+      const first = firstWrites.get(write.data.jobId);
+      if (first !== undefined) return describeDuplicate(run, first, write);
+      firstWrites.set(write.data.jobId, write);
     }
     return undefined;
   },
@@ -25,12 +40,104 @@ export const assignedWithin = (seconds: number): Check<LeaderElection> => ({
   findHarm(run) {
     const writes = listEntries(run, 'writeAccepted');
     for (const added of listEntries(run, 'jobAdded')) {
-      const { jobId } = added.data;
-      const atMicros = added.atMicros + seconds * MICROS_PER_SECOND;
-      const assignedMicros = writes.find(({ data }) => data.jobId === jobId)?.atMicros ?? run.end.nowMicros;
-      if (assignedMicros > atMicros)
-        return { atMicros, sentence: `Job ${jobId} has waited for ${seconds} s, and nobody has assigned it.` };
+      const dueMicros = added.atMicros + seconds * MICROS_PER_SECOND;
+      const write = writes.find(({ data }) => data.jobId === added.data.jobId);
+      if ((write?.atMicros ?? run.end.nowMicros) > dueMicros) return describeWait(run, added, dueMicros);
     }
     return undefined;
   },
 });
+
+/** When the writer first got the job. */
+const getReadMicros = (run: Run, { data }: Write): Micros =>
+  listProgramFacts(run, data.from).find(
+    (fact) => fact.kind === 'programResumed' && fact.subject === `job ${data.jobId}`,
+  )!.atMicros;
+
+const findGrant = (run: Run, holder: Address, untilMicros: Micros) =>
+  listEntries(run, 'leaseGranted').findLast(({ atMicros, data }) => atMicros <= untilMicros && data.holder === holder);
+
+function describeDuplicate(run: Run, first: Write, second: Write): Harm {
+  const { atMicros } = second;
+  const writes = [first, second];
+  const processes = [...new Set(writes.map(({ data }) => data.from))];
+  const starts = writes.map((write) => findGrant(run, write.data.from, getReadMicros(run, write))?.atMicros ?? 0);
+  const fromMicros = Math.min(...starts);
+  const subject = `job ${second.data.jobId}`;
+  const writers = processes.map(formatCoordinator).join(' and then by ');
+  return {
+    atMicros,
+    sentence: `Job ${second.data.jobId} is assigned twice, by ${writers}. ${describeLeases(run, first, second)}`.trim(),
+    subject,
+    processes,
+    related: { names: LOCK_CALLS, fromMicros },
+    events: [
+      ...listEvents(run, processes, fromMicros, atMicros),
+      ...writes.map((write) => ({ atMicros: write.atMicros, process: write.data.from, text: `${subject} assigned` })),
+    ],
+  };
+}
+
+/** Empty if the leases explain nothing. */
+function describeLeases(run: Run, first: Write, second: Write): string {
+  const isOneWriter = first.data.from === second.data.from;
+  const [unleased, other] = [first, second].filter(({ atMicros, data }) => !findGrant(run, data.from, atMicros));
+  if (other !== undefined && !isOneWriter) return 'Neither held a lease.';
+  if (unleased !== undefined) return `${formatCoordinator(unleased.data.from)} held no lease.`;
+  if (isOneWriter) return '';
+  const endedLease = describeEndedLease(run, first) ?? describeEndedLease(run, second);
+  if (endedLease !== undefined) return endedLease;
+  const readMicros = getReadMicros(run, second);
+  if (readMicros > findGrant(run, second.data.from, second.atMicros)!.atMicros) return '';
+  return `${formatCoordinator(second.data.from)} got the job at ${formatRunningSeconds(readMicros)}, before its latest lease.`;
+}
+
+/** Undefined if the writer still held its lease when the write arrived. */
+function describeEndedLease(run: Run, write: Write): string | undefined {
+  const { from } = write.data;
+  const grant = findGrant(run, from, write.atMicros)!;
+  const ends = [...listEntries(run, 'leaseExpired'), ...listEntries(run, 'leaseReleased')];
+  const end = ends.find(({ id, data }) => data.holder === from && id > grant.id && id < write.id);
+  if (end === undefined) return undefined;
+  const verb = end.kind === 'leaseExpired' ? 'expired' : 'was released';
+  const [ended, arrived] = [end, write].map(({ atMicros }) => formatRunningSeconds(atMicros));
+  return `${formatCoordinator(from)}’s lease ${verb} at ${ended}, and its write arrived at ${arrived}.`;
+}
+
+function describeWait(run: Run, added: Entry<'jobAdded'>, atMicros: Micros): Harm {
+  const { jobId } = added.data;
+  const processes = getCoordinators(run.end.parameters);
+  const fromMicros = findLeaseChange(run, added.atMicros)?.atMicros ?? 0;
+  const seconds = (atMicros - added.atMicros) / MICROS_PER_SECOND;
+  return {
+    atMicros,
+    sentence: `Job ${jobId} is not assigned after ${seconds} s. ${describeHolder(run, atMicros)}`,
+    subject: `job ${jobId}`,
+    processes,
+    related: { names: LOCK_CALLS, fromMicros },
+    events: [
+      ...listEvents(run, processes, fromMicros, atMicros),
+      ...processes.map((process) => ({ atMicros, process, text: describeActivity(run, process, atMicros) })),
+    ],
+  };
+}
+
+function describeHolder(run: Run, atMicros: Micros): string {
+  const change = findLeaseChange(run, atMicros);
+  if (change === undefined) return 'Nobody has held the lease.';
+  const since = `since ${formatRunningSeconds(change.atMicros)}`;
+  if (change.kind !== 'leaseGranted') return `Nobody has held the lease ${since}.`;
+  const name = formatCoordinator(change.data.holder);
+  const status = getStatus(run, change.data.holder, atMicros);
+  return status === 'up' ? `${name} has held the lease ${since}.` : `${name} is ${status}, but still holds the lease.`;
+}
+
+function describeActivity(run: Run, process: Address, atMicros: Micros): string {
+  const status = getStatus(run, process, atMicros);
+  if (status !== 'up') return `still ${status}`;
+  // `setInterval` and `setTimeout` are sleeps too.
+  const waits = listPendingCalls(run, process, atMicros).map(
+    ({ name, line }) => `${name === 'sleep' ? 'a timer' : name} (line ${line})`,
+  );
+  return waits.length === 0 ? 'has no open call' : `waits for ${formatList([...new Set(waits)])}`;
+}

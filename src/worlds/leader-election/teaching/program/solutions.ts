@@ -1,6 +1,16 @@
-const HEAD = 'export async function coordinator({ lock, jobs, storage }) {';
+/* Each level's solution and its wrong edits are small changes to the solution before it. */
 
-export const STARTER = `${HEAD}
+/** Throws if the code doesn't have the text, so that no edit silently does nothing. */
+function edit(code: string, ...changes: readonly (readonly [before: string, after: string])[]): string {
+  return changes.reduce((edited, [before, after]) => {
+    if (!edited.includes(before)) throw new Error(`The program has no "${before}".`);
+    return edited.replace(before, after);
+  }, code);
+}
+
+type Answers = { readonly solution: string; readonly wrongEdits: readonly [string, string] };
+
+export const STARTER = `export async function coordinator({ lock, jobs, storage }) {
   while (true) {
     const job = await jobs.next();
     const plan = await jobs.plan(job);
@@ -9,12 +19,16 @@ export const STARTER = `${HEAD}
 }
 `;
 
-const withLease = (ttlMs: number, beforeLoop = '', inLoop = ''): string => `${HEAD}
-  let lease;
-  while (!(lease = await lock.acquire(${ttlMs}))) {
-    await sleep(1000);
-  }${beforeLoop}
-  while (true) {${inLoop}
+const WITH_LEASE = `export async function coordinator({ lock, jobs, storage }) {
+  const ttlMs = 9000;
+  let lease = await lock.acquire(ttlMs);
+  while (lease === null) {
+    await sleep(3000);
+    lease = await lock.acquire(ttlMs);
+  }
+
+  while (true) {
+    await lock.renew(lease);
     const job = await jobs.next();
     const plan = await jobs.plan(job);
     await storage.write(plan);
@@ -22,44 +36,72 @@ const withLease = (ttlMs: number, beforeLoop = '', inLoop = ''): string => `${HE
 }
 `;
 
-export const LOCK = withLease(3_600_000);
-export const RENEW = withLease(6_000, '', '\n    await lock.renew(lease);');
-export const KEEP_ALIVE = withLease(6_000, '\n  setInterval(() => lock.renew(lease), 2000);');
-
-const withDeadline = (token: string): string => `const TTL = 6000;
-const MARGIN = 1000;
-
-${HEAD}
-  while (true) {
-    const askedAt = performance.now();
-    try {
-      const lease = await lock.acquire(TTL);
-      if (lease) await lead(lease, askedAt);
-    } catch (error) {
-      console.log(error.name);
-    }
-    await sleep(1000);
-  }
-
-  async function lead(lease, renewedAt) {
-    const timer = setInterval(() => {
-      const askedAt = performance.now();
-      // A failed renewal just lets the lease run out.
-      lock.renew(lease).then(() => (renewedAt = askedAt), () => {});
-    }, TTL / 3);
-    try {
-      while (true) {
-        const job = await jobs.next();
-        const plan = await jobs.plan(job);
-        if (performance.now() > renewedAt + TTL - MARGIN) return;
-        await storage.write(plan${token});
-      }
-    } finally {
-      clearInterval(timer);
-    }
-  }
-}
+const LOOP = '\n  while (true) {\n';
+const RENEW = '    await lock.renew(lease);\n';
+const NEXT = '    const job = await jobs.next();\n';
+const WRITE = '    await storage.write(plan);\n';
+const TIMER = `  setInterval(() => {
+    lock.renew(lease).catch(console.warn);
+  }, ttlMs / 3);
 `;
 
-export const STEP_DOWN = withDeadline('');
-export const FENCE = withDeadline(', lease.token');
+export const ONE_LEADER: Answers = {
+  solution: WITH_LEASE,
+  wrongEdits: [edit(WITH_LEASE, [RENEW, '']), edit(WITH_LEASE, ['9000', '60000'])],
+};
+
+const WITH_TIMER = edit(WITH_LEASE, [LOOP + RENEW, `\n${TIMER}${LOOP}`]);
+
+export const LONG_JOB: Answers = {
+  solution: WITH_TIMER,
+  wrongEdits: [edit(WITH_LEASE, [WRITE, RENEW + WRITE]), edit(WITH_TIMER, ['ttlMs / 3', 'ttlMs'])],
+};
+
+const TIMER_WITH_DEADLINE = `  const marginMs = 2000;
+  let deadline = 0;
+  async function renew() {
+    const sentAt = performance.now();
+    await lock.renew(lease);
+    deadline = sentAt + ttlMs - marginMs;
+  }
+  await renew();
+  setInterval(() => {
+    renew().catch(console.warn);
+  }, ttlMs / 3);
+`;
+const STEP_DOWN = `    if (performance.now() > deadline) {
+      return;
+    }
+`;
+const WITH_DEADLINE = edit(WITH_TIMER, [TIMER, TIMER_WITH_DEADLINE], [WRITE, STEP_DOWN + WRITE]);
+
+export const CUT_OFF: Answers = {
+  solution: WITH_DEADLINE,
+  wrongEdits: [
+    edit(
+      WITH_TIMER,
+      [TIMER, `  let isLeader = true;\n${TIMER}`],
+      ['console.warn', '() => {\n      isLeader = false;\n    }'],
+      [WRITE, `    if (!isLeader) {\n      return;\n    }\n${WRITE}`],
+    ),
+    edit(WITH_TIMER, [TIMER, TIMER_WITH_DEADLINE], [NEXT, STEP_DOWN + NEXT]),
+  ],
+};
+
+const WITH_TOKEN = edit(WITH_DEADLINE, ['write(plan)', 'write(plan, lease.token)']);
+
+export const FROZEN: Answers = {
+  solution: WITH_TOKEN,
+  wrongEdits: [
+    edit(WITH_DEADLINE, [WRITE, RENEW + WRITE]),
+    edit(WITH_DEADLINE, ['marginMs = 2000', 'marginMs = 5000']),
+  ],
+};
+
+export const BAD_DAY: Answers = {
+  solution: edit(WITH_TOKEN, ['return;', "throw new Error('The lease was not renewed in time.');"]),
+  wrongEdits: [
+    edit(WITH_TOKEN, ['return;', 'continue;']),
+    edit(WITH_TOKEN, ['return;', 'await lock.release(lease);\n      return;']),
+  ],
+};

@@ -1,6 +1,12 @@
+import { least } from 'd3-array';
+import { formatMs } from '../../../../format/duration.ts';
+import { formatCounted } from '../../../../format/format.ts';
 import type { RecordedRun } from '../../../../narration/runHistory.ts';
-import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
+import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
+import type { Address, Micros, TraceEntry } from '../../../../simulation/kernel/types.ts';
+import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
+import { listEntries } from '../../../shared/programs/levelHelpers.ts';
 import type { Check, Harm } from '../../../shared/programs/program.ts';
 import type { Entry, Kind, WorkQueue } from '../../model/types.ts';
 
@@ -8,117 +14,149 @@ import type { Entry, Kind, WorkQueue } from '../../model/types.ts';
 
 type Run = RecordedRun<WorkQueue>;
 
-const all = <K extends Kind>({ entries }: Run, kind: K, job?: number) =>
-  entries.filter(
-    (entry) => entry.kind === kind && (job === undefined || ('itemId' in entry.data && entry.data.itemId === job)),
-  ) as readonly unknown[] as readonly Entry<K>[];
+const listOfJob = <K extends Kind>(run: Run, kind: K, job: number) =>
+  listEntries(run, kind).filter(({ data }) => (data as { readonly itemId?: number }).itemId === job);
 
-const harm = (job: number, atMicros: Micros, predicate: string): Harm => ({
-  atMicros,
-  subject: `job ${job}`,
-  sentence: `Job ${job} ${predicate}.`,
-});
+const hasEntry = (run: Run, kind: Kind, job: number): boolean => listOfJob(run, kind, job).length > 0;
 
-/** The earliest harm among the good jobs, or among the broken ones. */
-function findFirst(run: Run, which: 'good' | 'broken', find: (job: number) => Harm | undefined): Harm | undefined {
-  return all(run, 'itemEnqueued')
-    .filter(({ data }) => run.scenario.parameters.poisonItems.includes(data.itemId) === (which === 'broken'))
-    .flatMap(({ data }) => find(data.itemId) ?? [])
-    .sort((a, b) => a.atMicros - b.atMicros)[0];
+const isPoison = (run: Run, job: number): boolean => listOfJob(run, 'itemCreated', job).some(({ data }) => data.poison);
+
+const isInQueue = (run: Run, job: number): boolean =>
+  !hasEntry(run, 'itemDeleted', job) && !hasEntry(run, 'itemDeadLettered', job);
+
+const formatRunLength = ({ end }: Run): string => formatMs(microsToMs(end.nowMicros));
+
+function createJobHarm(run: Run, job: number, atMicros: Micros, predicate: string): Harm {
+  const events = listOfJob(run, 'visibilityExpired', job)
+    .filter((expiry) => expiry.atMicros <= atMicros)
+    .map((expiry) => ({ atMicros: expiry.atMicros, process: expiry.data.holder, text: 'visibility timeout expired' }));
+  // No call is about a job that was never delivered, so its evidence is what the workers did instead.
+  const subject = hasEntry(run, 'itemDelivered', job) ? `job ${job}` : undefined;
+  return { atMicros, sentence: `Job ${job} ${predicate}.`, subject, events };
 }
 
+/** A check that reports the earliest harm to any job. */
+const checkEachJob = (title: string, findHarm: (run: Run, job: number) => Harm | undefined): Check<WorkQueue> => ({
+  title,
+  findHarm(run) {
+    const harms = listEntries(run, 'itemEnqueued').flatMap(({ data }) => findHarm(run, data.itemId) ?? []);
+    return least(harms, ({ atMicros }) => atMicros);
+  },
+});
+
+function describeQueued(run: Run, job: number): Harm {
+  const deliveries = listOfJob(run, 'itemDelivered', job).length;
+  const history = deliveries === 0 ? 'no delivery' : formatCounted(deliveries, 'delivery', 'deliveries');
+  const predicate = `is still in the queue after ${formatRunLength(run)} and ${history}`;
+  return createJobHarm(run, job, run.end.nowMicros, predicate);
+}
+
+/** For a job that is neither in the album nor a dead letter. It is called lost only once the picture shows it so. */
 function describeUnfinished(run: Run, job: number): Harm {
-  const [deleted] = all(run, 'itemDeleted', job);
-  const [lost] = all(run, 'jobLost', job);
-  if (deleted === undefined) return harm(job, run.end.nowMicros, 'is still in the queue when the run ends');
-  if (lost === undefined) return harm(job, run.end.nowMicros, 'was deleted, and is not saved when the run ends');
-  const why =
-    all(run, 'resultIgnored', job).length > 0 ? 'the album had seen its key before' : 'deleted, but never saved';
-  return harm(job, lost.atMicros, `is lost: ${why}`);
+  if (isInQueue(run, job)) return describeQueued(run, job);
+  const [lost] = listOfJob(run, 'jobLost', job);
+  const missing = isPoison(run, job) ? 'in the dead-letter queue' : 'in the album';
+  if (lost === undefined)
+    return createJobHarm(run, job, run.end.nowMicros, `has left the queue, but is not ${missing}`);
+  const reason = hasEntry(run, 'resultIgnored', job)
+    ? 'the album ignored it, because another job had used its key'
+    : `it was deleted from the queue, but is not ${missing}`;
+  return createJobHarm(run, job, lost.atMicros, `is lost: ${reason}`);
 }
 
-export const everyPhotoSaved: Check<WorkQueue> = {
-  title: 'Every good photo is saved',
-  findHarm: (run) =>
-    findFirst(run, 'good', (job) => {
-      if (all(run, 'effectApplied', job).length > 0) return undefined;
-      const [letter] = all(run, 'letterArrived', job);
-      return letter
-        ? harm(job, letter.atMicros, 'is a dead letter, but its photo is fine')
-        : describeUnfinished(run, job);
-    }),
-};
-
-export const queueEndsEmpty: Check<WorkQueue> = {
-  title: 'The queue ends empty',
-  findHarm: (run) =>
-    findFirst(run, 'good', (job) =>
-      all(run, 'itemDeleted', job).length + all(run, 'letterArrived', job).length > 0
-        ? undefined
-        : describeUnfinished(run, job),
-    ),
-};
-
-/** A job that is back in the queue counts as retried, because the program can't help it if all workers are busy. */
-export const retriedWithin = (seconds: number): Check<WorkQueue> => ({
-  title: `First retry within ${seconds} s`,
-  findHarm: (run) =>
-    findFirst(run, 'good', (job) => {
-      const [failed] = all(run, 'workFailed', job);
-      if (failed === undefined) return undefined;
-      const dueMicros = failed.atMicros + msToMicros(seconds * 1_000);
-      const retries = [
-        ...all(run, 'callArrived', job),
-        ...all(run, 'itemVisible', job),
-        ...all(run, 'visibilityExpired', job),
-        ...all(run, 'itemReleased', job).filter(({ data }) => data.delayMs === 0),
-      ];
-      if (dueMicros > run.end.nowMicros || retries.some(({ id, atMicros }) => id > failed.id && atMicros <= dueMicros))
-        return undefined;
-      return harm(job, dueMicros, `failed ${seconds} s ago, and still waits for a retry`);
-    }),
+/** A redrive would repeat a dead letter, so a good job must not be one, even if it was saved too. */
+export const goodJobsSaved = checkEachJob('Every good job ends in the album', (run, job) => {
+  if (isPoison(run, job)) return undefined;
+  const [deadLetter] = listOfJob(run, 'letterArrived', job);
+  if (deadLetter !== undefined)
+    return createJobHarm(run, job, deadLetter.atMicros, 'is a good job, but ends as a dead letter');
+  return hasEntry(run, 'effectApplied', job) ? undefined : describeUnfinished(run, job);
 });
+
+export const poisonSetAside = checkEachJob('Poison messages end as dead letters', (run, job) =>
+  isPoison(run, job) && !hasEntry(run, 'letterArrived', job) ? describeUnfinished(run, job) : undefined,
+);
+
+export const noDuplicates = checkEachJob('No duplicates in the album', (run, job) => {
+  const [, duplicate] = listOfJob(run, 'effectApplied', job);
+  return duplicate && createJobHarm(run, job, duplicate.atMicros, 'has a duplicate in the album');
+});
+
+/** `untilMs` is the level's length. */
+export const queueEmptyWithin = (untilMs: number) =>
+  checkEachJob(`The queue is empty within ${formatMs(untilMs)}`, (run, job) =>
+    isInQueue(run, job) ? describeQueued(run, job) : undefined,
+  );
+
+/** A job that can be delivered again counts as retried, because a program can't help it if all workers are busy. */
+export function findRetry({ entries }: Run, failure: Entry<'workFailed'>): TraceEntry<WorkQueue> | undefined {
+  return entries.find((entry) => {
+    if (entry.id <= failure.id) return false;
+    switch (entry.kind) {
+      case 'workStarted':
+      case 'itemVisible':
+      case 'visibilityExpired':
+        return entry.data.itemId === failure.data.itemId;
+      case 'itemReleased':
+        return entry.data.itemId === failure.data.itemId && entry.data.delayMs === 0;
+      default:
+        return false;
+    }
+  });
+}
+
+export const firstRetryWithin = (limitMs: number) =>
+  checkEachJob(`No first retry waits over ${formatMs(limitMs)}`, (run, job) => {
+    const [failure] = listOfJob(run, 'workFailed', job);
+    if (failure === undefined) return undefined;
+    const dueMicros = failure.atMicros + msToMicros(limitMs);
+    const [givenUp] = [...listOfJob(run, 'itemDeadLettered', job), ...listOfJob(run, 'jobLost', job)];
+    const waitEndMicros = (findRetry(run, failure) ?? givenUp)?.atMicros ?? run.end.nowMicros;
+    if (waitEndMicros <= dueMicros) return undefined;
+    return createJobHarm(run, job, dueMicros, `failed ${formatMs(limitMs)} ago, and still waits for its first retry`);
+  });
 
 export const refusedAtMost = (limit: number): Check<WorkQueue> => ({
-  title: `At most ${limit} calls during the outage`,
+  title: `At most ${limit} refused calls`,
   findHarm(run) {
-    const refused = all(run, 'callRefused');
-    const over = refused[limit];
-    const sentence = `The photo store gets ${refused.length} calls while it is down.`;
-    return over && { atMicros: over.atMicros, subject: `job ${over.data.itemId}`, sentence };
+    const excess = listEntries(run, 'callRefused')[limit];
+    const sentence = `The photo store has refused ${limit + 1} calls so far.`;
+    return excess && { atMicros: excess.atMicros, subject: `job ${excess.data.itemId}`, sentence };
   },
 });
 
-export const poisonSetAside: Check<WorkQueue> = {
-  title: 'Broken ones are dead letters within 4 min',
-  findHarm: (run) =>
-    findFirst(run, 'broken', (job) => {
-      if (all(run, 'letterArrived', job).length > 0) return undefined;
-      const failures = all(run, 'workFailed', job);
-      if (failures.length < 2 || all(run, 'itemDeleted', job).length > 0) return describeUnfinished(run, job);
-      return harm(job, failures.at(-1)!.atMicros, `has failed ${failures.length} times, and is still in the queue`);
-    }),
-};
+export const listPolls = (run: Run, worker: Address) =>
+  listEntries(run, 'messageSent').filter(({ address, data }) => address === worker && data.message.kind === 'receive');
 
-export const savedOnce: Check<WorkQueue> = {
-  title: 'No photo is saved twice',
+/** An idle worker renews its long poll, so the period must be longer than one poll. */
+function findAbsentWorker(run: Run, fromMicros: Micros, toMicros: Micros): Address | undefined {
+  const isInPeriod = ({ atMicros }: TraceEntry<WorkQueue>) => fromMicros <= atMicros && atMicros <= toMicros;
+  return getProcesses(run.end, 'worker').find(({ address }) => !listPolls(run, address).some(isInPeriod))?.address;
+}
+
+export const workersResumeWithin = (limitMs: number): Check<WorkQueue> => ({
+  title: `All workers ask for jobs within ${formatMs(limitMs)} of recovery`,
   findHarm(run) {
-    const again = all(run, 'effectApplied').find(({ data }) => data.times > 1);
-    return again && harm(again.data.itemId, again.atMicros, 'is in the album twice');
+    const recovery = listEntries(run, 'outageEnded').at(-1);
+    if (recovery === undefined) return undefined;
+    const dueMicros = recovery.atMicros + msToMicros(limitMs);
+    const worker = findAbsentWorker(run, recovery.atMicros, dueMicros);
+    if (worker === undefined || dueMicros > run.end.nowMicros) return undefined;
+    const sentence = `${getDisplayName(worker)} has not asked for a job since the outage ended ${formatMs(limitMs)} ago.`;
+    return { atMicros: dueMicros, processes: [worker], sentence };
   },
-};
+});
 
-/** Restarts hide this from every other check. */
-export const staysUp: Check<WorkQueue> = {
-  title: 'No worker stops by itself',
-  findHarm({ entries }) {
-    const exit = entries.find(({ kind }: { readonly kind: string }) => kind === 'programExited');
-    return (
-      exit && {
-        atMicros: exit.atMicros,
-        processes: [exit.address],
-        sentence: 'A worker has stopped, though nobody killed it.',
-      }
-    );
+const MINUTE_MICROS = 60_000_000;
+
+/** The other workers hide a stuck one from every check of the jobs. */
+export const workersSurvive: Check<WorkQueue> = {
+  title: 'All workers ask for jobs in the last minute',
+  findHarm(run) {
+    const { nowMicros } = run.end;
+    const worker = findAbsentWorker(run, nowMicros - MINUTE_MICROS, nowMicros);
+    if (worker === undefined) return undefined;
+    const sentence = `${getDisplayName(worker)} has not asked for a job in the last minute.`;
+    return { atMicros: nowMicros, processes: [worker], sentence };
   },
 };

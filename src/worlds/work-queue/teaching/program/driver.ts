@@ -223,6 +223,7 @@ function settle(turn: WorkerTurn): string {
 }
 
 export const workerDriver = programProcess<Data, Params>({
+  restartsOnlyOnFailure: true,
   boot: (env) => ({ ...NEW_WORKER, requestId: env.elapsedMicros, deliveries: {} }),
   getSubject(call, data) {
     const held = getHeld(data);

@@ -1,3 +1,5 @@
+/* Each program is a small edit of the solution before it, because a phone shows it as a diff. */
+
 const inLoop = (body: string): string => `export async function worker({ queue, photos, album }) {
   while (true) {
     const job = await queue.receive();${body}
@@ -5,52 +7,98 @@ const inLoop = (body: string): string => `export async function worker({ queue, 
 }
 `;
 
-const withCatch = (onError: string, key = ''): string =>
-  inLoop(`
-    try {
-      const thumbnail = await photos.resize(job);
-      await album.save(thumbnail${key});
-      await queue.delete(job);
-    } catch (error) {${onError}
-    }`);
-
 export const STARTER = inLoop(`
     await queue.delete(job);
     const thumbnail = await photos.resize(job);
     await album.save(thumbnail);`);
 
-export const RETRY = inLoop(`
+// ————— Failures —————
+
+export const DELETE_LAST = inLoop(`
+    const thumbnail = await photos.resize(job);
+    await album.save(thumbnail);
+    await queue.delete(job);`);
+
+export const LOG_THE_ERROR = inLoop(`
     await queue.delete(job);
-    while (true) {
-      try {
-        const thumbnail = await photos.resize(job);
-        await album.save(thumbnail);
-        break;
-      } catch (error) {
-        // Try again.
+    try {
+      const thumbnail = await photos.resize(job);
+      await album.save(thumbnail);
+    } catch (error) {
+      console.log(error);
+    }`);
+
+export const DELETE_BEFORE_SAVE = inLoop(`
+    const thumbnail = await photos.resize(job);
+    await queue.delete(job);
+    await album.save(thumbnail);`);
+
+// ————— Poison —————
+
+export const DEAD_LETTER = inLoop(`
+    try {
+      const thumbnail = await photos.resize(job);
+      await album.save(thumbnail);
+      await queue.delete(job);
+    } catch (error) {
+      if (job.deliveryCount >= 3) {
+        await queue.deadLetter(job, error.message);
+      } else {
+        await queue.release(job);
       }
     }`);
 
-export const DELETE_LAST = withCatch(`
-      await queue.release(job);`);
+export const GIVE_UP_AT_ONCE = DEAD_LETTER.replace('job.deliveryCount >= 3', "error.name === 'ResizeFailed'");
 
-export const BACK_OFF = withCatch(`
-      const delay = 1000 * 2 ** job.deliveryCount;
-      await queue.release(job, Math.min(delay, 20000));`);
+export const DELETE_POISON = DEAD_LETTER.replace('deadLetter(job, error.message)', 'delete(job)');
 
-const GIVE_UP = `
-      const isBroken = error.name === 'ResizeFailed';
-      if (isBroken && job.deliveryCount >= 4) {
-        await queue.deadLetter(job, error.message);
-        continue;
-      }
-      const delay = 1000 * 2 ** job.deliveryCount;
-      await queue.release(job, Math.min(delay, 20000));`;
+// ————— Outage —————
 
-export const DEAD_LETTER = withCatch(GIVE_UP);
+const withBackoff = (code: string): string =>
+  code.replace(
+    'await queue.release(job);',
+    `const delayMs = 1000 * 2 ** job.deliveryCount;
+        await queue.release(job, Math.min(delayMs, 20000));`,
+  );
 
-export const IDEMPOTENT = withCatch(
-  `
-      if (error.name === 'ReceiptExpired') continue;${GIVE_UP}`,
-  ', job.id',
+const OUTLAST_OUTAGE = DEAD_LETTER.replace(
+  'if (job.deliveryCount >= 3)',
+  `const mayBePoison = error.name !== 'Unavailable';
+      if (mayBePoison && job.deliveryCount >= 3)`,
 );
+
+export const BACK_OFF = withBackoff(OUTLAST_OUTAGE);
+
+export const GIVE_UP_IN_OUTAGE = withBackoff(DEAD_LETTER);
+
+export const RETRY_EACH_SECOND = OUTLAST_OUTAGE.replace('release(job)', 'release(job, 1000)');
+
+// ————— Duplicates —————
+
+export const IDEMPOTENT = BACK_OFF.replace('save(thumbnail)', 'save(thumbnail, job.id)');
+
+export const RANDOM_KEY = BACK_OFF.replace('save(thumbnail)', 'save(thumbnail, Math.random())');
+
+export const CHECK_THEN_SAVE = BACK_OFF.replace(
+  'await album.save',
+  `await queue.extend(job);
+      await album.save`,
+);
+
+// ————— Bad day —————
+
+const withGuard = (guard: string): string =>
+  IDEMPOTENT.replace(
+    'const mayBePoison',
+    `${guard}
+      const mayBePoison`,
+  );
+
+export const CLASSIFY_ERRORS = withGuard("if (error.name === 'ReceiptExpired') continue;").replace(
+  "!== 'Unavailable'",
+  "=== 'ResizeFailed'",
+);
+
+export const TIMEOUT_MEANS_SAVED = IDEMPOTENT.replace('job.id);', 'job.id).catch(console.log);');
+
+export const RETURN_AT_TIMEOUT = withGuard("if (error.name === 'Timeout') return;");

@@ -1,0 +1,92 @@
+import { group, median } from 'd3-array';
+import { getPageAddress } from '../../../../failures/pageId.ts';
+import { formatMs } from '../../../../format/duration.ts';
+import { formatCounted } from '../../../../format/format.ts';
+import type { RecordedRun } from '../../../../narration/runHistory.ts';
+import { microsToMs } from '../../../../simulation/kernel/time.ts';
+import { listEntries } from '../../../shared/programs/levelHelpers.ts';
+import type { Pattern } from '../../../shared/programs/program.ts';
+import type { Entry, Kind, WorkQueue } from '../../model/types.ts';
+import { findRetry, listPolls } from './checks.ts';
+
+/* Names what a passing run did. Every number is measured in that run. */
+
+type Run = RecordedRun<WorkQueue>;
+type Failure = Entry<'workFailed'>;
+
+const formatEntries = (run: Run, kind: Kind, singular: string, plural?: string): string =>
+  formatCounted(listEntries(run, kind).length, singular, plural);
+
+const formatDeliveries = (run: Run): string =>
+  `${formatEntries(run, 'itemEnqueued', 'job')} took ${formatEntries(run, 'itemDelivered', 'delivery', 'deliveries')}`;
+
+export const getDeliveryPattern = (run: Run): Pattern => ({
+  name: 'At-least-once delivery',
+  sentence: `${formatDeliveries(run)}, and none was lost.`,
+  link: getPageAddress('work-queue/ack-before-work'),
+});
+
+export function getPoisonPattern(run: Run): Pattern {
+  const deadLetters = listEntries(run, 'letterArrived').map(({ data }) => data.itemId);
+  const attempts = listEntries(run, 'workStarted').filter(({ data }) => deadLetters.includes(data.itemId));
+  const poison = formatCounted(deadLetters.length, 'poison message');
+  return {
+    name: 'Dead-letter queue',
+    sentence: `Your workers gave up on ${poison}, after ${formatCounted(attempts.length, 'attempt')} in all.`,
+    link: getPageAddress('work-queue/poison-message'),
+  };
+}
+
+/** Latency alone can make a wait this long, or two waits differ by this much. */
+const LATENCY_MS = 700;
+/** Backoff makes the third and later waits at least this many times as long as the first. */
+const MIN_BACKOFF_GROWTH = 1.8;
+
+/** The successive waits of each job. If the jobs return at once, it is the workers that wait. */
+function listWaitsMs(run: Run): readonly (readonly number[])[] {
+  const measure = (getKey: (failure: Failure) => number | string, findEnd: typeof findRetry) =>
+    [...group(listEntries(run, 'workFailed'), getKey).values()].map((failures) =>
+      failures.flatMap((failure) => {
+        const end = findEnd(run, failure);
+        return end === undefined ? [] : microsToMs(end.atMicros - failure.atMicros);
+      }),
+    );
+  const ofJobs = measure(({ data }) => data.itemId, findRetry);
+  return ofJobs.flat().some((ms) => ms > LATENCY_MS) ? ofJobs : measure(({ address }) => address, findNextPoll);
+}
+
+const findNextPoll = (run: Run, failure: Failure) => listPolls(run, failure.address).find(({ id }) => id > failure.id);
+
+const formatWait = (ms: number): string => formatMs(Math.round(ms / 100) * 100);
+
+export function getRetryPattern(run: Run): Pattern {
+  const link = getPageAddress('work-queue/retry-storm');
+  const series = listWaitsMs(run);
+  const firstMs = median(series, ([first]) => first);
+  if (firstMs === undefined) return { name: 'Retry', sentence: 'No job needed a retry in this run.', link };
+  const laterMs = median(series.flatMap((waits) => waits.slice(waits.length > 2 ? 2 : 1))) ?? firstMs;
+  const minMs = Math.min(...series.flat());
+  const maxMs = Math.max(...series.flat());
+  if (maxMs - minMs <= LATENCY_MS) {
+    const sentence = `Each retry waited about ${formatWait(firstMs)}, so the load stays the same however long an outage lasts.`;
+    return { name: 'Retry with a constant delay', sentence, link };
+  }
+  if (laterMs >= MIN_BACKOFF_GROWTH * firstMs) {
+    const sentence = `The wait for a retry grew from ${formatWait(firstMs)} to ${formatWait(maxMs)}.`;
+    return { name: 'Retry with backoff', sentence, link };
+  }
+  const sentence = `Retries waited between ${formatWait(minMs)} and ${formatWait(maxMs)}.`;
+  return { name: 'Retry with a delay', sentence, link };
+}
+
+export const getIdempotencyPattern = (run: Run): Pattern => ({
+  name: 'Idempotency key',
+  sentence: `${formatDeliveries(run)}, and the album ignored ${formatEntries(run, 'duplicateRecognised', 'repeated save')}.`,
+  link: getPageAddress('work-queue/redelivery'),
+});
+
+export const getRecoveryPattern = (run: Run): Pattern => ({
+  name: 'Effectively-once processing',
+  sentence: `${formatDeliveries(run)}, and left ${formatEntries(run, 'effectApplied', 'result')}, ${formatEntries(run, 'letterArrived', 'dead letter')} and no duplicates.`,
+  link: getPageAddress('work-queue/redelivery'),
+});

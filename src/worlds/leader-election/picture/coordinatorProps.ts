@@ -4,11 +4,12 @@ import type { NodeDescription } from '../../../scene/sceneDescription.ts';
 import type { CoordinatorProps } from '../../../scene/shapes/coordinator.ts';
 import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
 import type { Address, ProcessOf } from '../../../simulation/kernel/types.ts';
+import { getPendingCalls } from '../../../simulation/programs/protocol.ts';
 import { formatJobIds, getTimerProgress } from '../../shared/picture/sceneHelpers.ts';
 import { hasLockService } from '../model/protocol/addresses.ts';
 import { isJudgedByService } from '../model/protocol/timing.ts';
 import type { LeaderElection, View } from '../model/types.ts';
-import { type Context, getGrantName, getShortName, showsLists, showsTokens } from './context.ts';
+import { type Context, getGrantName, getShortName, runsProgram, showsLists, showsTokens } from './context.ts';
 import { findHeldToken } from './lockProps.ts';
 
 const ROLE_LABELS = {
@@ -44,6 +45,7 @@ export function getCoordinatorProps(address: Address, context: Context): Coordin
     tone: status === 'paused' ? 'suspect' : undefined,
     ring: getRing(process, view),
     ...(conflict ? getConflictLabels(process, conflict) : getLabels(process, heldToken !== undefined, view)),
+    ...(runsProgram(context) && getProgramLabels(process, view)),
     // Beside a list, this card would look like a part of it.
     job: preparing === undefined || hasList ? undefined : { id: preparing.jobId },
     token: showsTokens(view, context) ? token : undefined,
@@ -57,6 +59,14 @@ export function describeCoordinator(process: CoordinatorProcess, context: Contex
   // The node pulses when its role changes, so the role is only what the coordinator knows.
   const role = withToken(getOwnLabel(process)[0]!);
   const holds = showsLists(context) ? formatJobIds(process.data?.jobs ?? []) : '';
+  if (runsProgram(context)) {
+    const { label, note } = getProgramLabels(process, context.view);
+    return {
+      state: withToken(`${label[0]}, ${note[0]}`),
+      role: process.data?.isLeading ? role : process.status,
+      holds,
+    };
+  }
   const conflict = findConflict(process, context);
   if (conflict === undefined) return { state: role, role, holds };
   const { label, note } = getConflictLabels(process, conflict);
@@ -89,6 +99,24 @@ function getOwnLabel(process: CoordinatorProcess): Texts {
   const { status, data } = process;
   if (mayBeShutDown(process)) return ['down'];
   return data === undefined || status !== 'up' ? [status] : ROLE_LABELS[data.role];
+}
+
+/** If a program waits for several calls, the first of these names it. */
+const CALL_LABELS = [
+  ['storage.write', ['writes']],
+  ['jobs.plan', ['plans']],
+  ['lock.acquire', ['acquires']],
+  ['jobs.next', ['waits for a job', 'waits']],
+  ['lock.renew', ['renews']],
+] as const;
+
+function getProgramLabels(process: CoordinatorProcess, view: View): Pick<Labels, 'label' | 'note'> {
+  const { address, status } = process;
+  const note = findHeldToken(address, view) === undefined ? ['no lease'] : ['holds the lease', 'has lease'];
+  if (status !== 'up') return { label: [status === 'crashed' ? 'down' : status], note };
+  const calls = getPendingCalls(process) ?? [];
+  const label = CALL_LABELS.find(([name]) => calls.some((call) => call.name === name))?.[1];
+  return { label: label ?? ['waits'], note };
 }
 
 function getConflictLabels({ status }: CoordinatorProcess, conflict: Texts): Labels {

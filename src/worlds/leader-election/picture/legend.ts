@@ -4,7 +4,7 @@ import type { LegendEntry } from '../../../scene/scene.ts';
 import { hasLockService } from '../model/protocol/addresses.ts';
 import { MAY_STILL_ACT } from '../model/protocol/rules.ts';
 import { isJudgedByService } from '../model/protocol/timing.ts';
-import { type Context, getGrantName, showsLists } from './context.ts';
+import { type Context, getGrantName, runsProgram, showsLists } from './context.ts';
 import { listBelievers } from './coordinatorProps.ts';
 import { getLease } from './lockProps.ts';
 
@@ -38,15 +38,16 @@ function getElectionLegend({ view, ruleName }: Context): readonly LegendEntry[] 
   const message = (label: string): LegendEntry => ({ label, symbol: { kind: 'message', appearance }, rank: 1 });
   const hasStandbys = coordinators > 1;
   if (!hasLockService(strategy)) return hasStandbys ? [CROWN, TAKEOVER, message('heartbeat')] : [CROWN];
+  const isProgram = runsProgram({ ruleName });
   const entries: LegendEntry[] = [
-    CROWN,
+    isProgram ? { ...CROWN, label: 'leads or works' } : CROWN,
     { label: `holds the ${getGrantName(view)}`, symbol: { kind: 'key' }, rank: 4 },
   ];
   if (strategy !== 'session') entries.push(message('renewal'));
   else if (hasStandbys) entries.push(WATCH);
   if (strategy === 'lease' && hasStandbys && !isJudgedByService(view.parameters)) entries.push(TAKEOVER);
   const colour = getStrokeColour(hue);
-  if (ruleName !== MAY_STILL_ACT.name)
+  if (ruleName !== MAY_STILL_ACT.name && !isProgram)
     entries.push({ label: 'renew deadline', symbol: { kind: 'ring', colour }, rank: 2 });
   return entries;
 }

@@ -7,7 +7,7 @@ import { BROKER } from '../../../shared/model/addresses.ts';
 import { readField, readKnown, update } from '../../../shared/programs/programCalls.ts';
 import type { Params } from '../../model/parameters.ts';
 import { LOCK_SERVICE, STORAGE } from '../../model/protocol/addresses.ts';
-import { cancelTimer, NEW_COORDINATOR, note, send } from '../../model/protocol/coordinator.ts';
+import { NEW_COORDINATOR, note, send } from '../../model/protocol/coordinator.ts';
 import type { Token } from '../../model/protocol/messages.ts';
 import type { CoordinatorSpec } from '../../model/protocol/specs.ts';
 import type { Coordinator, EndOfLeadership } from '../../model/protocol/types.ts';
@@ -20,7 +20,7 @@ const LIST_INTERVAL_MS = 3_000;
 const MIN_TTL_MS = 100;
 /** Lower than every token of the lock service. */
 const NO_TOKEN = 0;
-const WORK_CALLS = ['jobs.next', 'jobs.plan', 'storage.write'];
+const LEASE_TIMER = 'lease';
 
 type Data = Coordinator & {
   /** What the program has been given since it started, so that it can't make up an argument. */
@@ -28,8 +28,9 @@ type Data = Coordinator & {
   readonly seenJobs: readonly number[];
   readonly plannedJobs: readonly number[];
   readonly ttlMicros: Micros;
-  /** The id of its latest `lock.acquire`. */
-  readonly lastAcquire: number;
+  /** By its latest answer from the lock service. */
+  readonly hasLease: boolean;
+  readonly lastAcquireId: number;
 };
 type CoordinatorTurn = Turn<Data, Params>;
 
@@ -50,6 +51,8 @@ function getAssignment({ data, env }: CoordinatorTurn, call: PendingCall) {
 const readToken = ({ data }: CoordinatorTurn, call: PendingCall): Token =>
   readKnown(call, readField(call, 0, 'token'), data.tokens, 'the lease that lock.acquire returns');
 
+const isNextJob = ({ name }: PendingCall): boolean => name === 'jobs.next';
+
 function listJobs(turn: CoordinatorTurn, { id }: PendingCall): void {
   turn.emit(send(BROKER, { kind: 'list' }));
   turn.startTimer(id, LIST_INTERVAL_MS);
@@ -61,8 +64,9 @@ function onCall(turn: CoordinatorTurn, call: PendingCall): void {
   switch (name) {
     case 'lock.acquire': {
       const ttlMs = readDuration(call, 0);
-      if (ttlMs < MIN_TTL_MS) throw new ProgramError(`A lease of ${ttlMs} milliseconds is too short.`, line);
-      update(turn, { lastAcquire: id });
+      if (ttlMs < MIN_TTL_MS)
+        throw new ProgramError(`lock.acquire needs at least ${MIN_TTL_MS} milliseconds, not ${args[0]}.`, line);
+      update(turn, { lastAcquireId: id });
       turn.emit(note({ kind: 'campaigned' }), send(LOCK_SERVICE, { kind: 'acquire', ...request, ttlMs }));
       return turn.startTimer(id, TIMEOUT_MS);
     }
@@ -102,33 +106,42 @@ function onTimer(turn: CoordinatorTurn, call: PendingCall): void {
     const plan = getAssignment(turn, call);
     update(turn, { plannedJobs: [...turn.data.plannedJobs, plan.jobId] });
     turn.resolve(call.id, plan);
-  } else turn.reject(call.id, 'Timeout', 'there was no answer');
+  } else turn.reject(call.id, 'Timeout', `there was no answer within ${TIMEOUT_MS / 1_000} s`);
 }
 
-/** The timer is the ring in the picture. The program is not told when it ends. */
+/** The timer only takes the crown away. The program is not told when it ends. */
 function extendLease(turn: CoordinatorTurn): void {
   const { linkMs, linkJitterMs } = turn.env.parameters;
   const afterMicros = Math.max(0, turn.data.ttlMicros - msToMicros(2 * (linkMs + linkJitterMs)));
-  update(turn, { renewedBy: 0 });
-  turn.emit({ kind: 'startTimer', name: 'deadline:0', afterMicros });
+  update(turn, { hasLease: true });
+  turn.emit({ kind: 'startTimer', name: LEASE_TIMER, afterMicros });
 }
 
 function endLease(turn: CoordinatorTurn, lastEnd: EndOfLeadership, token = turn.data.token): void {
-  if (token !== turn.data.token || turn.data.renewedBy === undefined) return;
-  update(turn, { renewedBy: undefined, lastEnd });
-  turn.emit(cancelTimer('deadline:0'));
+  if (token !== turn.data.token || !turn.data.hasLease) return;
+  update(turn, { hasLease: false, lastEnd });
+  turn.emit({ kind: 'cancelTimer', name: LEASE_TIMER });
+}
+
+/** Ends each open `jobs.next` with the oldest job. */
+function offerJobs(turn: CoordinatorTurn, jobIds: readonly number[]): void {
+  // The job board may not have heard of an assignment yet.
+  const id = jobIds.find((jobId) => !turn.data.assignedLately.includes(jobId));
+  if (id === undefined) return;
+  for (const call of turn.pending.filter(isNextJob)) {
+    update(turn, { jobs: [id], seenJobs: [...turn.data.seenJobs, id] });
+    turn.resolve(call.id, { id }, `job ${id}`);
+  }
 }
 
 function onMessage(turn: CoordinatorTurn, message: CoordinatorSpec['receives']): void {
-  for (const next of turn.pending.filter(({ name }) => name === 'jobs.next')) {
-    if (message.kind === 'jobAdded') listJobs(turn, next);
-    if (message.kind !== 'listed') continue;
-    // The job board may not have heard of an assignment yet.
-    const id = message.jobs.find((jobId) => !turn.data.assignedLately.includes(jobId));
-    if (id === undefined) continue;
-    update(turn, { jobs: [id], seenJobs: [...turn.data.seenJobs, id] });
-    turn.resolve(next.id, { id }, `job ${id}`);
-  }
+  if (message.kind === 'listed') return offerJobs(turn, message.jobs);
+  if (message.kind !== 'jobAdded') return onReply(turn, message);
+  const call = turn.pending.find(isNextJob);
+  if (call !== undefined) listJobs(turn, call);
+}
+
+function onReply(turn: CoordinatorTurn, message: CoordinatorSpec['receives']): void {
   const call = turn.pending.find((other) => 'key' in message && message.key === getRequestId(turn, other).key);
   if (call === undefined) return;
   switch (message.kind) {
@@ -153,20 +166,31 @@ function onMessage(turn: CoordinatorTurn, message: CoordinatorSpec['receives']):
         return turn.resolve(call.id);
       }
       endLease(turn, 'higherToken', message.token);
-      return turn.reject(call.id, 'StaleToken', `storage has seen token ${message.highestToken}`);
+      return turn.reject(
+        call.id,
+        'StaleToken',
+        `this write has ${message.token === NO_TOKEN ? 'no token' : `token ${message.token}`}, and storage has seen ${message.highestToken}`,
+      );
   }
 }
 
-/** A program's beliefs can't be seen. It counts as a leader while it has a lease, or does a leader's work. No check reads that. */
+/** A program's beliefs can't be seen, so it counts as a leader while it has a lease or works. Faults aim at it, but no check reads it. */
+function getRole({ data, pending }: CoordinatorTurn): Coordinator['role'] {
+  // Work from before the latest `acquire` may have been abandoned.
+  const waitsFor = (name: string) => pending.some((call) => call.name === name && call.id >= data.lastAcquireId);
+  const isWorking = waitsFor('jobs.plan') || waitsFor('storage.write') || (data.isLeading && waitsFor('jobs.next'));
+  if (data.hasLease || isWorking) return 'leading';
+  return waitsFor('lock.acquire') ? 'campaigning' : 'standingBy';
+}
+
 function settle(turn: CoordinatorTurn): string {
   const { data, pending, env } = turn;
-  const work = pending.filter(({ id, name }) => id > data.lastAcquire && WORK_CALLS.includes(name));
-  const isLeading = data.renewedBy !== undefined || work.some(({ name }) => data.isLeading || name !== 'jobs.next');
+  const role = getRole(turn);
+  const isLeading = role === 'leading';
   const token = data.token ?? NO_TOKEN;
   if (isLeading && !data.isLeading) turn.emit(note({ kind: 'leadershipBegan', token }));
   if (!isLeading && data.isLeading)
     turn.emit(note({ kind: 'leadershipEnded', token, because: data.lastEnd ?? 'released' }));
-  const role = isLeading ? 'leading' : pending.some(({ id }) => id === data.lastAcquire) ? 'campaigning' : 'standingBy';
   const assignments = pending.filter(({ name }) => name === 'jobs.plan').map((call) => getAssignment(turn, call));
   const round = assignments[0] && { assignments, token, revision: 0, lookedMicros: env.nowMicros, checking: undefined };
   update(turn, { role, isLeading, round, lastLedToken: token });
@@ -181,7 +205,8 @@ export const coordinatorDriver = programProcess<Data, Params>({
     seenJobs: [],
     plannedJobs: [],
     ttlMicros: 0,
-    lastAcquire: 0,
+    hasLease: false,
+    lastAcquireId: 0,
   }),
   getSubject(call) {
     const jobId = readField(call, 0, 'id') ?? readField(call, 0, 'jobId');
@@ -191,7 +216,7 @@ export const coordinatorDriver = programProcess<Data, Params>({
   onTimer,
   onEvent(turn, event) {
     if (event.type === 'message') onMessage(turn, event.message as CoordinatorSpec['receives']);
-    else if (event.type === 'timer' && event.name === 'deadline:0') endLease(turn, 'deadline');
+    else if (event.type === 'timer' && event.name === LEASE_TIMER) endLease(turn, 'deadline');
   },
   settle,
 });

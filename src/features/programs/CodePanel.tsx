@@ -1,78 +1,63 @@
-import { type KeyboardEvent, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { Button, CheckIcon, CrossIcon, PlayIcon, PopoverButton, useIsPhone, useMediaQuery } from '../../ui/index.ts';
+import { Button, PopoverButton } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { capitalize } from '../../utils/text.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
-import { Editor } from '../exercises/lazyEditor.ts';
-import type { LineMark } from '../exercises/lineMarks.ts';
+import styles from './CodePanel.module.css';
 import { EarlierVersions, UnsavedWarning } from './EarlierVersions.tsx';
-import styles from './Program.module.css';
-import { getPositions } from './positions.ts';
+import { Ending } from './Ending.tsx';
+import { Output } from './Output.tsx';
+import { PrimaryButton } from './PrimaryButton.tsx';
+import { ProgramEditor } from './ProgramEditor.tsx';
 import type { ProgramStore } from './programStore.ts';
+import { PatternNote, Task } from './Task.tsx';
+import { useCanType } from './useCanType.ts';
+import { findPattern, passesAllLevels } from './verdict.ts';
 
 type Props = { readonly store: ProgramStore };
 
-/** A link from the terminal can carry C#, which the page shows but can't run. */
-const isCSharp = (code: string): boolean => /\basync Task\b/.test(code);
-
-/** A narrow or zoomed window on a laptop still has a keyboard. */
-function useCanType(): boolean {
-  const isTouch = useMediaQuery('(pointer: coarse)');
-  return !(useIsPhone() && isTouch);
+/** The ending makes way when the user opens a level, and is due again once the code has failed one. */
+function useEnding(store: ProgramStore) {
+  const [isDue, setDue] = useState(true);
+  const isComplete = useStore(store, (state) => passesAllLevels(store.program, state));
+  useEffect(
+    () =>
+      store.subscribe((state, before) => {
+        if (Object.values(state.results).some((result) => result !== 'passed')) setDue(true);
+        else if (state.level !== before.level && passesAllLevels(store.program, state)) setDue(false);
+      }),
+    [store],
+  );
+  return [isComplete && isDue, setDue] as const;
 }
 
 /** The level's task, the editor, the API and the page's primary button. */
 export function CodePanel({ store }: Props) {
-  const { level, run, results, isHarmShown, mistake, ranCode } = useStore(store);
-  const canEdit = useCanType() && ranCode !== undefined;
-  const [showsAllCalls, setShowsAllCalls] = useState(level.introduces === undefined);
-  function runOnShortcut(event: KeyboardEvent): void {
-    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || ranCode === undefined) return;
-    event.preventDefault();
-    event.stopPropagation();
-    store.run();
-  }
-  const { api } = store.program;
-  function getStatus(index: number): 'passed' | 'failed' | undefined {
-    if (mistake !== undefined) return undefined;
-    if (isHarmShown) return run?.harms[index] ? 'failed' : 'passed';
-    return results[level.id] === 'passed' ? 'passed' : undefined;
-  }
+  const { program } = store;
+  const state = useStore(store);
+  const { level, run, mistake, ranCode } = state;
+  const canType = useCanType();
+  const canEdit = canType && ranCode !== undefined;
+  const [showsAllCalls, setShowsAllCalls] = useState(false);
+  const [showsEnding, setShowsEnding] = useEnding(store);
+  const pattern = findPattern(program, state);
+  const isDone = pattern !== undefined || showsEnding;
+  const levelCalls = isDone ? [] : program.api.filter((entry) => level.introduces?.includes(getName(entry)) ?? true);
   return (
-    <aside className={styles.panel} aria-label="Your program" onKeyDownCapture={runOnShortcut}>
-      <div className={styles.body}>
-        <div className={styles.task}>
-          <p>{renderInlineCode(level.brief)}</p>
-          <ul>
-            {level.checks.map(({ title }, index) => (
-              <li key={title} data-status={getStatus(index)}>
-                {getStatus(index) === 'failed' ? (
-                  <CrossIcon size={14} />
-                ) : getStatus(index) ? (
-                  <CheckIcon size={14} />
-                ) : (
-                  <i />
-                )}
-                {title}
-              </li>
-            ))}
-          </ul>
-        </div>
-        <div className={styles.code}>
-          <ProgramEditor store={store} isReadOnly={!canEdit} />
-        </div>
-        {canEdit && (
-          <Api entries={api.filter((entry) => showsAllCalls || level.introduces?.includes(getName(entry)))} />
-        )}
-      </div>
+    <section className={styles.panel} aria-label="Task and code">
+      {showsEnding ? <Ending program={program} code={ranCode!} /> : <Task store={store} />}
+      <ProgramEditor store={store} isReadOnly={!canEdit} />
       {mistake && (
         <p role="alert" className={styles.mistake}>
           {renderInlineCode(mistake.line ? `Line ${mistake.line}: ${mistake.sentence}` : capitalize(mistake.sentence))}
         </p>
       )}
+      {run && !showsEnding && <Output calls={run.calls} />}
+      {canEdit && <Api entries={showsAllCalls ? program.api : levelCalls} />}
+      {canType && pattern && <PatternNote pattern={pattern} />}
       <UnsavedWarning store={store} />
-      <footer>
+      <div className={styles.actions}>
         {ranCode !== undefined && <Hint store={store} />}
         {canEdit && (
           <Button kind="plain" pressed={showsAllCalls} onClick={() => setShowsAllCalls(!showsAllCalls)}>
@@ -80,9 +65,9 @@ export function CodePanel({ store }: Props) {
           </Button>
         )}
         <EarlierVersions store={store} />
-        <PrimaryButton store={store} />
-      </footer>
-    </aside>
+        <PrimaryButton store={store} showsEnding={showsEnding} onShowEnding={setShowsEnding} />
+      </div>
+    </section>
   );
 }
 
@@ -91,41 +76,14 @@ const getName = ({ signature }: Program['api'][number]): string => signature.rep
 function Api({ entries }: { readonly entries: Program['api'] }) {
   if (entries.length === 0) return null;
   return (
-    <dl className={styles.api}>
+    <dl className={styles.api} tabIndex={0}>
       {entries.map(({ signature, sentence }) => (
         <div key={signature}>
           <dt>{signature}</dt>
-          <dd>{sentence}</dd>
+          <dd>{renderInlineCode(sentence)}</dd>
         </div>
       ))}
     </dl>
-  );
-}
-
-function ProgramEditor({ store, isReadOnly }: Props & { readonly isReadOnly: boolean }) {
-  const { code, run, session, mistake } = useStore(store);
-  const [marks, setMarks] = useState<readonly LineMark[]>([]);
-  // After an edit, the run's line numbers are those of other code.
-  const rows = run?.scenario.code === code ? run.calls : undefined;
-  useEffect(() => {
-    const update = () => {
-      const next = session && rows ? getPositions(session.getState(), rows) : [];
-      setMarks((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
-    };
-    update();
-    return session?.subscribe((state, before) => state.frame !== before.frame && update());
-  }, [session, rows]);
-  return (
-    <Editor
-      key={String(isReadOnly)}
-      label="Your program"
-      language={isCSharp(code) ? 'csharp' : 'typescript'}
-      value={code}
-      marks={marks}
-      errorLine={mistake?.line}
-      completions={store.program.api.map(getName)}
-      onChange={isReadOnly ? undefined : store.edit}
-    />
   );
 }
 
@@ -153,37 +111,5 @@ function Hint({ store }: Props) {
         </div>
       )}
     </PopoverButton>
-  );
-}
-
-/** Runs the code, or leads to the first level that it doesn't pass. A phone, on which nobody types a program, applies the fix. */
-function PrimaryButton({ store }: Props) {
-  const { levels } = store.program;
-  const { level, code, ranCode, results, mistake } = useStore(store);
-  const canType = useCanType();
-  const button = (label: string, onClick: () => void) => (
-    <Button kind="primary" onClick={onClick}>
-      {label}
-    </Button>
-  );
-  if (ranCode === undefined)
-    return isCSharp(code) ? <p>C# runs in the terminal.</p> : button('Run this code', store.run);
-  if (code === ranCode && results[level.id] === 'passed' && mistake === undefined) {
-    const next = levels.find(({ id }) => results[id] !== 'passed');
-    if (next === undefined)
-      return (
-        <p data-status="passed">
-          <CheckIcon /> Your program passes all {levels.length} levels.
-        </p>
-      );
-    const isEarlier = levels.indexOf(next) < levels.indexOf(level);
-    if (results[next.id] === undefined) return <p>Trying the other levels …</p>;
-    return button(isEarlier ? `Now “${next.title}” fails` : `Next: ${next.title}`, () => store.selectLevel(next));
-  }
-  if (!canType) return button('Show the fix', () => store.replaceCode(level.solution));
-  return (
-    <Button kind="primary" icon={<PlayIcon />} title="Run (Ctrl+Enter)" onClick={store.run}>
-      Run
-    </Button>
   );
 }

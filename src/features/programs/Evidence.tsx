@@ -1,134 +1,96 @@
-import { useLayoutEffect, useRef } from 'react';
+import { type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { formatPlaybackClock } from '../../format/clock.ts';
-import { type CallRow, selectEvidence } from '../../grader/programs/evidence.ts';
-import type { SessionState } from '../../playback/types.ts';
-import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import type { CallRow, EvidenceQuery } from '../../grader/programs/evidence.ts';
+import { getEvidence } from '../../grader/programs/evidenceCards.ts';
+import type { Selection, SessionState } from '../../playback/types.ts';
+import { MICROS_PER_SECOND } from '../../simulation/kernel/time.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import type { World } from '../../simulation/scenarios/types.ts';
 import { Button, CheckIcon, WarningIcon } from '../../ui/index.ts';
 import { type Harm, SEEDS_PER_LEVEL } from '../../worlds/shared/programs/program.ts';
 import { highlightStore } from '../panels/highlightStore.ts';
-import { isShallowEqual, useSession, useSessionStore } from '../panels/useSession.ts';
-import styles from './Program.module.css';
-import { getHarm, type ProgramStore } from './programStore.ts';
+import { useTool } from '../panels/toolStore.ts';
+import { useSession, useSessionStore } from '../panels/useSession.ts';
+import { useClickVerb } from '../player/tools/useToolInstruction.ts';
+import { CallCards, CallTableButton } from './CallCards.tsx';
+import styles from './Evidence.module.css';
+import { listFaults } from './positions.ts';
+import type { ProgramStore } from './programStore.ts';
+import { describeVerdict, getVerdict } from './verdict.ts';
 
-const MAX_ROWS = 40;
+const toQuery = ({ kind, id }: Selection, atMicros: Micros): EvidenceQuery =>
+  kind === 'item' ? { atMicros, subject: `job ${id}` } : { atMicros, processes: [id] };
 
-function describeSelection({ selection, world, frontierMicros: atMicros }: SessionState): Harm | undefined {
-  if (selection === undefined) return undefined;
-  if (selection.kind === 'item')
-    return { atMicros, sentence: `The calls about job ${selection.id}`, subject: `job ${selection.id}` };
-  return {
-    atMicros,
-    sentence: `${withDisplayNamesCapitalised(world, selection.id)}: its calls`,
-    processes: [selection.id],
-  };
+const describeSelection = (world: World, { kind, id }: Selection): string =>
+  kind === 'item' ? `The calls about job ${id}` : `The calls of ${withDisplayNames(world, id)}`;
+
+/** One click can issue several commands, all at the same moment. */
+const getOwnMoments = ({ marks }: SessionState): ReadonlySet<Micros> =>
+  new Set(marks.filter(({ own, missed }) => own && !missed).map(({ atMicros }) => atMicros));
+
+/** The evidence of the selection, or else of the harm, or else of the process that the user has last stopped. */
+function useEvidence(calls: readonly CallRow[], selection: Selection | undefined, harm: Harm | undefined) {
+  const { world } = useSessionStore().getState();
+  // Whole seconds, so that playback doesn't fold all calls again in every frame.
+  const seconds = useSession(({ frontierMicros }) => (selection ? Math.ceil(frontierMicros / MICROS_PER_SECOND) : 0));
+  const ownFault = useSession((state) => {
+    const moments = getOwnMoments(state);
+    return listFaults(calls).findLast(({ atMicros }) => moments.has(atMicros));
+  });
+  return useMemo(() => {
+    const stopped = ownFault && { atMicros: ownFault.atMicros, processes: [ownFault.process] };
+    const query = selection ? toQuery(selection, seconds * MICROS_PER_SECOND) : (harm ?? stopped);
+    return query && getEvidence(calls, query, (address) => withDisplayNamesCapitalised(world, address));
+  }, [world, calls, selection, seconds, harm, ownFault]);
 }
 
-/** The run's harm, or else the selection, with the calls that were measured for it. */
-export function Evidence({ store }: { readonly store: ProgramStore }) {
-  const session = useSessionStore();
-  const { run, level, results, isHarmShown, ranCode, mistake } = useStore(store);
-  const harm = isHarmShown ? getHarm(run) : undefined;
-  const selected = useSession((state) => describeSelection(state)?.sentence);
-  const isChanged = useSession(({ scenario, opened }) => scenario.script !== opened.script);
-  const rows = useSession((state) => {
-    const about = describeSelection(state) ?? harm;
-    return about === undefined ? [] : selectEvidence(run!.calls, about).slice(-MAX_ROWS);
-  }, isShallowEqual);
+/** The verdict on the run, with the calls that were measured for it. `children` stand between the two. */
+export function Evidence({ store, children }: { readonly store: ProgramStore; readonly children: ReactNode }) {
+  const { world, select } = useSessionStore().getState();
+  const state = useStore(store);
+  const { calls, scenario } = state.run!;
+  const verdict = getVerdict(store.program, state);
+  const harm = verdict.kind === 'failed' ? verdict.harm : undefined;
+  const selection = useSession((session) => session.selection);
+  const ownFaultCount = useSession((session) => getOwnMoments(session).size);
+  const evidence = useEvidence(calls, selection, harm);
   useLayoutEffect(() => {
     highlightStore.setState({ caption: harm?.sentence });
     return () => highlightStore.setState({ caption: undefined });
   }, [harm]);
 
-  const status =
-    selected || mistake ? undefined : harm ? 'failed' : results[level.id] === 'passed' ? 'passed' : undefined;
-  function getSentence(): string {
-    if (mistake !== undefined && run!.scenario.code !== ranCode)
-      return 'Your code has a mistake, so this is an earlier run.';
-    if (status === 'passed') return `All ${SEEDS_PER_LEVEL} runs of this level pass.`;
-    return (
-      selected ??
-      harm?.sentence ??
-      `The numbers beside ${ranCode === undefined ? 'the' : 'your'} code show who waits where.`
-    );
-  }
+  const hasRegression = verdict.kind === 'passed' && verdict.regression !== undefined && ownFaultCount === 0;
+  const status = selection ? 'open' : hasRegression ? 'failed' : verdict.kind;
+  const crash = harm && evidence?.crash ? `${evidence.crash} ` : '';
+  const sentence = selection ? describeSelection(world, selection) : crash + describeVerdict(verdict, ownFaultCount);
+  const cards = evidence?.cards ?? [];
   return (
     <section className={styles.evidence} aria-label="What happened">
-      <header>
+      <div className={styles.head}>
         <p role="status" data-status={status}>
-          {status && (status === 'failed' ? <WarningIcon /> : <CheckIcon />)}
-          {getSentence()}
+          {status === 'failed' && <WarningIcon />}
+          {status === 'passed' && <CheckIcon />}
+          {sentence}
         </p>
-        {selected ? (
-          <Button kind="plain" size="small" onClick={() => session.getState().select(undefined)}>
+        <small>{ownFaultCount > 0 ? 'Your faults aren’t graded' : `Run ${scenario.seed} of ${SEEDS_PER_LEVEL}`}</small>
+        {cards.length > 0 && <CallTableButton caption={sentence} cards={cards} />}
+        {selection && (
+          <Button size="small" onClick={() => select(undefined)}>
             Close
           </Button>
-        ) : (
-          <small>{`Run ${run!.scenario.seed} of ${SEEDS_PER_LEVEL}${isChanged ? ', with your faults' : ''}`}</small>
         )}
-      </header>
-      {rows.length > 0 ? (
-        <Calls rows={rows} />
-      ) : (
-        <p className={styles.empty}>
-          {harm || selected
-            ? describeNoCalls(selected ? undefined : harm?.subject)
-            : ranCode && 'Click in the picture to kill a process, and see the line in which it dies.'}
-        </p>
-      )}
+      </div>
+      {children}
+      {cards.length > 0 && <CallCards cards={cards} opensAtCause={!selection && harm?.related !== undefined} />}
+      {evidence?.cards.length === 0 && <p className={styles.empty}>The program has made no such call so far.</p>}
+      {evidence === undefined && <KillInstruction />}
     </section>
   );
 }
 
-const describeNoCalls = (subject: string | undefined): string =>
-  subject === undefined ? 'There are no calls to show.' : `Until then, no call of the program has touched ${subject}.`;
-
-const FAULT_LABELS = { killed: 'killed', frozen: 'frozen', exited: 'crashed' };
-
-function getOutcome({ kind, text, end }: CallRow): string {
-  if (kind !== 'call') return kind === 'exited' && text !== '' ? `uncaught ${text.split(':')[0]}` : '';
-  if (end === undefined) return 'never returned';
-  return end.error?.name ?? (end.value === undefined || end.value instanceof Object ? 'ok' : String(end.value));
-}
-
-/** The calls from left to right, under the process that made them. A press goes to the call's moment. */
-function Calls({ rows }: { readonly rows: readonly CallRow[] }) {
-  const { world } = useSessionStore().getState();
-  const list = useRef<HTMLOListElement>(null);
-  const current = useSession(({ viewMicros }) => rows.findLastIndex(({ atMicros }) => atMicros <= viewMicros));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: new rows are the trigger.
-  useLayoutEffect(() => void list.current?.scrollTo?.({ left: list.current.scrollWidth }), [rows]);
-  const starts = rows.flatMap(({ process }, index) => (rows[index - 1]?.process === process ? [] : index));
-  return (
-    <ol ref={list} className={styles.calls}>
-      {starts.map((start, turn) => (
-        <li key={start}>
-          <b>{withDisplayNamesCapitalised(world, rows[start]!.process)}</b>
-          <div>
-            {rows.slice(start, starts[turn + 1]).map((row, index) => (
-              <Call key={index} row={row} isCurrent={start + index === current} />
-            ))}
-          </div>
-        </li>
-      ))}
-    </ol>
-  );
-}
-
-function Call({ row, isCurrent }: { readonly row: CallRow; readonly isCurrent: boolean }) {
-  const { scenario, lookAt } = useSessionStore().getState();
-  const { kind, atMicros, text, lines, end } = row;
-  return (
-    <button
-      type="button"
-      data-kind={end?.error ? 'threw' : kind}
-      aria-current={isCurrent || undefined}
-      title={end?.error?.message ?? text}
-      onClick={() => lookAt(atMicros, '')}
-    >
-      <small>{`${lines.length > 0 ? `line ${lines.join(', ')} · ` : ''}${formatPlaybackClock(atMicros, scenario.speed)}`}</small>
-      <code>{kind === 'call' ? text : kind === 'exited' && text === '' ? 'returned' : FAULT_LABELS[kind]}</code>
-      <span>{getOutcome(row)}</span>
-    </button>
-  );
+function KillInstruction() {
+  const verb = useClickVerb();
+  if (useTool() !== 'kill') return null;
+  return <p className={styles.empty}>{verb} a process in the picture to kill it, and see the line in which it dies.</p>;
 }

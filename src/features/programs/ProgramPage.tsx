@@ -1,7 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { startFrameLoop } from '../../playback/frameLoop.ts';
-import type { Session } from '../../playback/session.ts';
 import { accept } from '../../simulation/scenarios/validation.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { isProgramLink, readProgramLink } from '../../state/programLink.ts';
@@ -10,13 +9,10 @@ import { Lazy, useIsPhone } from '../../ui/index.ts';
 import { findProgram } from '../../worlds/registry/programs.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import { Stage } from '../panels/Stage/index.ts';
-import { matchShortcut } from '../panels/shortcuts.ts';
 import { Transport } from '../panels/Transport/index.ts';
 import { CanInjectFaultsContext, setTool } from '../panels/toolStore.ts';
-import { runTransportShortcut } from '../panels/transportKeys.ts';
 import { SessionContext } from '../panels/useSession.ts';
 import { PlayerLayout } from '../player/PlayerLayout.tsx';
-import { areSingleKeysEnabled } from '../player/useKeyboardShortcuts.ts';
 import { CodePanel } from './CodePanel.tsx';
 import { Evidence } from './Evidence.tsx';
 import { LinkNotice, UnreadableLink } from './LinkNotice.tsx';
@@ -24,6 +20,8 @@ import styles from './Program.module.css';
 import { ProgramBar } from './ProgramBar.tsx';
 import { ProgramTools } from './ProgramTools.tsx';
 import { createProgramStore, type ProgramStore } from './programStore.ts';
+import { useCanType } from './useCanType.ts';
+import { useProgramKeys } from './useProgramKeys.ts';
 
 export type ProgramPageProps = {
   readonly id: string;
@@ -59,10 +57,21 @@ function ProgramPlayer({ store, siteMenu }: { readonly store: ProgramStore; read
   const root = useRef<HTMLDivElement>(null);
   const session = useStore(store, (state) => state.session);
   const canAct = useStore(store, ({ ranCode, run }) => ranCode !== undefined && ranCode === run?.scenario.code);
+  const level = useStore(store, (state) => state.level);
+  const ranCode = useStore(store, (state) => state.ranCode);
+  const canType = useCanType();
   const screen = useIsPhone() ? 'phone' : 'laptop';
   useEffect(() => store.start(), [store]);
   useEffect(() => setTool('kill'), []);
-  useTransport(session, canAct);
+  useEffect(() => session && startFrameLoop(session).destroy, [session]);
+  useEffect(() => {
+    document.title = `${level.title} · ${store.program.title} · Lockstep`;
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run brings a phone back to the picture.
+  useEffect(() => {
+    if (!canType) root.current?.scrollTo?.({ top: 0 });
+  }, [level, ranCode]);
+  useProgramKeys(store, canAct);
   return (
     <SessionContext value={session}>
       <CanInjectFaultsContext value={canAct}>
@@ -72,7 +81,7 @@ function ProgramPlayer({ store, siteMenu }: { readonly store: ProgramStore; read
           bar={<ProgramBar store={store} siteMenu={siteMenu} />}
           tools={session && <ProgramTools store={store} />}
           stage={<div className={styles.stage}>{session ? <Stage /> : <LinkNotice store={store} />}</div>}
-          readout={session && <Evidence store={store} />}
+          readout={session && <Evidence store={store}>{undefined}</Evidence>}
           time={session && <Transport />}
           panel={<CodePanel store={store} />}
         >
@@ -81,20 +90,4 @@ function ProgramPlayer({ store, siteMenu }: { readonly store: ProgramStore; read
       </CanInjectFaultsContext>
     </SessionContext>
   );
-}
-
-function useTransport(session: Session | undefined, canAct: boolean): void {
-  useEffect(() => {
-    if (session === undefined) return;
-    const frameLoop = startFrameLoop(session);
-    const onKeyDown = (event: KeyboardEvent) => {
-      const id = event.defaultPrevented ? undefined : matchShortcut(event, areSingleKeysEnabled());
-      if (id !== undefined && (canAct || id !== 'kill') && runTransportShortcut(session, id)) event.preventDefault();
-    };
-    window.addEventListener('keydown', onKeyDown);
-    return () => {
-      frameLoop.destroy();
-      window.removeEventListener('keydown', onKeyDown);
-    };
-  }, [session, canAct]);
 }

@@ -1,30 +1,40 @@
 import { useStore } from 'zustand';
-import { useIsPhone } from '../../ui/index.ts';
+import { describeFault } from '../../grader/programs/evidenceCards.ts';
+import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import { useIsPhone, useMediaQuery } from '../../ui/index.ts';
 import { useCanInjectFaults } from '../panels/toolStore.ts';
 import { useSession } from '../panels/useSession.ts';
 import { ToolPicker } from '../player/tools/ToolPicker.tsx';
+import { useIsProjected } from '../player/useIsProjected.ts';
 import styles from './Program.module.css';
-import { getPositions } from './positions.ts';
+import { getActiveFaults } from './positions.ts';
 import type { ProgramStore } from './programStore.ts';
 
-/** The tools, and the only caption of a program: where a process has stopped. */
+/** The tools, and the only caption of a program: the line in which a process has stopped. */
 export function ProgramTools({ store }: { readonly store: ProgramStore }) {
   const { run, ranCode } = useStore(store);
   const isPhone = useIsPhone();
+  const isProjected = useIsProjected();
+  const isNarrow = useMediaQuery('(max-width: 76rem)');
   const canAct = useCanInjectFaults();
-  const stopped = useSession((state) => getPositions(state, run!.calls).find(({ status }) => status !== 'up')?.title);
-  const hint =
-    ranCode === undefined
-      ? 'This is the link’s recording. It may not come from this code, which has not run here.'
-      : undefined;
+  const world = useSession((state) => state.world);
+  const fault = useSession((state) => getActiveFaults(state, run!.calls).at(-1));
+  if (ranCode === undefined)
+    return (
+      <p className={styles.tools}>
+        This is the link’s recording. It may not come from this code, which has not run here.
+      </p>
+    );
+  const line = fault?.lines[0];
   return (
     <div className={styles.tools}>
-      {ranCode !== undefined && (
-        <div inert={!canAct}>
-          <ToolPicker isFolded={isPhone} />
-        </div>
-      )}
-      <p>{hint ?? stopped}</p>
+      <div inert={!canAct}>
+        <ToolPicker isFolded={isPhone || isProjected || isNarrow} />
+      </div>
+      <p aria-live="polite">
+        {fault && <span>{describeFault(fault, withDisplayNamesCapitalised(world, fault.process))}</span>}
+        {line !== undefined && <code>{run!.scenario.code?.split('\n')[line - 1]?.trim()}</code>}
+      </p>
     </div>
   );
 }

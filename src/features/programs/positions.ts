@@ -1,29 +1,44 @@
-import type { CallRow } from '../../grader/programs/evidence.ts';
+import { type CallRow, isFault } from '../../grader/programs/evidence.ts';
+import { describeFault } from '../../grader/programs/evidenceCards.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { parseAddress } from '../../simulation/kernel/addresses.ts';
 import { getPendingCalls } from '../../simulation/programs/protocol.ts';
 import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
 import type { LineMark } from '../exercises/lineMarks.ts';
 
+/** A run can have tens of thousands of rows, and its faults are read in every frame. */
+const faultsByRun = new WeakMap<readonly CallRow[], readonly CallRow[]>();
+
+export function listFaults(rows: readonly CallRow[]): readonly CallRow[] {
+  if (!faultsByRun.has(rows)) faultsByRun.set(rows, rows.filter(isFault));
+  return faultsByRun.get(rows)!;
+}
+
+/** The faults that keep a process down or frozen at the moment in view, oldest first. */
+export function getActiveFaults({ frame, viewMicros }: SessionState, rows: readonly CallRow[]): readonly CallRow[] {
+  const past = listFaults(rows).filter(({ atMicros }) => atMicros <= viewMicros);
+  const latest = new Map(past.map((fault) => [fault.process, fault]));
+  return past.filter(
+    (fault) =>
+      latest.get(fault.process) === fault &&
+      frame.view.process(fault.process)?.status === (fault.kind === 'frozen' ? 'paused' : 'crashed'),
+  );
+}
+
 /** Where each process is in the program at the moment in view. One that is down stays in the line in which it ended. */
-export function getPositions(
-  { frame: { view }, world, viewMicros }: SessionState,
-  rows: readonly CallRow[],
-): readonly LineMark[] {
+export function getPositions(state: SessionState, rows: readonly CallRow[]): readonly LineMark[] {
+  const { view } = state.frame;
+  const faults = getActiveFaults(state, rows);
   return view.addresses().flatMap((address) => {
     const process = view.process(address)!;
-    const { status } = process;
-    const last =
-      status === 'crashed' ? rows.findLast((row) => row.process === address && row.atMicros <= viewMicros) : undefined;
-    const lines = last?.lines ?? getPendingCalls(process)?.map(({ line }) => line);
-    const verb = { up: 'waits', paused: 'is frozen', crashed: last?.kind === 'exited' ? 'crashed' : 'was killed' }[
-      status
-    ];
+    const name = withDisplayNamesCapitalised(state.world, address);
+    const fault = faults.find((row) => row.process === address);
+    const lines = fault?.lines ?? getPendingCalls(process)?.map(({ line }) => line);
     return [...new Set(lines)].map((line) => ({
       line,
-      status,
+      status: process.status,
       label: String(parseAddress(address).number ?? '•'),
-      title: `${withDisplayNamesCapitalised(world, address)} ${verb} in line ${line}.`,
+      title: fault ? describeFault({ ...fault, lines: [line] }, name) : `${name} waits in line ${line}.`,
     }));
   });
 }

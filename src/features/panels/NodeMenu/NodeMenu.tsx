@@ -34,6 +34,8 @@ export type NodeMenuProps = {
   readonly onAction: (command: Command) => void;
   /** Opens the menu of links to cut. Absent if the node has none. */
   readonly onOpenLinks?: (() => void) | undefined;
+  /** In the run of a learner's program, a process has no explanation, and inspecting it shows its calls. */
+  readonly isProgramRun?: boolean;
   readonly onWhy: () => void;
   readonly onInspect: () => void;
   /** Absent where the stage can't show its statechart. */
@@ -73,6 +75,7 @@ export function NodeMenu({
   anchor,
   onAction,
   onOpenLinks,
+  isProgramRun = false,
   onWhy,
   onInspect,
   onShowStates,
@@ -99,12 +102,7 @@ export function NodeMenu({
     });
   }
   if (items.length > 0) items.push('line');
-  items.push({
-    id: 'why',
-    label: 'Explain what it does',
-    icon: <HelpIcon />,
-    onSelect: onWhy,
-  });
+  if (!isProgramRun) items.push({ id: 'why', label: 'Explain what it does', icon: <HelpIcon />, onSelect: onWhy });
   if (jobId !== undefined) {
     items.push({
       id: 'follow',
@@ -119,7 +117,7 @@ export function NodeMenu({
   }
   items.push({
     id: 'inspect',
-    label: 'Inspect what it knows',
+    label: isProgramRun ? 'Show its calls' : 'Inspect what it knows',
     icon: <InfoIcon />,
     onSelect: onInspect,
   });

@@ -1,0 +1,40 @@
+import { useEffect, useRef } from 'react';
+import { saveFile } from '../../state/saveFile.ts';
+import { Button, CheckIcon, DownloadIcon } from '../../ui/index.ts';
+import { renderInlineCode } from '../../ui/inlineCode.tsx';
+import { type Program, SEEDS_PER_LEVEL } from '../../worlds/shared/programs/program.ts';
+import styles from './CodePanel.module.css';
+
+/** Takes the task's place once `code` passes every level. */
+export function Ending({ program, code }: { readonly program: Program; readonly code: string }) {
+  const { id, levels, limitations = [] } = program;
+  const section = useRef<HTMLElement>(null);
+  // On a phone, it begins below the fold.
+  useEffect(() => void section.current?.scrollIntoView?.({ block: 'nearest' }), []);
+  return (
+    <section ref={section} className={styles.ending} aria-label="Your result">
+      <div role="status">
+        <i>
+          <CheckIcon size={24} />
+        </i>
+        <h2>
+          Your {id} passes all {levels.length} levels
+        </h2>
+        <p>It met every check in {levels.length * SEEDS_PER_LEVEL} runs. Can you find faults that break it?</p>
+      </div>
+      {limitations.length > 0 && (
+        <>
+          <h3>What it still doesn’t guarantee</h3>
+          <ul>
+            {limitations.map((sentence) => (
+              <li key={sentence}>{renderInlineCode(sentence)}</li>
+            ))}
+          </ul>
+        </>
+      )}
+      <Button icon={<DownloadIcon />} onClick={() => saveFile(`${id}.ts`, code, 'application/typescript')}>
+        Download {id}.ts
+      </Button>
+    </section>
+  );
+}

@@ -1,0 +1,58 @@
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { VisuallyHidden } from '../../ui/index.ts';
+import { Editor } from '../exercises/lazyEditor.ts';
+import type { LineMark } from '../exercises/lineMarks.ts';
+import styles from './CodePanel.module.css';
+import { getActiveFaults, getPositions } from './positions.ts';
+import type { ProgramStore } from './programStore.ts';
+import { usePlayhead } from './usePlayhead.ts';
+
+/** A link from the terminal can carry C#, which the page shows but can't run. */
+export const isCSharp = (code: string): boolean => /\basync Task\b/.test(code);
+
+const GLOBALS = [
+  { signature: 'console.log(...values)', sentence: 'Prints a line below the code.' },
+  { signature: 'performance.now()', sentence: 'Simulated milliseconds, on a clock that never jumps.' },
+  { signature: 'setTimeout(callback, ms)', sentence: 'Calls back once, in simulated time.' },
+  { signature: 'setInterval(callback, ms)', sentence: 'Calls back repeatedly, in simulated time.' },
+  { signature: 'clearTimeout(timer)', sentence: 'Cancels a timeout.' },
+  { signature: 'clearInterval(timer)', sentence: 'Stops an interval.' },
+];
+
+/** The code, with the place of each process and the run's warnings. */
+export function ProgramEditor({ store, isReadOnly }: { readonly store: ProgramStore; readonly isReadOnly: boolean }) {
+  const { code, run, session, mistake } = useStore(store);
+  const [marks, setMarks] = useState<readonly LineMark[]>([]);
+  // After an edit, the run's line numbers are those of other code.
+  const current = run?.scenario.code === code ? run : undefined;
+  useEffect(() => {
+    const update = () => {
+      const next = session && current ? getPositions(session.getState(), current.calls) : [];
+      setMarks((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
+    };
+    update();
+    return session?.subscribe((state, before) => state.frame !== before.frame && update());
+  }, [session, current]);
+  const stoppedLine = usePlayhead((state) => current && getActiveFaults(state, current.calls).at(-1)?.lines[0]);
+  const warnings = current?.warnings;
+  return (
+    <div className={styles.code}>
+      <Editor
+        key={String(isReadOnly)}
+        label="Your program"
+        language={isCSharp(code) ? 'csharp' : 'typescript'}
+        value={code}
+        marks={marks}
+        errorLine={mistake?.line}
+        warnings={warnings}
+        revealedLine={mistake?.line ?? stoppedLine ?? warnings?.[0]?.line}
+        api={[...store.program.api, ...GLOBALS]}
+        onChange={isReadOnly ? undefined : store.edit}
+      />
+      <VisuallyHidden>
+        <span aria-live="polite">{warnings?.map(({ line, sentence }) => `Line ${line}: ${sentence} `)}</span>
+      </VisuallyHidden>
+    </div>
+  );
+}

@@ -1,0 +1,53 @@
+import { useStore } from 'zustand';
+import { CheckIcon, CrossIcon, VisuallyHidden } from '../../ui/index.ts';
+import { renderInlineCode } from '../../ui/inlineCode.tsx';
+import type { Level, Pattern } from '../../worlds/shared/programs/program.ts';
+import styles from './CodePanel.module.css';
+import type { ProgramStore } from './programStore.ts';
+import { usePlayhead } from './usePlayhead.ts';
+import { getCheckStatus, getVerdict } from './verdict.ts';
+
+const MARKS = { passed: <CheckIcon size={14} />, failed: <CrossIcon size={14} />, open: <i /> };
+
+export function Brief({ level: { brief, idea } }: { readonly level: Level }) {
+  return (
+    <div className={styles.brief}>
+      <p>{renderInlineCode(brief)}</p>
+      {idea && <p>{renderInlineCode(idea)}</p>}
+    </div>
+  );
+}
+
+/** What goes wrong in the level, its new idea, and its checks. */
+export function Task({ store }: { readonly store: ProgramStore }) {
+  const state = useStore(store);
+  const { level, run } = state;
+  const verdict = getVerdict(store.program, state);
+  const harmTimes = run?.harms.map((harm) => harm?.atMicros ?? 0) ?? [];
+  const reachedMicros = usePlayhead(({ viewMicros }) => Math.max(0, ...harmTimes.filter((at) => at <= viewMicros)));
+  return (
+    <div className={styles.task}>
+      <Brief level={level} />
+      <ul aria-label="Checks">
+        {level.checks.map(({ title }, index) => {
+          const status = getCheckStatus(verdict, run?.harms[index], reachedMicros ?? 0);
+          return (
+            <li key={title} data-status={status}>
+              {MARKS[status]}
+              {title}
+              <VisuallyHidden>: {status}</VisuallyHidden>
+            </li>
+          );
+        })}
+      </ul>
+    </div>
+  );
+}
+
+export function PatternNote({ pattern: { name, sentence, link } }: { readonly pattern: Pattern }) {
+  return (
+    <p className={styles.pattern}>
+      <b>Pattern: {name}.</b> {renderInlineCode(sentence)} <a href={link}>See the recipe</a>
+    </p>
+  );
+}

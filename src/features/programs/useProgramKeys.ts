@@ -1,0 +1,60 @@
+import { useEffect } from 'react';
+import { type HelpSection, useHelpSection } from '../../ui/index.ts';
+import { matchShortcut, type ShortcutId, shortcuts } from '../panels/shortcuts.ts';
+import { runTransportShortcut } from '../panels/transportKeys.ts';
+import { areSingleKeysEnabled } from '../player/useKeyboardShortcuts.ts';
+import type { ProgramStore } from './programStore.ts';
+
+const LISTED: readonly ShortcutId[] = [
+  'playPause',
+  'kill',
+  'stepForward',
+  'stepBack',
+  'slower',
+  'faster',
+  'restart',
+  'undo',
+];
+/** These need a new tape, and so code that can run. */
+const CHANGES_RUN: readonly ShortcutId[] = ['kill', 'undo', 'redo'];
+
+const HELP: HelpSection = {
+  title: 'In your program',
+  rows: [
+    { keys: ['Ctrl', 'Enter'], description: 'Run the code' },
+    { keys: ['Ctrl', 'Space'], description: 'Complete a name' },
+    { keys: ['Tab'], description: 'Accept a completion, or else leave the editor' },
+    { keys: ['Ctrl', ']'], description: 'Indent the selected lines' },
+    { keys: ['Enter'], description: 'In the picture, use the tool on the process that the arrow keys have reached' },
+    ...shortcuts.filter(({ id }) => LISTED.includes(id)),
+  ],
+};
+
+/** Binds the page's shortcuts, and lists them in the help. */
+export function useProgramKeys(store: ProgramStore, canAct: boolean): void {
+  useHelpSection(HELP);
+  useEffect(() => {
+    function runCode(event: KeyboardEvent): void {
+      const isRunKey = event.key === 'Enter' && (event.ctrlKey || event.metaKey);
+      const isTaken = event.target instanceof Element && event.target.closest('a, dialog') !== null;
+      // A link's code runs only through its button.
+      if (!isRunKey || isTaken || store.getState().ranCode === undefined) return;
+      event.preventDefault();
+      event.stopPropagation();
+      store.run();
+    }
+    function controlRun(event: KeyboardEvent): void {
+      const { session } = store.getState();
+      const id = event.defaultPrevented ? undefined : matchShortcut(event, areSingleKeysEnabled());
+      if (session === undefined || id === undefined || (!canAct && CHANGES_RUN.includes(id))) return;
+      if (runTransportShortcut(session, id)) event.preventDefault();
+    }
+    // It captures, because the editor would insert a line.
+    window.addEventListener('keydown', runCode, true);
+    window.addEventListener('keydown', controlRun);
+    return () => {
+      window.removeEventListener('keydown', runCode, true);
+      window.removeEventListener('keydown', controlRun);
+    };
+  }, [store, canAct]);
+}

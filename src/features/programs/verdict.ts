@@ -1,0 +1,66 @@
+import { formatCounted } from '../../format/format.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import {
+  type Harm,
+  type Level,
+  type Pattern,
+  type Program,
+  SEEDS_PER_LEVEL,
+} from '../../worlds/shared/programs/program.ts';
+import { getHarm, type ProgramState } from './programStore.ts';
+
+/** What the page says about the run in the picture. The sentence and the checks' marks both follow from it. */
+export type Verdict =
+  | { readonly kind: 'running' | 'outdated' | 'open' }
+  | { readonly kind: 'failed'; readonly harm: Harm }
+  | { readonly kind: 'passed'; readonly regression: Level | undefined };
+
+/** The first earlier level that the code fails. */
+const findRegression = ({ levels }: Program, { level, results }: ProgramState): Level | undefined =>
+  levels.slice(0, levels.indexOf(level)).find(({ id }) => typeof results[id] === 'number');
+
+export const passesAllLevels = ({ levels }: Program, { results, mistake }: ProgramState): boolean =>
+  mistake === undefined && levels.every(({ id }) => results[id] === 'passed');
+
+export function getVerdict(program: Program, state: ProgramState): Verdict {
+  const { run, ranCode, level, results, isHarmShown, mistake } = state;
+  if (ranCode !== undefined && run?.scenario.code !== ranCode) return { kind: mistake ? 'outdated' : 'running' };
+  const harm = getHarm(run);
+  if (harm !== undefined) return isHarmShown ? { kind: 'failed', harm } : { kind: 'open' };
+  if (results[level.id] !== 'passed') return { kind: 'open' };
+  return { kind: 'passed', regression: findRegression(program, state) };
+}
+
+export type CheckStatus = 'passed' | 'failed' | 'open';
+
+/** A failing run stops at its harm, where the picture can't yet show that another check passes, or fails later. */
+export function getCheckStatus(verdict: Verdict, harm: Harm | undefined, viewMicros: Micros): CheckStatus {
+  if (verdict.kind === 'passed') return 'passed';
+  if (verdict.kind !== 'failed' || harm === undefined) return 'open';
+  return harm.atMicros <= Math.max(viewMicros, verdict.harm.atMicros) ? 'failed' : 'open';
+}
+
+export function describeVerdict(verdict: Verdict, ownFaultCount: number): string {
+  switch (verdict.kind) {
+    case 'running':
+      return 'Running your code …';
+    case 'outdated':
+      return 'Your code has a mistake, so this is an earlier run.';
+    case 'open':
+      return 'The numbers beside the code show who waits where.';
+    case 'failed':
+      return verdict.harm.sentence;
+    case 'passed':
+      if (ownFaultCount > 0) return `With ${formatCounted(ownFaultCount, 'fault')} of yours, this run still passes.`;
+      if (verdict.regression !== undefined) return `This level passes, but “${verdict.regression.title}” fails.`;
+      return `All ${SEEDS_PER_LEVEL} runs of this level pass.`;
+  }
+}
+
+/** A level names its pattern once the code passes it and all before it. */
+export function findPattern(program: Program, state: ProgramState): Pattern | undefined {
+  const reached = program.levels.slice(0, program.levels.indexOf(state.level));
+  const hasPassed =
+    getVerdict(program, state).kind === 'passed' && reached.every(({ id }) => state.results[id] === 'passed');
+  return hasPassed ? state.run?.pattern : undefined;
+}

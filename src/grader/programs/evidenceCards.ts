@@ -1,0 +1,156 @@
+import { formatRunningSeconds } from '../../format/clock.ts';
+import { formatCount } from '../../format/format.ts';
+import type { Address, Json, Micros } from '../../simulation/kernel/types.ts';
+import { isObject } from '../../utils/values.ts';
+import { type CallRow, type EvidenceQuery, isFault, isSleep, selectEvidence } from './evidence.ts';
+
+/* The wording of the evidence, for the page and the terminal. */
+
+const MAX_FIELDS = 2;
+const TENTH_SECOND_MICROS = 100_000;
+
+/** One row, or a series of the same call with the same outcome. A text that doesn't apply is empty. */
+export type EvidenceCard = {
+  readonly kind: CallRow['kind'] | 'threw' | 'unanswered';
+  readonly process: Address;
+  readonly atMicros: Micros;
+  /** When the last call of a series was made. */
+  readonly lastMicros: Micros;
+  /** "line 5" */
+  readonly place: string;
+  /** "acquire(6000) ×3", "killed" */
+  readonly title: string;
+  /** "→ null", "threw Timeout" */
+  readonly result: string;
+  /** "took 0.2 s" */
+  readonly duration: string;
+};
+
+export type Evidence = {
+  /** Set if the program ended by itself on the way to the harm. It is said before the harm. */
+  readonly crash: string | undefined;
+  readonly cards: readonly EvidenceCard[];
+};
+
+export function getEvidence(
+  calls: readonly CallRow[],
+  query: EvidenceQuery,
+  getName: (process: Address) => string,
+): Evidence {
+  const rows = selectEvidence(calls, query);
+  const exit = rows.findLast(({ kind }) => kind === 'exited');
+  return { crash: exit && describeFault(exit, getName(exit.process)), cards: foldRepeats(rows).map(toCard) };
+}
+
+/** "Worker 2 was killed in line 5." */
+export function describeFault({ kind, text, lines }: CallRow, name: string): string {
+  const where = lines.length > 0 ? ` in line ${lines[0]}` : '';
+  if (kind === 'killed') return `${name} was killed${where}.`;
+  if (kind === 'frozen') return `${name} is frozen${where}.`;
+  if (text === '') return `${name} exited, with nothing left to wait for.`;
+  return `${name} crashed${where}: uncaught ${getErrorName(text)}.`;
+}
+
+/** A card in one line: "renew ×3 returned, 0.2 s each". */
+export const formatCard = ({ title, result, duration }: EvidenceCard): string =>
+  [title, [result, duration].filter(Boolean).join(', ')].filter(Boolean).join(' ');
+
+/** A plain `Error` is only recognisable by its message. */
+const getErrorName = (error: string): string => (/^(?!Error:)(\w+):/.exec(error)?.[1] ?? error).replace(/\.$/, '');
+
+/** Sleeps and logs repeat even if their arguments vary, as they do with jitter or a counter. */
+function getRepeatKey(row: CallRow): string {
+  const site = `${row.process} ${row.lines} ${row.kind}`;
+  if (row.kind === 'log') return site;
+  if (isSleep(row)) return `${site} sleep ${describeResult(row)}`;
+  return `${site} ${describeTitle(row)} ${row.subjects} ${describeResult(row)}`;
+}
+
+/**
+ * Groups each process's repeated calls, also where several alternate. A fault, an event or a call that occurs only once
+ * ends all series of its process, so that no card spans a turning point.
+ */
+function foldRepeats(rows: readonly CallRow[]): readonly (readonly CallRow[])[] {
+  const keys = rows.map(getRepeatKey);
+  const counts = new Map<string, number>();
+  for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
+  const groups: CallRow[][] = [];
+  const seriesByProcess = new Map<Address, Map<string, CallRow[]>>();
+  for (const [index, row] of rows.entries()) {
+    const key = keys[index]!;
+    const open = seriesByProcess.get(row.process) ?? new Map<string, CallRow[]>();
+    const series = open.get(key) ?? [];
+    if (series.length === 0) groups.push(series);
+    series.push(row);
+    const isTurningPoint = isFault(row) || row.kind === 'event' || counts.get(key) === 1;
+    if (isTurningPoint) seriesByProcess.delete(row.process);
+    else seriesByProcess.set(row.process, open.set(key, series));
+  }
+  return groups;
+}
+
+function toCard(series: readonly CallRow[]): EvidenceCard {
+  const last = series.at(-1)!;
+  const titles = new Set(series.map(describeTitle));
+  const title = titles.size > 1 ? `${last.text}(…)` : describeTitle(last);
+  return {
+    kind: getCardKind(last),
+    process: last.process,
+    atMicros: series[0]!.atMicros,
+    lastMicros: last.atMicros,
+    place: last.lines.length > 0 ? `line ${last.lines[0]}` : '',
+    title: series.length > 1 ? `${title} ×${formatCount(series.length)}` : title,
+    result: describeResult(last),
+    duration: describeDuration(series),
+  };
+}
+
+function getCardKind(row: CallRow): EvidenceCard['kind'] {
+  if (row.kind !== 'call' || isSleep(row)) return row.kind;
+  if (row.outcome === undefined) return 'unanswered';
+  return row.outcome.error === undefined ? 'call' : 'threw';
+}
+
+/** The client and objects, such as the job, are left out, because the line names them. */
+function describeTitle({ kind, text, args = [] }: CallRow): string {
+  if (kind === 'event') return text;
+  if (kind === 'exited') return text === '' ? 'exited' : 'crashed';
+  if (kind !== 'call') return kind;
+  const method = text.slice(text.lastIndexOf('.') + 1);
+  const shown = args.filter((arg) => !isObject(arg)).map(formatValue);
+  return shown.length > 0 ? `${method}(${shown.join(', ')})` : method;
+}
+
+function describeResult(row: CallRow): string {
+  const { kind, text, outcome } = row;
+  if (kind === 'log') return text;
+  if (kind === 'exited') return text === '' ? 'nothing to wait for' : `uncaught ${getErrorName(text)}`;
+  if (kind !== 'call') return '';
+  if (outcome === undefined) return 'never returned';
+  if (outcome.error !== undefined) return `threw ${outcome.error.name}`;
+  if (outcome.value === undefined) return 'returned';
+  return isSleep(row) ? 'cancelled' : `→ ${formatValue(outcome.value)}`;
+}
+
+function formatValue(value: Json | undefined): string {
+  // A fraction below 1 would otherwise read as 0, which hides a random key or seconds in place of milliseconds.
+  if (typeof value === 'number') return String(Number(value.toFixed(Math.abs(value) < 10 ? 3 : 0)));
+  if (!isObject(value)) return JSON.stringify(value);
+  const fields = Object.entries(value).map(([name, field]) => `${name}: ${formatValue(field as Json)}`);
+  return `{ ${fields.slice(0, MAX_FIELDS).join(', ')}${fields.length > MAX_FIELDS ? ', …' : ''} }`;
+}
+
+const formatElapsed = (micros: Micros): string =>
+  micros < TENTH_SECOND_MICROS ? `${Math.round(micros / 1_000)} ms` : formatRunningSeconds(micros);
+
+function describeDuration(series: readonly CallRow[]): string {
+  const { kind, outcome } = series[0]!;
+  const durations = series.map(({ startMicros, endMicros }) => endMicros - startMicros).sort((a, b) => a - b);
+  const shortest = formatElapsed(durations[0]!);
+  const longest = formatElapsed(durations.at(-1)!);
+  if (kind === 'frozen') return `for ${longest}`;
+  if (kind !== 'call') return '';
+  if (outcome === undefined) return `waited ${series.length > 1 ? 'up to ' : ''}${longest}`;
+  if (series.length === 1) return `took ${longest}`;
+  return shortest === longest ? `${longest} each` : `${shortest} to ${longest} each`;
+}

@@ -1,0 +1,150 @@
+import { describe, expect, test } from 'vitest';
+import { type EvidenceQuery, listCalls } from '../../src/grader/programs/evidence.ts';
+import { formatCard, getEvidence } from '../../src/grader/programs/evidenceCards.ts';
+import type { Json, TraceEntry } from '../../src/simulation/kernel/types.ts';
+
+type CallOptions = { by?: string; args?: Json[]; subject?: string; gets?: string; value?: Json; throws?: string };
+
+const entry = (kind: string, ms: number, data = {}, address = 'A') =>
+  ({ kind, address, atMicros: ms * 1_000, data }) as TraceEntry;
+
+let lastId = 0;
+
+/** A call in line 5. Without `tookMs`, it never returns. */
+function call(name: string, ms: number, tookMs?: number, options: CallOptions = {}): TraceEntry[] {
+  const { by, args = [], subject, gets = subject, value, throws } = options;
+  const made = { id: ++lastId, name, args, line: 5, subject };
+  const called = entry('programCalled', ms, made, by);
+  if (tookMs === undefined) return [called];
+  const error = throws && { name: throws, message: 'why' };
+  return [called, entry('programResumed', ms + tookMs, { ...made, subject: gets, value, error }, by)];
+}
+
+const repeat = (count: number, create: (index: number) => TraceEntry[]) =>
+  Array.from({ length: count }, (_, index) => create(index)).flat();
+
+type Trace = (TraceEntry | TraceEntry[])[];
+
+function explain(trace: Trace, query: Partial<EvidenceQuery> = {}) {
+  const calls = listCalls(trace.flat().sort((a, b) => a.atMicros - b.atMicros));
+  const { crash, cards } = getEvidence(calls, { atMicros: Number.POSITIVE_INFINITY, ...query }, (name) => name);
+  return { crash, cards: cards.map(formatCard), processes: cards.map(({ process }) => process).join('') };
+}
+
+describe('a card', () => {
+  test.each<[string, CallOptions]>([
+    ['send returned, took 0.2 s', {}],
+    ['send(6000) → null, took 0.2 s', { args: [{ id: 1 }, 6_000.4], value: null }],
+    ['send("a", 0.123) → 0, took 0.2 s', { args: ['a', 0.1234], value: 0 }],
+    ['send → { ok: false, leader: "s" }, took 0.2 s', { value: { ok: false, leader: 's' } }],
+    ['send → { a: 1, b: 2, … }, took 0.2 s', { value: { a: 1, b: 2, c: 3 }, gets: 'job 1' }],
+    ['send threw Timeout, took 0.2 s', { throws: 'Timeout' }],
+  ])('reads: %s', (text, options) => {
+    expect(explain([call('http.send', 1_000, 200, options)]).cards).toEqual([text]);
+  });
+
+  test.each<[string, Trace, string[]]>([
+    [
+      'ends a wait at the kill',
+      [call('save', 0), entry('crashed', 700), entry('restarted', 5_700)],
+      ['save never returned, waited 0.7 s', 'killed'],
+    ],
+    [
+      'measures a freeze',
+      [call('save', 0, 14_100), entry('paused', 100), entry('resumed', 14_100)],
+      ['save returned, took 14.1 s', 'frozen for 14.0 s'],
+    ],
+    ['has the logged text', [call('log', 0, undefined, { args: ['<b>hi</b>'] })], ['log <b>hi</b>']],
+    [
+      'folds a long poll, and the renewals between',
+      [
+        repeat(30_000, (n) => call('sleep', n * 50, 50, { args: [50] })),
+        repeat(750, (n) => call('renew', n * 2_000, 200)),
+      ],
+      ['sleep(50) ×30,000 returned, 50 ms each', 'renew ×750 returned, 0.2 s each'],
+    ],
+    [
+      'folds sleeps of any length',
+      [repeat(3, (n) => call('sleep', n * 5_000, 1_000 * 2 ** n, { args: [1_000 * 2 ** n] }))],
+      ['sleep(…) ×3 returned, 1.0 s to 4.0 s each'],
+    ],
+    [
+      'does not fold across another outcome',
+      [repeat(5, (n) => call('acquire', n * 1_000, 200, { value: n === 2 ? { token: 1 } : null }))],
+      ['acquire ×2 → null, 0.2 s each', 'acquire → { token: 1 }, took 0.2 s', 'acquire ×2 → null, 0.2 s each'],
+    ],
+    [
+      'does not fold across kills',
+      [repeat(2, (n) => [...call('save', n * 1_000, 200), entry('crashed', n * 1_000 + 500)])],
+      ['save returned, took 0.2 s', 'killed', 'save returned, took 0.2 s', 'killed'],
+    ],
+    [
+      'does not fold two processes',
+      [call('save', 0, 200), call('save', 500, 200, { by: 'B' })],
+      ['save returned, took 0.2 s', 'save returned, took 0.2 s'],
+    ],
+  ])('%s', (_, trace, cards) => {
+    expect(explain(trace).cards).toEqual(cards);
+  });
+});
+
+describe('a crash', () => {
+  const trace = [
+    call('save', 0, 200, { subject: 'job 1' }),
+    call('resize', 1_000, 500, { subject: 'job 2', throws: 'ResizeFailed' }),
+    entry('programExited', 1_500, { error: 'ResizeFailed: why', line: 5 }),
+    entry('crashed', 1_500),
+  ];
+
+  test.each([
+    ['its job', 'job 2'],
+    ['a job that no call has touched', 'job 3'],
+  ])('comes first for %s', (_, subject) => {
+    expect(explain(trace, { subject })).toMatchObject({
+      crash: 'A crashed in line 5: uncaught ResizeFailed.',
+      cards: ['resize threw ResizeFailed, took 0.5 s', 'crashed uncaught ResizeFailed'],
+    });
+  });
+
+  test.each([
+    ['another job', { subject: 'job 1' }],
+    ['an earlier harm', { atMicros: 1_400_000 }],
+  ])('is not blamed for %s', (_, query) => {
+    expect(explain(trace, query).crash).toBeUndefined();
+  });
+
+  test.each([
+    [{}, 'A exited, with nothing left to wait for.'],
+    [{ error: 'Error: no lease.', line: 2 }, 'A crashed in line 2: uncaught Error: no lease.'],
+  ])('before any call is reported: %j', (exit, sentence) => {
+    expect(explain([entry('programExited', 0, exit)]).crash).toBe(sentence);
+  });
+});
+
+test('a job that is assigned twice shows both leases, and nothing else', () => {
+  const trace = [
+    call('lock.acquire', 0, 200, { value: null }),
+    call('lock.acquire', 900, 200, { value: { token: 1 } }),
+    call('write', 1_500, 200, { subject: 'job 1' }),
+    call('lock.renew', 2_000, 30_000, { throws: 'Timeout' }),
+    call('lock.acquire', 7_500, 200, { by: 'B', value: { token: 2 } }),
+    call('lock.acquire', 7_600, 200, { by: 'C', value: null }),
+    call('write', 8_000, 200, { by: 'B', subject: 'job 2' }),
+    call('write', 8_500, 200, { subject: 'job 2' }),
+  ];
+  const { cards, processes } = explain(trace, {
+    subject: 'job 2',
+    processes: ['A', 'B'],
+    related: { names: ['lock.acquire', 'lock.renew'], fromMicros: 1_000_000 },
+    events: [{ atMicros: 7_000_000, process: 'A', text: 'lease expired' }],
+  });
+  expect(processes).toBe('AAABBA');
+  expect(cards).toEqual([
+    'acquire → { token: 1 }, took 0.2 s',
+    'renew threw Timeout, took 30.0 s',
+    'lease expired',
+    'acquire → { token: 2 }, took 0.2 s',
+    'write returned, took 0.2 s',
+    'write returned, took 0.2 s',
+  ]);
+});

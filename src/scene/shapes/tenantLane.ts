@@ -6,7 +6,7 @@ import { type Box, getCentre } from '../parts/box.ts';
 import { selectShown } from '../parts/selectShown.ts';
 import type { JobAppearance } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
-import { drawLaneFrame, LANE_PADDING, type QueueLaneProps, TITLE_HEIGHT } from './lane.ts';
+import { drawHiddenJobs, drawLaneFrame, LANE_PADDING, type QueueLaneProps, TITLE_HEIGHT } from './lane.ts';
 
 export type TenantLaneProps = QueueLaneProps & {
   /** How long the jobs that are no part of the import have waited. */
@@ -35,20 +35,11 @@ export const tenantLane: Shape<TenantLaneProps> = {
     height: box.height - (TITLE_HEIGHT + (axis === 'x' ? LABEL_HEIGHT : 0)) * unit,
   }),
   draw(props, placement, painter) {
-    const { title, count, waits } = props;
+    const { count, waits } = props;
     const { box, body } = placement;
     const { unit } = painter;
-    drawLaneFrame(props, placement, painter);
-    if (count === 0) return;
-    const widthPx = box.width - painter.measureText(title, 16 * unit, true) - 8 * unit;
-    const total = [`${count} waiting`, ''];
-    painter.text({ x: box.x + box.width - 2 * unit, y: box.y + 7 * unit }, total, {
-      px: 15 * unit,
-      tone: 'soft',
-      anchor: 'end',
-      widthPx,
-    });
-    const row = { ...body, height: box.height - (TITLE_HEIGHT + LABEL_HEIGHT) * unit };
+    drawLaneFrame(props, placement, painter, count > 0 ? [`${count} waiting`] : undefined);
+    const row = drawHiddenJobs(props, { ...body, height: box.height - (TITLE_HEIGHT + LABEL_HEIGHT) * unit }, painter);
     const { slots, photoScale, bulkScale, overflowX } = placeJobs(props, row, painter);
     const { y } = getCentre(row);
     const areLabelsInside = body.height > row.height + unit;

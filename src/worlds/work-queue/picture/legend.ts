@@ -31,6 +31,7 @@ export function getLegend(context: SceneContext<WorkQueue>): readonly LegendEntr
   // An immediate retry stays with its worker.
   if (counts.retries > 0 && parameters.retryStrategy !== 'immediate') entries.push(REDELIVERED);
   if (showsVisibilityTimeout(parameters)) entries.push(TIMEOUT);
+  else if (parameters.retryStrategy !== 'none') entries.push({ ...TIMEOUT, rank: 1 });
   if (hasBulkImport(context)) entries.push(IMPORTED);
   if (parameters.poisonItems.length > 0) entries.push(POISON);
   return entries;

@@ -134,7 +134,7 @@ export function createProgramStore(program: Program, levelId: string | null, lin
       const targetMicros = isHalted ? viewMicros + 1 : pendingSeekMicros;
       pendingClick = undefined;
       set({ run, isHarmShown: wasShown });
-      setRule(run.scenario.rule!, run.scenario.code);
+      setRule(run.scenario.rule!, run.scenario.code, run.scenario.untilMs);
       if (targetMicros !== undefined) seek(targetMicros);
       if (plays && get().isHarmShown === wasShown) play();
     });

@@ -1,5 +1,12 @@
 import type { RecordedRun } from '../../../narration/runHistory.ts';
-import type { Address, Micros, ParamOverrides, Process, WorldTypes } from '../../../simulation/kernel/types.ts';
+import type {
+  Address,
+  Micros,
+  ParamOverrides,
+  Process,
+  WorldTypes,
+  WorldView,
+} from '../../../simulation/kernel/types.ts';
 import { RESTART_MICROS } from '../../../simulation/programs/protocol.ts';
 import type { ScenarioEntry, World } from '../../../simulation/scenarios/types.ts';
 
@@ -65,6 +72,8 @@ export type Program<W extends WorldTypes = WorldTypes> = {
   readonly driver: Process;
   /** The platform restarts a killed process, as it does one that has crashed by itself. */
   readonly restartsAfterKill?: true;
+  /** Nothing is left to do. After its script's last entry, such a run ends before the level's `untilMs`. */
+  isIdle?(view: WorldView<W>): boolean;
   readonly starter: string;
   /** What a program that passes every level still doesn't guarantee, in a sentence each. */
   readonly limitations?: readonly string[];

@@ -128,6 +128,11 @@ function getReplyKey({ item, messageId }: QueueMessage, { receipt }: ReceiptHand
   return `${item.id}.${messageId}.${receipt}`;
 }
 
+function confirmRemoval(tx: BrokerTransaction, leased: QueueMessage, handle: ReceiptHandle, to: Address): void {
+  const { messageId, receipt } = handle;
+  tx.send(to, { kind: 'deleted', key: getReplyKey(leased, handle), itemId: leased.item.id, messageId, receipt });
+}
+
 /** Ack. */
 export function deleteMessage(broker: BrokerData, { message, from, env }: EventOf<BrokerSpec, 'delete'>): Result {
   const tx = new BrokerTransaction(broker, env);
@@ -136,13 +141,7 @@ export function deleteMessage(broker: BrokerData, { message, from, env }: EventO
   const { messageId, item } = leased;
   tx.remove(leased, 'deleted');
   tx.note({ kind: 'itemDeleted', itemId: item.id, messageId, by: from, why: message.why });
-  tx.send(from, {
-    kind: 'deleted',
-    key: getReplyKey(leased, message),
-    itemId: item.id,
-    messageId,
-    receipt: message.receipt,
-  });
+  confirmRemoval(tx, leased, message, from);
   // In a FIFO queue the next job of this group can now be delivered.
   tx.dispatch();
   return tx.commit();
@@ -201,6 +200,7 @@ export function deadLetterMessage(
   const { reason, attempt } = message;
   const failed = { ...leased, ...withFailure(leased, { reason, atMicros: env.nowMicros, by: from }) };
   tx.deadLetter(failed, reason, attempt);
+  if (message.needsReply) confirmRemoval(tx, leased, message, from);
   tx.dispatch();
   return tx.commit();
 }

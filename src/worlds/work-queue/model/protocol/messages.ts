@@ -27,7 +27,8 @@ export type BrokerRequest = Readonly<
   | ({ kind: 'release'; delayMs: number; reason: string; handBack?: HandBack; keepsTimeout?: true } & ReceiptHandle)
   /** Extends the lease. */
   | ({ kind: 'changeVisibility'; timeoutMs: number; beat: number } & ReceiptHandle)
-  | ({ kind: 'deadLetter'; reason: string; attempt: number } & ReceiptHandle)
+  /** `needsReply`: the broker confirms it with `deleted`. Only a learner's program waits for that. */
+  | ({ kind: 'deadLetter'; reason: string; attempt: number; needsReply?: true } & ReceiptHandle)
 >;
 
 /** The requests that need a valid receipt. */

@@ -1,6 +1,6 @@
 import type { Program } from '../../../shared/programs/program.ts';
 import type { WorkQueue } from '../../model/types.ts';
-import { workerDriver } from './driver.ts';
+import { isIdle, workerDriver } from './driver.ts';
 import { levels } from './levels.ts';
 import { STARTER } from './solutions.ts';
 
@@ -11,6 +11,7 @@ export const workerProgram: Program<WorkQueue> = {
   processKind: 'worker',
   driver: workerDriver,
   restartsAfterKill: true,
+  isIdle,
   starter: STARTER,
   api: [
     { signature: 'queue.receive()', sentence: 'Waits for a job, and hides it from other workers for 10 s.' },

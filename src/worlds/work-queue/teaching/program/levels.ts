@@ -138,7 +138,7 @@ const LOST_MESSAGES = ['call', 'deleted', 'delete', 'stored'] as const;
 
 /** The jobs come in waves, each with its own faults, so that no good job meets enough of them to use up a sensible limit. */
 function getBadDayScript(seed: number): Script {
-  const albumLinks = { from: RESULT_STORE, to: 'workers' };
+  const albumLinks = { from: RESULT_STORE, to: 'other-workers' };
   const script: Script = [
     killWorker(around(2_600, seed)),
     ...scheduleOutage(4_000, 11_000),

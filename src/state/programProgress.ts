@@ -23,3 +23,6 @@ export const readOpenLevel = (programId: string): string | undefined =>
 export function saveOpenLevel(programId: string, levelId: string): void {
   writeStored(getProgramKey(programId, 'level'), levelId);
 }
+
+export const hasDraft = (programId: string): boolean =>
+  readStored(getProgramKey(programId, 'code'), isString) !== undefined;

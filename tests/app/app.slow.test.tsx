@@ -263,6 +263,7 @@ describe('navigation', () => {
     ['#/check', 'Check your configuration'],
     ['#/cloud', 'In the cloud'],
     ['#/concepts/jitter', 'Concepts and patterns'],
+    ['#/build', 'Build'],
     ['#/limits', 'What this does not model'],
     ['#/reading', 'Further reading'],
   ])('%s shows %s, and passes axe', async (hash, heading) => {

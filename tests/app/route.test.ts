@@ -18,7 +18,7 @@ describe('routes', () => {
     expect(parseRoute('#/run-sheet')).toMatchObject({ page: 'run-sheet', lesson: undefined });
     expect(parseRoute(to.runSheet('04-consensus'))).toMatchObject({ page: 'run-sheet', lesson: '04-consensus' });
     for (const text of ['a b&c?d', 'C#', 'expired.']) expect(parseRoute(to.search(text)).query.get('q')).toBe(text);
-    for (const page of ['workshops', 'scenarios', 'cloud', 'csharp', 'limits', 'reading'] as const)
+    for (const page of ['programs', 'workshops', 'scenarios', 'cloud', 'csharp', 'limits', 'reading'] as const)
       expect(parseRoute(to[page]).page).toBe(page);
   });
 

@@ -314,6 +314,10 @@ describe('the results', () => {
     ['workshop 4', '#/learn/04-consensus'],
     ['glossary', '#/concepts'],
     ['C#', '#/csharp'],
+    ['build', '#/build'],
+    ['build it yourself', '#/build'],
+    ['write a worker', '#/build/worker'],
+    ['implement leader election', '#/build/coordinator'],
   ])('“%s” names the page %s, which comes first', (query, href) => {
     expect(findFirst(query)?.href).toBe(href);
   });

@@ -30,6 +30,7 @@ const TROUBLESHOOTING: readonly Row[] = [
 ];
 
 const LEARNING: readonly Row[] = [
+  { href: to.programs, title: 'Build it yourself', text: 'Write a worker or a leader election, and kill it.' },
   { href: to.workshops, title: 'Six workshops', text: 'with run sheets for trainers' },
   { href: to.play('be-the-dispatcher'), title: 'Be the load balancer', text: 'Can you beat round robin?' },
   { href: to.play('on-call-github-2018'), title: 'You are on call', text: 'GitHub’s outage of 2018 begins again.' },

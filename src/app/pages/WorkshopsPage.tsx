@@ -5,6 +5,7 @@ import { LinkButton } from '../../ui/index.ts';
 import { type Workshop, workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import { Thumbnail } from '../thumbnails/Thumbnail.tsx';
 import { ForTrainers } from './ForTrainers.tsx';
+import { ProgressBar } from './ProgressBar.tsx';
 import page from './page.module.css';
 import styles from './WorkshopsPage.module.css';
 import { YourLessons } from './YourLessons.tsx';
@@ -52,14 +53,10 @@ function WorkshopRow({ workshop, place }: { readonly workshop: Workshop; readonl
         <h2>{subtitle}</h2>
         <p className={page.muted}>{about}</p>
       </div>
-      <div>
-        <p className={page.muted}>{place?.isFinished ? 'Finished' : progress}</p>
-        <div className={styles.bar} aria-hidden="true">
-          {stages.map(({ id }, index) => (
-            <span key={id} className={place?.isFinished || index < reachedCount ? styles.reached : undefined} />
-          ))}
-        </div>
-      </div>
+      <ProgressBar
+        label={place?.isFinished ? 'Finished' : progress}
+        reached={stages.map((_, index) => place?.isFinished || index < reachedCount)}
+      />
       <div className={styles.actions}>
         <LinkButton
           kind="primary"

@@ -1,4 +1,5 @@
 import { to } from '../../state/route.ts';
+import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
 import { CHECK_LINK, type DescribedLink, IMPORT_LINK } from '../toolLinks.ts';
 import { getContentWords, normalize } from './query.ts';
 
@@ -13,6 +14,12 @@ const CONFIGURATION_NAMES = ['configuration', 'config', 'settings'].flatMap((wor
   word,
   ...['check', 'kafka', 'sqs', 'kubernetes'].map((other) => `${other} ${word}`),
 ]);
+
+const PROGRAM_PAGES: readonly Page[] = programList.map(({ id, title, about }) => {
+  const nouns = [id, title.replace(/^Build an? /, '')];
+  const names = ['build', 'write', 'implement', 'code'].flatMap((verb) => nouns.map((noun) => `${verb} ${noun}`));
+  return { href: to.build(id), title, about, names: [...nouns, ...names] };
+});
 
 const PAGES: readonly Page[] = [
   {
@@ -32,6 +39,24 @@ const PAGES: readonly Page[] = [
     title: 'Raft as a state machine',
     about: 'The statechart of a running Raft server, built with XState.',
     names: ['xstate', 'state machine', 'statechart', 'state chart'],
+  },
+  ...PROGRAM_PAGES,
+  {
+    href: to.programs,
+    title: 'Build',
+    about: 'Write a whole process, watch it run, and kill it.',
+    names: [
+      'build yourself',
+      'build own',
+      'program',
+      'write code',
+      'coding exercise',
+      'exercise',
+      'kata',
+      'levels',
+      'typescript',
+      'javascript',
+    ],
   },
   { href: to.scenarios, title: 'Scenarios', about: 'Every prepared run, by topic.', names: ['all scenarios'] },
   {

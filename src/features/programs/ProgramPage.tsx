@@ -4,9 +4,7 @@ import { startFrameLoop } from '../../playback/frameLoop.ts';
 import { accept } from '../../simulation/scenarios/validation.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { isProgramLink, readProgramLink } from '../../state/programLink.ts';
-import { getWorldModule } from '../../state/worldModules.ts';
 import { Lazy, useIsPhone } from '../../ui/index.ts';
-import { findProgram } from '../../worlds/registry/programs.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import { Stage } from '../panels/Stage/index.ts';
 import { Transport } from '../panels/Transport/index.ts';
@@ -19,6 +17,7 @@ import { LinkNotice, UnreadableLink } from './LinkNotice.tsx';
 import styles from './Program.module.css';
 import { ProgramBar } from './ProgramBar.tsx';
 import { ProgramTools } from './ProgramTools.tsx';
+import { programModules } from './programModules.ts';
 import { createProgramStore, type ProgramStore } from './programStore.ts';
 import { useCanType } from './useCanType.ts';
 import { useProgramKeys } from './useProgramKeys.ts';
@@ -32,12 +31,11 @@ export type ProgramPageProps = {
 
 /** The learner's program beside the picture in which it runs. */
 export default function ProgramPage(props: ProgramPageProps) {
-  const program = findProgram(props.id);
-  if (program === undefined) return props.notFound;
-  const world = getWorldModule(program.world);
+  const module = programModules.get(props.id);
+  if (module === undefined) return props.notFound;
   return (
-    <Lazy key={`${program.id}?${props.query}`} name={world.name} module={world}>
-      {() => <OpenedProgram {...props} program={program} />}
+    <Lazy key={`${props.id}?${props.query}`} name="this program" module={module}>
+      {(program) => <OpenedProgram {...props} program={program} />}
     </Lazy>
   );
 }

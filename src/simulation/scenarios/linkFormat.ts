@@ -7,7 +7,15 @@ import { isTracker, normaliseLink } from './normaliseLink.ts';
 import { MAX_SEED } from './scriptValidation.ts';
 import { STAGE_VIEWS, type StageView } from './stageView.ts';
 import type { Checked, Scenario, SideName, World } from './types.ts';
-import { accept, describeValue, didYouMean, findClosestMatch, formatAlternatives, refuse } from './validation.ts';
+import {
+  accept,
+  describeValue,
+  didYouMean,
+  findClosestMatch,
+  formatAlternatives,
+  PROGRAM_RUN_MESSAGE,
+  refuse,
+} from './validation.ts';
 
 /** Longer links are rejected unread. */
 export const MAX_LINK_LENGTH = 20_000;
@@ -122,7 +130,9 @@ export function parseAppearance(query: string): Checked<LinkView> {
 }
 
 function extractQuery(text: string): Checked<string> {
-  const match = /#\/play(?:\?(.*))?$/.exec(normaliseLink(text));
+  const link = normaliseLink(text);
+  if (link.includes('#/build/')) return refuse('link', PROGRAM_RUN_MESSAGE);
+  const match = /#\/play(?:\?(.*))?$/.exec(link);
   if (match === null) return refuse('link', `this is not a link to a scenario: expected ${EXAMPLE}`);
   const query = match[1] ?? '';
   if (query === '') return refuse('link', `the link does not name a scenario: expected ${EXAMPLE}`);

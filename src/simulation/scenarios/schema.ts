@@ -1,4 +1,5 @@
 import type { Json, Parameters } from '../kernel/types.ts';
+import { findProgramId } from '../programs/protocol.ts';
 import { checkTarget } from './addresses.ts';
 import { canonicalScenario } from './canonical.ts';
 import { type Catalogue, findPreset, findWorld, getBasePreset } from './catalogue.ts';
@@ -13,7 +14,7 @@ import { checkChange, checkCommand, checkProcessCount, checkScript } from './scr
 import { checkShape, type ParsedScenario } from './shape.ts';
 import { areComparable, sideBySide } from './sideBySide.ts';
 import type { Checked, Comparison, RunCondition, Scenario, World } from './types.ts';
-import { accept, describeValue, didYouMean, formatAlternatives, refuse } from './validation.ts';
+import { accept, describeValue, didYouMean, formatAlternatives, PROGRAM_RUN_MESSAGE, refuse } from './validation.ts';
 
 /**
  * Validates an unknown value as a format 1 scenario, and returns it in canonical form with all parameters. If it names
@@ -31,6 +32,10 @@ export function checkScenario(input: unknown, catalogue: Catalogue): Checked<Sce
   }
   const version = checkFormat(copy.value);
   if (!version.ok) return version;
+  const { rule } = copy.value;
+  // A tape needs its program's driver, and whatever opens a scenario would run the built-in process instead.
+  if (isJsonObject(rule) && typeof rule.name === 'string' && findProgramId(rule.name) !== undefined)
+    return refuse('rule', PROGRAM_RUN_MESSAGE);
   const merged = mergeWithPreset(copy.value, catalogue);
   if (!merged.ok) return merged;
   const shaped = checkShape(merged.value);

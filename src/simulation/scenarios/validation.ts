@@ -1,6 +1,9 @@
 import { capitalize, formatList } from '../../utils/text.ts';
 import type { Checked, Problem } from './types.ts';
 
+export const PROGRAM_RUN_MESSAGE =
+  'this is a program’s run, which only the page “Build” can play: open its #/build link in a browser';
+
 /** A failed validation: the path of the bad value, and one sentence saying what was found and what was expected. */
 export function refuse(where: string, sentence: string): { readonly ok: false; readonly problem: Problem } {
   return { ok: false, problem: { where, sentence } };

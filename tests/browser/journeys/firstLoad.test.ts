@@ -6,6 +6,7 @@ import type { Manifest } from 'vite';
 import { inject } from 'vitest';
 import { WORLD_IDS } from '../../../src/worlds/registry/ids.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { programs } from '../../../src/worlds/registry/programs.ts';
 import { expect, getPositionMicros, LAPTOP, newDevice, play, test, waitUntilPlayable } from '../../support/journey.ts';
 
 /*
@@ -103,6 +104,21 @@ test.for(links)(
     await closePage(page);
   },
 );
+
+const listProgramsIn = (files: readonly string[]) =>
+  programs.map(({ id }) => id).filter((id) => files.some((path) => path.startsWith(`assets/program-${id}-`)));
+
+test('no driver loads with a picture, the list of programs or the search', () => {
+  const files = getChunkFiles(['page', 'player', 'front', 'site-pages', 'search', ...WORLD_IDS]);
+  expect(listProgramsIn(files)).toEqual([]);
+  expect(files.filter((path) => path.startsWith('assets/programs-'))).toEqual([]);
+});
+
+test.for(programs)('the program $id loads only its own driver and world', ({ id, world }) => {
+  const files = getChunkFiles(['programs', `program-${id}`, world]);
+  expect(listProgramsIn(files)).toEqual([id]);
+  expect(WORLD_IDS.filter((other) => files.some((path) => path.startsWith(`assets/${other}-`)))).toEqual([world]);
+});
 
 test('the front page stays within its smaller budget', async ({ browser }) => {
   const files = getChunkFiles(['page', 'front']);

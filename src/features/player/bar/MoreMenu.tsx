@@ -4,6 +4,7 @@ import { getPermanentUrl, type LiveHost } from '../../../state/absoluteUrl.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { createLink } from '../../../state/links.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
+import { navigate } from '../../../state/navigation.ts';
 import { getRepositoryLinks } from '../../../state/repository.ts';
 import { getViewKeys } from '../../../state/viewLink.ts';
 import { Menu, MenuButton, type MenuItem, type MenuProps, MoreIcon, useIsPhone } from '../../../ui/index.ts';
@@ -18,6 +19,7 @@ import type { Commands } from '../useCommands.ts';
 import { areSingleKeysEnabled, setSingleKeysEnabled } from '../useKeyboardShortcuts.ts';
 import type { Round } from '../useRound.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
+import { useProgramHref } from './useProgramHref.ts';
 import { getViewItems } from './ViewSwitch.tsx';
 
 export type MoreMenuProps = {
@@ -25,6 +27,7 @@ export type MoreMenuProps = {
   readonly commands: Commands;
   readonly round: Round['kind'];
   readonly hasShare: boolean;
+  readonly hasBuild: boolean;
   /** No title lists the related scenarios. */
   readonly hasScenarios: boolean;
 };
@@ -54,11 +57,12 @@ export function MoreMenu(props: MoreMenuProps) {
 
 type ItemsProps = MoreMenuProps & { readonly menu: Placement; readonly open: (next: Next) => void };
 
-function Items({ menu, open, view, commands, round, hasShare, hasScenarios }: ItemsProps) {
+function Items({ menu, open, view, commands, round, hasShare, hasBuild, hasScenarios }: ItemsProps) {
   const session = useSessionStore();
   const live = useLiveSession();
   const isPhone = useIsPhone();
   const { isFollowing } = useFollowing();
+  const programHref = useProgramHref();
   const editItems = useEditItems();
   const violation = useIsViolated() ? 'A guarantee is violated.' : undefined;
   const { scenario, viewMicros, isPlayground } = session.getState();
@@ -76,6 +80,7 @@ function Items({ menu, open, view, commands, round, hasShare, hasScenarios }: It
         sentence: violation,
         onSelect: () => openDetails({ tab: 'what-if' }),
       },
+      hasBuild && !isFollowing && { id: 'build', label: 'Build it yourself', onSelect: () => navigate(programHref) },
       hasShare && { id: 'share', label: 'Share', onSelect: commands.share },
       controlsRun && isPhone && { id: 'time', label: 'Time and speed …', onSelect: () => open('time') },
       ...(controlsRun ? editItems : []),

@@ -1,6 +1,15 @@
 import { memo, type ReactNode } from 'react';
 import { useLiveSession } from '../../../state/liveSession.ts';
-import { Button, cx, FullScreenIcon, IconButton, ShareIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
+import {
+  Button,
+  cx,
+  FullScreenIcon,
+  IconButton,
+  LinkButton,
+  ShareIcon,
+  useIsPhone,
+  VisuallyHidden,
+} from '../../../ui/index.ts';
 import { useOpenDetails } from '../../panels/detailsStore.ts';
 import { PlaygroundWall } from '../../presenter/lazyWall.ts';
 import { openDetails, useIsViolated } from '../details/useDetails.ts';
@@ -11,32 +20,36 @@ import { MoreMenu, type MoreMenuProps } from './MoreMenu.tsx';
 import { useRunTitle } from './ScenarioMenu.tsx';
 import styles from './TopBar.module.css';
 import { setTitleSlot } from './titleSlot.ts';
+import { useProgramHref } from './useProgramHref.ts';
 import { ViewSwitch } from './ViewSwitch.tsx';
 import { TitleMenu, WorldTabs } from './WorldTabs.tsx';
 
-/** The width from which the bar has room for all four views: beside a title, and what tabs and a live badge add. */
-const MIN_WIDTH_REM = { title: 62, tabs: 14, badge: 9 };
+/** The width from which the bar has room for all four views: beside a title, and what tabs, a live badge and *Build* add. */
+const MIN_WIDTH_REM = { title: 62, tabs: 14, badge: 9, build: 4 };
 
 type TopBarProps = Pick<
   PlayerParts,
   'title' | 'hasMenus' | 'hasScenarioList' | 'hasNextWorkshop' | 'hasPlaygroundWall'
 > &
-  Omit<MoreMenuProps, 'hasScenarios' | 'hasShare'> & {
+  Omit<MoreMenuProps, 'hasScenarios' | 'hasShare' | 'hasBuild'> & {
     readonly siteMenu: ReactNode;
     /** The link's theme, which the tabs keep. */
     readonly theme: string | undefined;
   };
 
-/** The playgrounds' tabs or a title, then the views, *Details*, *Share* and ⋯. A phone has the first two in ⋯. */
+/** The playgrounds' tabs or a title, then the views, *Details*, *Build*, *Share* and ⋯. A phone has the first three in ⋯. */
 export const TopBar = memo(function TopBar(props: TopBarProps) {
   const { title, hasMenus, hasScenarioList, hasNextWorkshop, hasPlaygroundWall, siteMenu, theme, ...menu } = props;
   const { view, commands, round } = menu;
   const live = useLiveSession();
   const isPhone = useIsPhone();
   const isProjected = useIsProjected();
-  const isNarrow = useIsNarrowerThan(
-    MIN_WIDTH_REM.title + (title === 'tabs' ? MIN_WIDTH_REM.tabs : 0) + (live ? MIN_WIDTH_REM.badge : 0),
-  );
+  const minWidthRem =
+    MIN_WIDTH_REM.title + (title === 'tabs' ? MIN_WIDTH_REM.tabs : 0) + (live ? MIN_WIDTH_REM.badge : 0);
+  const isNarrow = useIsNarrowerThan(minWidthRem);
+  const hasBuildLink =
+    !useIsNarrowerThan(minWidthRem + MIN_WIDTH_REM.build) && title === 'tabs' && !isPhone && !isProjected;
+  const programHref = useProgramHref();
   // A live session's badge, or the button to the next workshop, takes the place of *Share* on a phone.
   const isCrowded = isPhone && (live !== undefined || hasNextWorkshop);
   return (
@@ -54,6 +67,11 @@ export const TopBar = memo(function TopBar(props: TopBarProps) {
         <>
           <ViewSwitch {...view} isFolded={isNarrow} />
           <DetailsButton />
+          {hasBuildLink && (
+            <LinkButton kind="plain" href={programHref} title="Write the code yourself">
+              Build
+            </LinkButton>
+          )}
         </>
       )}
       {hasMenus && !isCrowded && (
@@ -69,7 +87,12 @@ export const TopBar = memo(function TopBar(props: TopBarProps) {
         </Button>
       )}
       {hasMenus ? (
-        <MoreMenu {...menu} hasShare={isCrowded} hasScenarios={hasScenarioList || round === 'game'} />
+        <MoreMenu
+          {...menu}
+          hasShare={isCrowded}
+          hasBuild={!hasBuildLink && title !== 'lesson'}
+          hasScenarios={hasScenarioList || round === 'game'}
+        />
       ) : (
         <IconButton label="Full screen" keys="F" icon={<FullScreenIcon />} onClick={commands.toggleFullscreen} />
       )}

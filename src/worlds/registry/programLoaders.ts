@@ -1,0 +1,10 @@
+import type { Program } from '../shared/programs/program.ts';
+import type { ProgramId } from './programIds.ts';
+
+/** The page loads one program at a time, with its driver. */
+export const programLoaders: { readonly [id in ProgramId]: () => Promise<Program> } = {
+  worker: async () => (await import('../work-queue/teaching/program/program.ts')).workerProgram,
+  balancer: async () => (await import('../distribution/teaching/program/program.ts')).balancerProgram,
+  coordinator: async () => (await import('../leader-election/teaching/program/program.ts')).coordinatorProgram,
+  client: async () => (await import('../replicated-queue/teaching/program/program.ts')).clientProgram,
+};

@@ -322,12 +322,16 @@ describe('the results', () => {
     expect(findFirst(query)?.href).toBe(href);
   });
 
-  it.each(['health check', 'bulk import', 'max.poll.interval.ms', 'Invalid configuration: session timeout too short'])(
-    '“%s” names no page',
-    (query) => {
-      expect(findResults(query).lists.map(({ title }) => title)).not.toContain('Pages');
-    },
-  );
+  it.each([
+    'client write timeout',
+    'slow load balancer',
+    'health check',
+    'bulk import',
+    'max.poll.interval.ms',
+    'Invalid configuration: session timeout too short',
+  ])('“%s” names no page', (query) => {
+    expect(findResults(query).lists.map(({ title }) => title)).not.toContain('Pages');
+  });
 
   it('are topics or pages, then failures, workshops and scenarios', () => {
     expect(findResults('import log').lists[0]!.title).toBe('Pages');

@@ -14,6 +14,7 @@ import type { View as ElectionView } from '../../src/worlds/leader-election/mode
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { findProgram } from '../../src/worlds/registry/programs.ts';
 import type { RaftView } from '../../src/worlds/replicated-queue/model/types.ts';
+import { checkTape } from '../../src/worlds/shared/programs/tapeSchema.ts';
 import { stages } from '../support/stages.ts';
 
 const engine = await loadEngine(readFileSync('node_modules/quickjs-wasi/quickjs.wasm'));
@@ -51,7 +52,8 @@ describe.each(Object.entries(LAWS))('%s', (id, law) => {
     expect(failed).toBeDefined();
     expect(passed.harms.filter(Boolean)).toEqual([]);
     for (const { scenario } of [failed!, passed]) {
-      expect(checkScenario(scenario, catalogue)).toMatchObject({ ok: true });
+      expect(checkTape(scenario.rule!.decisions, program)).toMatchObject({ ok: true });
+      expect(checkScenario({ ...scenario, rule: null }, catalogue)).toMatchObject({ ok: true });
       const run = startRun(scenario, getProgramWorld(program));
       for (let ms = 0; ms <= level.untilMs; ms += 370) {
         run.runUntil(msToMicros(ms));

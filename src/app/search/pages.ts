@@ -8,6 +8,8 @@ import { getContentWords, normalize } from './query.ts';
 type Page = DescribedLink & {
   /** What people call it besides its title. */
   readonly names: readonly string[];
+  /** Its names also occur in symptoms, such as "client write timeout". */
+  readonly needsWholeQuery?: boolean;
 };
 
 const CONFIGURATION_NAMES = ['configuration', 'config', 'settings'].flatMap((word) => [
@@ -17,8 +19,8 @@ const CONFIGURATION_NAMES = ['configuration', 'config', 'settings'].flatMap((wor
 
 const PROGRAM_PAGES: readonly Page[] = programList.map(({ id, title, about }) => {
   const nouns = [id, title.replace(/^Build an? /, '')];
-  const names = ['build', 'write', 'implement', 'code'].flatMap((verb) => nouns.map((noun) => `${verb} ${noun}`));
-  return { href: to.build(id), title, about, names: [...nouns, ...names] };
+  const names = ['build', 'write', 'implement'].flatMap((verb) => nouns.map((noun) => `${verb} ${noun}`));
+  return { href: to.build(id), title, about, names: [...nouns, ...names], needsWholeQuery: true };
 });
 
 const PAGES: readonly Page[] = [
@@ -103,9 +105,12 @@ const toWords = (text: string) => getContentWords(text).map(normalize);
 /** The pages whose name is most of the query, so that an error text which only contains "config" names none. */
 export function findNamedPages(query: string): readonly DescribedLink[] {
   const typed = toWords(query);
-  const isNamed = (name: string) => {
+  const isNamed = (name: string, needsWholeQuery = false) => {
     const words = toWords(name);
+    if (needsWholeQuery && typed.some((word) => word !== 'own' && !words.includes(word))) return false;
     return 2 * words.length > typed.length && words.every((word) => typed.includes(word));
   };
-  return PAGES.filter(({ title, names }) => [title, ...names].some(isNamed));
+  return PAGES.filter(({ title, names, needsWholeQuery }) =>
+    [title, ...names].some((name) => isNamed(name, needsWholeQuery)),
+  );
 }

@@ -1,0 +1,79 @@
+import { readFileSync } from 'node:fs';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { programModules } from '../../src/features/programs/programModules.ts';
+import { createProgramStore, type ProgramStore } from '../../src/features/programs/programStore.ts';
+import { getLoadedWorld } from '../../src/state/catalogues.ts';
+import { readProgramLink } from '../../src/state/programLink.ts';
+import { readPassedLevels } from '../../src/state/programProgress.ts';
+import { parseRoute } from '../../src/state/route.ts';
+
+const program = await programModules.get('worker')!.load();
+const [first, second] = program.levels;
+
+beforeEach(() => {
+  localStorage.clear();
+  vi.stubGlobal('fetch', async () => new Response(readFileSync('node_modules/quickjs-wasi/quickjs.wasm')));
+});
+
+function start(href?: string): ProgramStore {
+  const link =
+    href === undefined ? undefined : readProgramLink(getLoadedWorld(program.world)!, program, parseRoute(href).query);
+  const store = createProgramStore(program, null, link?.ok ? link.value : undefined);
+  onTestFinished(store.start());
+  return store;
+}
+
+async function waitForSession(store: ProgramStore) {
+  await expect.poll(() => store.getState().session).toBeDefined();
+  return store.getState().session!;
+}
+
+function getLinks(store: ProgramStore) {
+  const links = store.createLinks();
+  if (!links.ok) throw new Error(links.problem.sentence);
+  return links.value;
+}
+
+test('a typo keeps the passed levels, and is shared without the earlier code’s tape', async () => {
+  const store = start();
+  store.replaceCode(first!.solution);
+  await expect.poll(() => store.getState().passedLevels).toEqual([first!.id]);
+  store.replaceCode('export async function worker( {');
+  await expect.poll(() => store.getState().mistake).toBeDefined();
+  expect(store.getState().passedLevels).toEqual([first!.id]);
+  expect(readPassedLevels(program.id)).toEqual([first!.id]);
+  expect(getLinks(store).full).not.toContain('tape=');
+});
+
+test.each(['full', 'short'] as const)('the %s link runs its code only when asked, and stores nothing', async (kind) => {
+  const sender = start();
+  await waitForSession(sender);
+  const store = start(getLinks(sender)[kind]);
+  if (kind === 'full') await waitForSession(store);
+  store.selectLevel(second!);
+  expect(store.getState().ranCode).toBeUndefined();
+  store.run();
+  await waitForSession(store);
+  expect(store.getState().run!.calls).toEqual(sender.getState().run!.calls);
+  expect(localStorage.length).toBe(0);
+});
+
+test('a restart waits for the new tape, even one that is too long for a link', async () => {
+  const polling = 'export async function worker() { while (true) await sleep(30); }';
+  localStorage.setItem('lockstep.build.worker.code', JSON.stringify(polling));
+  const store = start();
+  const session = await waitForSession(store);
+  const getStatus = () => session.history().frontier.view.process('worker-1')!.status;
+  const waitForTape = () =>
+    expect.poll(() => store.getState().run!.scenario.script).toEqual(session.getState().scenario.script);
+  expect(store.getState().run!.scenario.rule!.decisions.length).toBeGreaterThan(5_000);
+  session.getState().pause();
+  session.getState().seek(1_000);
+  session.getState().perform({ do: 'crash', target: 'worker-1' });
+  await waitForTape();
+  session.getState().perform({ do: 'restart', target: 'worker-1' });
+  expect(getStatus()).toBe('crashed');
+  await waitForTape();
+  expect(getStatus()).toBe('up');
+  expect(getLinks(store).full).not.toContain('tape=');
+});

@@ -1,8 +1,24 @@
+import { getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
+import { getPendingCalls } from '../../../../simulation/programs/protocol.ts';
+import { BROKER } from '../../../shared/model/addresses.ts';
 import type { Program } from '../../../shared/programs/program.ts';
-import type { LeaderElection } from '../../model/types.ts';
+import { STORAGE } from '../../model/protocol/addresses.ts';
+import type { LeaderElection, View } from '../../model/types.ts';
 import { coordinatorDriver } from './driver.ts';
 import { levels } from './levels.ts';
 import { STARTER } from './solutions.ts';
+
+/** Every job is done, and no write is being planned or on its way. */
+function isIdle(view: View): boolean {
+  const board = getProcess(view, BROKER)?.data;
+  if (board === undefined || board.submitted < view.parameters.itemCount || board.waiting.length > 0) return false;
+  if (getProcess(view, STORAGE)?.data?.open.length !== 0) return false;
+  if (view.inFlight().some(({ message }) => message.kind === 'write')) return false;
+  return getProcesses(view, 'coordinator').every((process) => {
+    const isWorking = getPendingCalls(process)?.some(({ name }) => name === 'jobs.plan' || name === 'storage.write');
+    return process.status !== 'paused' && !isWorking;
+  });
+}
 
 export const coordinatorProgram: Program<LeaderElection> = {
   id: 'coordinator',
@@ -10,6 +26,7 @@ export const coordinatorProgram: Program<LeaderElection> = {
   world: 'leader-election',
   processKind: 'coordinator',
   driver: coordinatorDriver,
+  isIdle,
   starter: STARTER,
   api: [
     {

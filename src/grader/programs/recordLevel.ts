@@ -13,7 +13,9 @@ const MAX_IDLE_MS = 3_000;
 
 /** Records a run until the level's time is up, or the program is idle. The result's scenario ends there. */
 export function recordLevel(program: Program, level: Level, scenario: Scenario, options: RunOptions): RecordedRun {
-  const world = withProgram(getWorld(program.world)!, program);
+  const shown = withProgram(getWorld(program.world)!, program);
+  // Checks read only the trace, whose `jobLost` entries come from this checker.
+  const world = { ...shown, metrics: [], checkers: shown.checkers.filter(({ id }) => id === 'noJobLost') };
   // The scenario may have the early end of another recording.
   const limitMs = program.isIdle ? level.untilMs : scenario.untilMs;
   const trace: TraceEntry[] = [];

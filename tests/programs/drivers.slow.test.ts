@@ -27,7 +27,7 @@ const LAWS = {
   coordinator(view: ElectionView) {
     for (const process of getProcesses(view, 'coordinator')) {
       expect(process.data?.round !== undefined).toBe(countCalls(process, 'jobs.plan') > 0);
-      if (countCalls(process, 'storage.write') > 0) expect(process.data?.role).toBe('leading');
+      if (process.data?.role === 'leading') expect(process.data.token).toBeDefined();
     }
   },
   balancer(view: DistributionView) {

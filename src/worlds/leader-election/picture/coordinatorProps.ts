@@ -110,13 +110,16 @@ const CALL_LABELS = [
   ['lock.renew', ['renews']],
 ] as const;
 
-function getProgramLabels(process: CoordinatorProcess, view: View): Pick<Labels, 'label' | 'note'> {
+function getProgramLabels(process: CoordinatorProcess, view: View): Labels & Pick<CoordinatorProps, 'isMistaken'> {
   const { address, status } = process;
-  const note = findHeldToken(address, view) === undefined ? ['no lease'] : ['holds the lease', 'has lease'];
-  if (status !== 'up') return { label: [status === 'crashed' ? 'down' : status], note };
+  const isHolder = findHeldToken(address, view) !== undefined;
+  const note = isHolder ? ['holds the lease', 'has lease'] : ['no lease'];
   const calls = getPendingCalls(process) ?? [];
+  const isMistaken = !isHolder && calls.some(({ name }) => name === 'jobs.plan' || name === 'storage.write');
+  if (status === 'crashed') return { label: ['down'], labelTone: 'failed', note, isMistaken };
+  if (status === 'paused') return { label: ['frozen'], labelTone: 'suspect', note, isMistaken };
   const label = CALL_LABELS.find(([name]) => calls.some((call) => call.name === name))?.[1];
-  return { label: label ?? ['waits'], note };
+  return { label: label ?? ['waits'], labelTone: isMistaken ? 'failed' : getLabelTone(process), note, isMistaken };
 }
 
 function getConflictLabels({ status }: CoordinatorProcess, conflict: Texts): Labels {

@@ -40,7 +40,7 @@ function getElectionLegend({ view, ruleName }: Context): readonly LegendEntry[] 
   if (!hasLockService(strategy)) return hasStandbys ? [CROWN, TAKEOVER, message('heartbeat')] : [CROWN];
   const isProgram = runsProgram({ ruleName });
   const entries: LegendEntry[] = [
-    isProgram ? { ...CROWN, label: 'leads or works' } : CROWN,
+    isProgram ? { ...CROWN, label: 'was elected' } : CROWN,
     { label: `holds the ${getGrantName(view)}`, symbol: { kind: 'key' }, rank: 4 },
   ];
   if (strategy !== 'session') entries.push(message('renewal'));

@@ -7,9 +7,16 @@ import { type PendingCall, ProgramError } from '../../../simulation/programs/pro
 export const readField = ({ args }: PendingCall, index: number, field: string): Json | undefined =>
   (Object(args[index]) as { readonly [field: string]: Json })[field];
 
-/** Reads an argument that must be one of the values that the program was given. */
-export function readKnown<T>({ name, line }: PendingCall, value: unknown, known: readonly T[], expected: string): T {
-  if (!known.includes(value as T)) throw new ProgramError(`${name} needs ${expected}.`, line);
+/** Reads an argument that must be one of the values that the program was given. `index` is the argument that `value` comes from. */
+export function readKnown<T>(
+  { name, args, line }: PendingCall,
+  value: unknown,
+  known: readonly T[],
+  expected: string,
+  index = 0,
+): T {
+  if (!known.includes(value as T))
+    throw new ProgramError(`${name} needs ${expected}, not ${JSON.stringify(args[index])}.`, line);
   return value as T;
 }
 

@@ -1,4 +1,6 @@
-import { formatRunningSeconds } from '../../../../format/clock.ts';
+import { formatPlaybackClock, formatRunningSeconds } from '../../../../format/clock.ts';
+import { formatProcesses } from '../../../../narration/wording.ts';
+import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { formatList } from '../../../../utils/text.ts';
@@ -64,7 +66,7 @@ function describeDuplicate(run: Run, first: Write, second: Write): Harm {
   const starts = writes.map((write) => findGrant(run, write.data.from, getReadMicros(run, write))?.atMicros ?? 0);
   const fromMicros = Math.min(...starts);
   const subject = `job ${second.data.jobId}`;
-  const writers = processes.map(formatCoordinator).join(' and then by ');
+  const writers = formatProcesses(processes, formatAddress);
   return {
     atMicros,
     sentence: `Job ${second.data.jobId} is assigned twice, by ${writers}. ${describeLeases(run, first, second)}`.trim(),
@@ -89,7 +91,7 @@ function describeLeases(run: Run, first: Write, second: Write): string {
   if (endedLease !== undefined) return endedLease;
   const readMicros = getReadMicros(run, second);
   if (readMicros > findGrant(run, second.data.from, second.atMicros)!.atMicros) return '';
-  return `${formatCoordinator(second.data.from)} got the job at ${formatRunningSeconds(readMicros)}, before its latest lease.`;
+  return `${formatCoordinator(second.data.from)} got the job at ${formatPlaybackClock(readMicros, 1)}, before its latest lease.`;
 }
 
 /** Undefined if the writer still held its lease when the write arrived. */
@@ -100,8 +102,8 @@ function describeEndedLease(run: Run, write: Write): string | undefined {
   const end = ends.find(({ id, data }) => data.holder === from && id > grant.id && id < write.id);
   if (end === undefined) return undefined;
   const verb = end.kind === 'leaseExpired' ? 'expired' : 'was released';
-  const [ended, arrived] = [end, write].map(({ atMicros }) => formatRunningSeconds(atMicros));
-  return `${formatCoordinator(from)}’s lease ${verb} at ${ended}, and its write arrived at ${arrived}.`;
+  const delay = formatRunningSeconds(write.atMicros - end.atMicros);
+  return `${formatCoordinator(from)}’s write arrived ${delay} after its lease ${verb}.`;
 }
 
 function describeWait(run: Run, added: Entry<'jobAdded'>, atMicros: Micros): Harm {
@@ -125,8 +127,11 @@ function describeWait(run: Run, added: Entry<'jobAdded'>, atMicros: Micros): Har
 function describeHolder(run: Run, atMicros: Micros): string {
   const change = findLeaseChange(run, atMicros);
   if (change === undefined) return 'Nobody has held the lease.';
-  const since = `since ${formatRunningSeconds(change.atMicros)}`;
-  if (change.kind !== 'leaseGranted') return `Nobody has held the lease ${since}.`;
+  const since = `since ${formatPlaybackClock(change.atMicros, 1)}`;
+  if (change.kind !== 'leaseGranted') {
+    const hasAsked = listEntries(run, 'campaigned').some((entry) => entry.id > change.id && entry.atMicros <= atMicros);
+    return `The lease has been free ${since}${hasAsked ? '' : ', and nobody has asked for it'}.`;
+  }
   const name = formatCoordinator(change.data.holder);
   const status = getStatus(run, change.data.holder, atMicros);
   return status === 'up' ? `${name} has held the lease ${since}.` : `${name} is ${status}, but still holds the lease.`;

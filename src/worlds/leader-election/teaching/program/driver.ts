@@ -30,7 +30,6 @@ type Data = Coordinator & {
   readonly ttlMicros: Micros;
   /** By its latest answer from the lock service. */
   readonly hasLease: boolean;
-  readonly lastAcquireId: number;
 };
 type CoordinatorTurn = Turn<Data, Params>;
 
@@ -66,7 +65,6 @@ function onCall(turn: CoordinatorTurn, call: PendingCall): void {
       const ttlMs = readDuration(call, 0);
       if (ttlMs < MIN_TTL_MS)
         throw new ProgramError(`lock.acquire needs at least ${MIN_TTL_MS} milliseconds, not ${args[0]}.`, line);
-      update(turn, { lastAcquireId: id });
       turn.emit(note({ kind: 'campaigned' }), send(LOCK_SERVICE, { kind: 'acquire', ...request, ttlMs }));
       return turn.startTimer(id, TIMEOUT_MS);
     }
@@ -87,7 +85,13 @@ function onCall(turn: CoordinatorTurn, call: PendingCall): void {
       return turn.startTimer(id, turn.env.parameters.prepareMs, true);
     case 'storage.write': {
       const { jobId, worker } = getAssignment(turn, call);
-      const token = readKnown(call, args[1] ?? NO_TOKEN, [NO_TOKEN, ...turn.data.tokens], 'lease.token as its token');
+      const token = readKnown(
+        call,
+        args[1] ?? NO_TOKEN,
+        [NO_TOKEN, ...turn.data.tokens],
+        'lease.token as its token',
+        1,
+      );
       turn.emit(
         note({ kind: 'assignmentPrepared', jobId, token }),
         send(STORAGE, { kind: 'write', key: request.key, jobId, worker, token, revision: 0 }),
@@ -174,19 +178,16 @@ function onReply(turn: CoordinatorTurn, message: CoordinatorSpec['receives']): v
   }
 }
 
-/** A program's beliefs can't be seen, so it counts as a leader while it has a lease or works. Faults aim at it, but no check reads it. */
+/** A program's beliefs can't be seen, so only its lease makes it a leader. Faults aim at that, but no check reads it. */
 function getRole({ data, pending }: CoordinatorTurn): Coordinator['role'] {
-  // Work from before the latest `acquire` may have been abandoned.
-  const waitsFor = (name: string) => pending.some((call) => call.name === name && call.id >= data.lastAcquireId);
-  const isWorking = waitsFor('jobs.plan') || waitsFor('storage.write') || (data.isLeading && waitsFor('jobs.next'));
-  if (data.hasLease || isWorking) return 'leading';
-  return waitsFor('lock.acquire') ? 'campaigning' : 'standingBy';
+  if (data.hasLease) return 'leading';
+  return pending.some(({ name }) => name === 'lock.acquire') ? 'campaigning' : 'standingBy';
 }
 
 function settle(turn: CoordinatorTurn): string {
   const { data, pending, env } = turn;
   const role = getRole(turn);
-  const isLeading = role === 'leading';
+  const isLeading = data.hasLease;
   const token = data.token ?? NO_TOKEN;
   if (isLeading && !data.isLeading) turn.emit(note({ kind: 'leadershipBegan', token }));
   if (!isLeading && data.isLeading)
@@ -206,7 +207,6 @@ export const coordinatorDriver = programProcess<Data, Params>({
     plannedJobs: [],
     ttlMicros: 0,
     hasLease: false,
-    lastAcquireId: 0,
   }),
   getSubject(call) {
     const jobId = readField(call, 0, 'id') ?? readField(call, 0, 'jobId');

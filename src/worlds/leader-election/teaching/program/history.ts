@@ -1,8 +1,9 @@
 import { formatDuration } from '../../../../format/duration.ts';
 import type { RecordedRun } from '../../../../narration/runHistory.ts';
-import { parseAddress } from '../../../../simulation/kernel/addresses.ts';
+import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import type { Address, Micros, TraceEntry } from '../../../../simulation/kernel/types.ts';
 import type { PendingCall, ProgramFact } from '../../../../simulation/programs/protocol.ts';
+import { capitalize } from '../../../../utils/text.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
 import type { Harm } from '../../../shared/programs/program.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
@@ -13,8 +14,8 @@ import type { Entry, LeaderElection } from '../../model/types.ts';
 export type Run = RecordedRun<LeaderElection>;
 type HarmEvent = NonNullable<Harm['events']>[number];
 
-/** Its name in the picture. */
-export const formatCoordinator = (address: Address): string => `C${parseAddress(address).number}`;
+/** For the start of a sentence. */
+export const formatCoordinator = (address: Address): string => capitalize(formatAddress(address));
 
 export const listProgramFacts = ({ entries }: Run, process: Address) =>
   (entries as readonly TraceEntry[])
@@ -68,7 +69,7 @@ function describeEvent(run: Run, entry: Entry): Omit<HarmEvent, 'atMicros'> | un
     case 'messageDelayed': {
       const sent = listEntries(run, 'messageSent').find(({ id }) => id === entry.data.messageId);
       if (sent?.data.message.kind !== 'write') return undefined;
-      return { process: sent.address, text: `write delayed by ${formatDuration(entry.data.byMicros)}` };
+      return { process: sent.address, text: `write delayed ${formatDuration(entry.data.byMicros)}` };
     }
     case 'messageDropped':
       if (entry.data.message.kind === 'write') return { process: entry.data.from, text: 'write lost' };

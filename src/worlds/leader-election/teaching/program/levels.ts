@@ -72,7 +72,7 @@ export const levels: readonly Level<LeaderElection>[] = [
     getPattern: describeLease,
     introduces: ['lock.acquire', 'lock.renew', 'sleep'],
     untilMs: 55_000,
-    parameters: { ...parameters, itemCount: 14 },
+    parameters: { ...parameters, itemCount: 12 },
     // Some seeds hit the first job, so that a long lease for that job alone doesn't get through the next level.
     getScript: (seed) => [{ atMs: seed % 5 === 0 ? 3_200 : around(6_000, seed), do: 'crash', target: 'leader' }],
     checks: [assignedOnce, assignedWithin(25)],
@@ -102,7 +102,7 @@ export const levels: readonly Level<LeaderElection>[] = [
     getPattern: describeStepDown,
     introduces: ['lock.renew', 'sleep', 'error.name'],
     untilMs: 100_000,
-    parameters: { ...parameters, itemCount: 14 },
+    parameters: { ...parameters, itemCount: 12 },
     // The long plan ends after the lease, but before a renewal times out and crashes the leader by luck.
     getParameters: (seed) => (isOdd(seed) ? { itemCount: 1, prepareMs: 30_000 } : {}),
     getScript: (seed) => [cutLeader(around(4_000, seed))],
@@ -118,9 +118,9 @@ export const levels: readonly Level<LeaderElection>[] = [
     getPattern: describeFencing,
     introduces: ['storage.write', 'lease.token'],
     untilMs: 80_000,
-    parameters: { ...parameters, itemCount: 22 },
+    parameters: { ...parameters, arrivalRatePerSecond: 0.25, itemCount: 11 },
     getScript(seed) {
-      const freeze = freezeLeader(around(7_000, seed));
+      const freeze = freezeLeader(around(8_500, seed));
       // A process freezes only at an `await`, so without the delay a look at the clock would be enough.
       const delay = { atMs: around(4_000, seed), do: 'delay', kind: 'write', byMs: FREEZE_MS } as const;
       return isOdd(seed) ? [delay, freeze] : [freeze];
@@ -138,7 +138,7 @@ export const levels: readonly Level<LeaderElection>[] = [
     getPattern: describeRecovery,
     introduces: ['lock.acquire', 'error.name'],
     untilMs: 190_000,
-    parameters: { ...parameters, arrivalRatePerSecond: 0.2, itemCount: 19 },
+    parameters: { ...parameters, arrivalRatePerSecond: 0.125, itemCount: 11 },
     getScript: getBadDay,
     checks: [assignedOnce, assignedWithin(90)],
   },

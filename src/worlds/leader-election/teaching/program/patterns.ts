@@ -1,6 +1,7 @@
 import { getPageAddress } from '../../../../failures/pageId.ts';
 import { formatDuration } from '../../../../format/duration.ts';
 import { formatCounted } from '../../../../format/format.ts';
+import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
 import type { Pattern } from '../../../shared/programs/program.ts';
 import { formatCoordinator, listProgramFacts, type Run } from './history.ts';
@@ -15,7 +16,7 @@ export function describeLease(run: Run): Pattern {
   const [crash] = listEntries(run, 'crashed');
   const next = crash && grants.find(({ id, data }) => id > crash.id && data.holder !== crash.address);
   const sentence = next
-    ? `${formatCoordinator(next.data.holder)} got the lease ${formatDuration(next.atMicros - crash.atMicros)} after ${formatCoordinator(crash.address)} went down.`
+    ? `${formatCoordinator(next.data.holder)} got the lease ${formatDuration(next.atMicros - crash.atMicros)} after ${formatAddress(crash.address)} went down.`
     : `The lock service granted ${formatCounted(grants.length, 'lease')}.`;
   const releasesOften = listEntries(run, 'leaseReleased').length > grants.length / 2;
   return { name: releasesOften ? 'Distributed lock with a lease' : 'Leader election with a lease', sentence, link };
@@ -54,7 +55,7 @@ export function describeFencing(run: Run): Pattern {
   const [refusal] = listEntries(run, 'writeRefused');
   if (refusal !== undefined) {
     const { from, token, highestToken } = refusal.data;
-    const sentence = `Storage refused ${formatCoordinator(from)}’s write with fencing token ${token}, because it had seen ${highestToken}.`;
+    const sentence = `Storage refused ${formatAddress(from)}’s write with fencing token ${token}, because it had seen ${highestToken}.`;
     return { name: 'Fencing token', sentence, link };
   }
   const hasTokens = listEntries(run, 'writeAccepted').every(({ data }) => data.token > 0);

@@ -31,7 +31,7 @@ export const coordinatorProgram: Program<LeaderElection> = {
   api: [
     {
       signature: 'lock.acquire(ttlMs)',
-      sentence: 'Returns a new lease for this long, or null if another coordinator holds one.',
+      sentence: 'Returns a new lease for this long, or null if another holds one.',
     },
     { signature: 'lock.renew(lease)', sentence: 'Restarts the lease’s time. Throws LeaseLost if it has ended.' },
     { signature: 'lock.release(lease)', sentence: 'Ends the lease early.' },

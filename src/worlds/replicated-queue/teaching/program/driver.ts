@@ -22,7 +22,8 @@ type Data = Client & { readonly firstNumber: number; readonly given: readonly nu
 type ClientTurn = Turn<Data, Params>;
 
 const listServers = ({ servers }: Params) => Array.from({ length: servers }, (_, k) => createAddress('server', k + 1));
-const readRequestId = (call: PendingCall) => readField(call, call.name === 'cluster.send' ? 1 : 0, 'id');
+const getRequestIndex = ({ name }: PendingCall): number => (name === 'cluster.send' ? 1 : 0);
+const readRequestId = (call: PendingCall) => readField(call, getRequestIndex(call), 'id');
 const note = (turn: ClientTurn, fact: RequestFact | AppFact) => turn.emit({ kind: 'note', fact });
 
 /** Client 1 writes rising values, and the others read them. */
@@ -88,7 +89,7 @@ function send(turn: ClientTurn, call: PendingCall, id: number): void {
 function onCall(turn: ClientTurn, call: PendingCall): void {
   if (call.name === 'app.next') return scheduleRequest(turn);
   const { given, isAsking, made } = turn.data;
-  const id = readKnown(call, readRequestId(call), given, 'the request that app.next returns');
+  const id = readKnown(call, readRequestId(call), given, 'the request that app.next returns', getRequestIndex(call));
   if (call.name === 'cluster.send') return send(turn, call, id);
   if (isAsking && id === given.at(-1)) {
     note(turn, { kind: 'appAnswered', id, value: call.args[1] ?? null });

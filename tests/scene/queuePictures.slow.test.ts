@@ -3,7 +3,7 @@ import type { Scene, Viewport } from '../../src/scene/scene.ts';
 import { withTerms } from '../../src/simulation/scenarios/terms.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
-import { getLegendTexts, getPreset, getTexts, runTo, SCREENS } from './support.ts';
+import { getFadedIds, getLegendTexts, getPreset, getTexts, runTo, SCREENS } from './support.ts';
 
 /* The album, the partitions' labels and the legend, in work queues and streams. */
 
@@ -53,7 +53,8 @@ describe('the album', () => {
 
 it('shows the waiting retries in a comparison on a wall', () => {
   const { scene } = runTo(getPreset('exponential'), 6_000).draw(SCREENS.wall.compared, true);
-  expect(getNode(scene, 'broker').cards).toHaveLength(3);
+  const queue = getNode(scene, 'broker');
+  expect(queue.cards.filter(({ jobId }) => !getFadedIds(queue).includes(jobId))).toHaveLength(3);
 });
 
 it('keeps what the workers do beside the legend on a wall', () => {

@@ -86,3 +86,9 @@ export const SCREENS = {
     compared: { ...createViewport(390, 162), isPhone: true, isUpright: true },
   },
 } as const;
+
+/** The ids of a node's faded cards. In a queue, these are its hidden jobs. */
+export const getFadedIds = ({ marks }: { readonly marks: readonly Mark[] }): number[] =>
+  marks.flatMap(({ key, marks: inner = [] }) =>
+    inner.some((mark) => mark.key === 'faded') ? Number(key!.split(' ')[1]) : getFadedIds({ marks: inner }),
+  );

@@ -6,7 +6,7 @@ import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { getNarration } from '../support/sharedRuns.ts';
 import { findCutOffText, findHiddenCuts, findLayoutProblems } from './layoutProblems.ts';
-import { createViewport, getPreset, getTexts, LAPTOP, runTo, SCREENS } from './support.ts';
+import { createViewport, getFadedIds, getPreset, getTexts, LAPTOP, runTo, SCREENS } from './support.ts';
 
 /** One side of a comparison on a laptop. */
 const ONE_SIDE = createViewport(938, 406);
@@ -23,11 +23,47 @@ const change = (scenario: Scenario, parameters: Scenario['parameters'], script: 
   script: [...scenario.script, ...script].toSorted((a, b) => a.atMs - b.atMs),
 });
 
-/** The queue's cards, the next one first. */
+/** The queue's waiting jobs, the next one first. */
 const getQueuedIds = (scene: Scene) =>
   getNode(scene, 'broker')
     .cards.toSorted((a, b) => b.box.x - a.box.x)
-    .map(({ jobId }) => jobId);
+    .map(({ jobId }) => jobId)
+    .filter((jobId) => !getFadedIds(getNode(scene, 'broker')).includes(jobId));
+
+describe('hidden jobs', () => {
+  const oneJob = (parameters: Scenario['parameters'], script?: Scenario['script']) =>
+    change(
+      { ...getPreset('exponential'), script: [] },
+      { itemCount: 1, failureProbability: 0, processingMs: 20_000, visibilityTimeoutMs: 30_000, ...parameters },
+      script,
+    );
+
+  it.each(Object.entries(SCREENS))('are faded, and their timeout runs down, on a %s', (_, { single, compared }) => {
+    const { draw } = runTo(oneJob({}), 8_000);
+    for (const { scene } of [draw(single), draw(compared, true), draw(single, false, { isPlayground: true })]) {
+      const queue = getNode(scene, 'broker');
+      expect(getFadedIds(queue)).toEqual([1]);
+      expect(queue.gauges.map(({ startMicros, endMicros }) => endMicros - startMicros)).toEqual([30_000_000]);
+      expect(getLabels(scene, 'broker')).not.toContain('empty');
+    }
+  });
+
+  it('leave the queue empty if a worker deletes first', () => {
+    expect(getLabels(drawSide(oneJob({ retryStrategy: 'none' }), 8_000), 'broker')).toEqual(['queue', 'empty']);
+  });
+
+  it('keep the queue from being empty after their worker has crashed', () => {
+    const scene = drawSide(oneJob({}, [{ atMs: 7_000, do: 'crash', target: 'busy-worker' }]), 8_000);
+    expect(getQueuedIds(scene)).toEqual([1]);
+    expect(getLabels(scene, 'broker')).not.toContain('empty');
+  });
+
+  it('stay in view beside a backlog', () => {
+    const scene = drawSide(oneJob({ itemCount: 30, arrivalRatePerSecond: 10, workers: 3 }), 8_000);
+    expect(getFadedIds(getNode(scene, 'broker'))).toHaveLength(3);
+    expect(getLabels(scene, 'broker')).toContain('3 hidden');
+  });
+});
 
 describe('a bulk import', () => {
   const inOrder = getSide('noisy-tenant', 'first');
@@ -39,7 +75,9 @@ describe('a bulk import', () => {
   it('shows all waiting jobs, and the waits of the other tenants behind the import', () => {
     const scene = drawSide(inOrder, 8_000);
     expect(getQueuedIds(scene).map(isImported)).toEqual([...Array(18).fill(true), false, false]);
-    expect(getLabels(scene, 'broker')).toEqual(expect.arrayContaining(['20 waiting', 'waits 3.9 s', 'waits 1.9 s']));
+    expect(getLabels(scene, 'broker')).toEqual(
+      expect.arrayContaining(['20 waiting, 3 hidden', 'waits 3.9 s', 'waits 1.9 s']),
+    );
     expect(getLabels(scene, 'result-store')).toEqual(['album', '10 done']);
     expect(scene.expiresAtMicros).toBe(8_100_000);
   });

@@ -35,10 +35,11 @@ export const tenantLane: Shape<TenantLaneProps> = {
     height: box.height - (TITLE_HEIGHT + (axis === 'x' ? LABEL_HEIGHT : 0)) * unit,
   }),
   draw(props, placement, painter) {
-    const { count, waits } = props;
+    const { count, hidden, waits } = props;
     const { box, body } = placement;
     const { unit } = painter;
-    drawLaneFrame(props, placement, painter, count > 0 ? [`${count} waiting`] : undefined);
+    const totals = [`${count} waiting, ${hidden.length} hidden`, `${count} waiting`];
+    drawLaneFrame(props, placement, painter, count > 0 ? totals : undefined);
     const row = drawHiddenJobs(props, { ...body, height: box.height - (TITLE_HEIGHT + LABEL_HEIGHT) * unit }, painter);
     const { slots, photoScale, bulkScale, overflowX } = placeJobs(props, row, painter);
     const { y } = getCentre(row);

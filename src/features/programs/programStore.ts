@@ -125,7 +125,10 @@ export function createProgramStore(program: Program, levelId: string | null, lin
     const { scenario, playing, pause, play, seek, setRule } = session.getState();
     pendingClick ??= { wasPlaying };
     if (playing) pause();
-    requestRun(stagedLevel!, withoutTape(scenario), (run) => {
+    const { level, ranCode } = get();
+    // The run of a link, of earlier code or of another level must not take the place of the one that was asked for.
+    if (scenario.code !== ranCode || stagedLevel !== level) return;
+    requestRun(level, withoutTape(scenario), (run) => {
       const plays = pendingClick?.wasPlaying || session.getState().playing;
       const wasShown = get().isHarmShown && getHarm(get().run)?.atMicros === getHarm(run)?.atMicros;
       const { viewMicros, pendingSeekMicros } = session.getState();
@@ -141,10 +144,10 @@ export function createProgramStore(program: Program, levelId: string | null, lin
   }
 
   function onSessionChange(state: SessionState, before: SessionState): void {
-    const { run, session, isHarmShown, ranCode } = get();
+    const { run, session, isHarmShown } = get();
     const isNewTape = state.scenario.rule === run!.scenario.rule && state.scenario.rule !== before.scenario.rule;
     const isEdited = state.scenario !== before.scenario && !isNewTape;
-    if (isEdited && ranCode !== undefined) return recordAgain(session!, before.playing);
+    if (isEdited) return recordAgain(session!, before.playing);
     const harm = getHarm(run);
     if (isHarmShown || pendingClick !== undefined || harm === undefined || state.viewMicros < harm.atMicros) return;
     set({ isHarmShown: true });

@@ -55,7 +55,7 @@ describe.each(Object.entries(LAWS))('%s', (id, law) => {
       expect(checkTape(scenario.rule!.decisions, program)).toMatchObject({ ok: true });
       expect(checkScenario({ ...scenario, rule: null }, catalogue)).toMatchObject({ ok: true });
       const run = startRun(scenario, getProgramWorld(program));
-      for (let ms = 0; ms <= level.untilMs; ms += 370) {
+      for (let ms = 0; ms <= scenario.untilMs; ms += 370) {
         run.runUntil(msToMicros(ms));
         law(run.view as never);
         const context = {

@@ -50,7 +50,8 @@ function hitSurvivor(atMs: number, seed: number): Script {
 
 /** Only the first leader survives, so a coordinator that has lost its lease must lead again. */
 function getBadDay(seed: number): Script {
-  const startMs = around(6_000, seed);
+  // The leader has assigned its first job by then.
+  const startMs = around(7_000, seed);
   return [
     { atMs: startMs - 1_000, do: 'crash', target: 'any-standby' },
     ...loseLease(startMs, seed),
@@ -111,7 +112,7 @@ export const levels: readonly Level<LeaderElection>[] = [
   {
     id: 'frozen',
     title: 'Frozen',
-    brief: 'The leader freezes for 35 s. In every other run, its last write is delayed in the network for as long.',
+    brief: 'The leader freezes for 35 s. In every other run, one of its writes is delayed in the network for as long.',
     idea: 'Each lease has a higher number than the last: its fencing token. With it, storage can recognise an old leader.',
     hint: 'No check of yours can stop a write that has already left. Storage can, if the write has `lease.token`.',
     ...FROZEN,
@@ -122,7 +123,7 @@ export const levels: readonly Level<LeaderElection>[] = [
     getScript(seed) {
       const freeze = freezeLeader(around(8_500, seed));
       // A process freezes only at an `await`, so without the delay a look at the clock would be enough.
-      const delay = { atMs: around(4_000, seed), do: 'delay', kind: 'write', byMs: FREEZE_MS } as const;
+      const delay = { atMs: 4_000, do: 'delay', kind: 'write', byMs: FREEZE_MS } as const;
       return isOdd(seed) ? [delay, freeze] : [freeze];
     },
     checks: [assignedOnce, assignedWithin(35)],
@@ -138,7 +139,7 @@ export const levels: readonly Level<LeaderElection>[] = [
     getPattern: describeRecovery,
     introduces: ['lock.acquire', 'error.name'],
     untilMs: 190_000,
-    parameters: { ...parameters, arrivalRatePerSecond: 0.125, itemCount: 11 },
+    parameters: { ...parameters, arrivalRatePerSecond: 0.2, itemCount: 19 },
     getScript: getBadDay,
     checks: [assignedOnce, assignedWithin(90)],
   },

@@ -1,7 +1,8 @@
-import { type ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { BoltIcon, Button, PlayIcon } from '../../ui/index.ts';
 import { setTool } from '../panels/toolStore.ts';
+import { EditChoice } from './EditChoice.tsx';
 import { isCSharp } from './ProgramEditor.tsx';
 import type { ProgramStore } from './programStore.ts';
 import { useCanType } from './useCanType.ts';
@@ -34,6 +35,7 @@ export function PrimaryButton({ store, showsEnding, onShowEnding }: Props) {
   const { levels } = store.program;
   const { level, code, ranCode, results, mistake } = useStore(store);
   const canType = useCanType();
+  const [isChoosing, setChoosing] = useState(false);
 
   function getStepAfterPassing(): Step {
     const next = levels.find(({ id }) => results[id] !== 'passed');
@@ -56,6 +58,7 @@ export function PrimaryButton({ store, showsEnding, onShowEnding }: Props) {
     if (isCurrent && results[level.id] === 'passed') return getStepAfterPassing();
     if (canType) return { label: 'Run', icon: <PlayIcon />, title: 'Run (Ctrl+Enter)', perform: store.run };
     if (isCurrent && results[level.id] === undefined) return GRADING;
+    if (level.wrongEdits !== undefined) return { label: 'Choose an edit', perform: () => setChoosing(true) };
     return { label: 'Show the fix', perform: () => store.replaceCode(level.solution) };
   }
 
@@ -73,6 +76,7 @@ export function PrimaryButton({ store, showsEnding, onShowEnding }: Props) {
       >
         {label}
       </Button>
+      {isChoosing && <EditChoice store={store} onClose={() => setChoosing(false)} />}
     </>
   );
 }

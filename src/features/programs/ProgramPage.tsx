@@ -12,6 +12,7 @@ import { CanInjectFaultsContext, setTool } from '../panels/toolStore.ts';
 import { SessionContext } from '../panels/useSession.ts';
 import { PlayerLayout } from '../player/PlayerLayout.tsx';
 import { CodePanel } from './CodePanel.tsx';
+import { ChosenEdit } from './EditChoice.tsx';
 import { Evidence } from './Evidence.tsx';
 import { LinkNotice, UnreadableLink } from './LinkNotice.tsx';
 import styles from './Program.module.css';
@@ -79,7 +80,7 @@ function ProgramPlayer({ store, siteMenu }: { readonly store: ProgramStore; read
           bar={<ProgramBar store={store} siteMenu={siteMenu} />}
           tools={session && <ProgramTools store={store} />}
           stage={<div className={styles.stage}>{session ? <Stage /> : <LinkNotice store={store} />}</div>}
-          readout={session && <Evidence store={store}>{undefined}</Evidence>}
+          readout={session && <Evidence store={store}>{!canType && <ChosenEdit store={store} />}</Evidence>}
           time={session && <Transport />}
           panel={<CodePanel store={store} />}
         >

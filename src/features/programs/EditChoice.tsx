@@ -1,0 +1,67 @@
+import type { CSSProperties } from 'react';
+import { useStore } from 'zustand';
+import { Dialog, PlayIcon } from '../../ui/index.ts';
+import styles from './EditChoice.module.css';
+import { type Edit, findEdit, getDiff, listEdits } from './edits.ts';
+import type { ProgramStore } from './programStore.ts';
+import { Brief, PatternNote } from './Task.tsx';
+import { findPattern } from './verdict.ts';
+
+const SIGNS = { added: '+', removed: '−', context: '', gap: '' };
+
+function Diff({ edit, context }: { readonly edit: Edit; readonly context: number }) {
+  return (
+    <code className={styles.diff}>
+      {getDiff(edit.before, edit.code, context).map(({ kind, text, line }, index) => (
+        <span key={index} data-kind={kind}>
+          <small>{line}</small>
+          <b>{SIGNS[kind]}</b>
+          <span style={{ '--indent': text.length - text.trimStart().length } as CSSProperties}>{text.trim()}</span>
+        </span>
+      ))}
+    </code>
+  );
+}
+
+/** A phone's way to change the code. The chosen edit runs like typed code. */
+export function EditChoice({ store, onClose }: { readonly store: ProgramStore; readonly onClose: () => void }) {
+  const { level: shownLevel, ranCode } = useStore(store);
+  const level = findEdit(store.program, shownLevel, ranCode)?.level ?? shownLevel;
+  function choose({ code }: Edit): void {
+    if (level !== shownLevel) store.selectLevel(level);
+    store.replaceCode(code);
+    onClose();
+  }
+  return (
+    <Dialog title={`Which edit passes “${level.title}”?`} onClose={onClose}>
+      <div className={styles.choices}>
+        <Brief level={level} />
+        {listEdits(store.program, level).map((edit, index) => (
+          <button key={edit.code} type="button" onClick={() => choose(edit)}>
+            <span className={styles.label}>
+              <PlayIcon size={14} /> Run edit {index + 1} {edit.code === ranCode && <small>Your last choice</small>}
+            </span>
+            <Diff edit={edit} context={1} />
+          </button>
+        ))}
+      </div>
+    </Dialog>
+  );
+}
+
+/** On a phone the code is below the fold, so what has changed, and what that is called, stand with the picture. */
+export function ChosenEdit({ store }: { readonly store: ProgramStore }) {
+  const state = useStore(store);
+  const edit = findEdit(store.program, state.level, state.run?.scenario.code);
+  const pattern = findPattern(store.program, state);
+  return (
+    <div className={styles.chosen}>
+      {edit && (
+        <figure aria-label="Changed lines">
+          <Diff edit={edit} context={0} />
+        </figure>
+      )}
+      {pattern && <PatternNote pattern={pattern} />}
+    </div>
+  );
+}

@@ -1,0 +1,55 @@
+import { diffArrays } from 'diff';
+import { hashText32 } from '../../simulation/kernel/mix32.ts';
+import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+
+/** A change to the previous level's solution, which a phone offers in place of typing. */
+export type Edit = { readonly level: Level; readonly before: string; readonly code: string };
+
+/** `line` is the number in the new code. A `gap` stands for unchanged lines that are left out. */
+export type DiffLine = {
+  readonly kind: 'added' | 'removed' | 'context' | 'gap';
+  readonly text: string;
+  readonly line?: number;
+};
+
+/** The fix and the level's wrong edits. Their order is stable, and says nothing about which is right. */
+export function listEdits({ levels, starter }: Program, level: Level): readonly Edit[] {
+  const before = levels[levels.indexOf(level) - 1]?.solution ?? starter;
+  return [level.solution, ...(level.wrongEdits ?? [])]
+    .sort((a, b) => hashText32(a) - hashText32(b))
+    .map((code) => ({ level, before, code }));
+}
+
+/** The edit that gave this code. It can be a later level's wrong edit, which the user has followed to where it fails. */
+export function findEdit(program: Program, level: Level, code: string | undefined): Edit | undefined {
+  return program.levels
+    .slice(program.levels.indexOf(level))
+    .flatMap((other) => listEdits(program, other))
+    .find((edit) => edit.code === code && (edit.level === level || code !== edit.level.solution));
+}
+
+/** Indentation doesn't count, so that a new `try` doesn't mark all the lines inside it. */
+function compareLines(before: string, after: string): readonly DiffLine[] {
+  const comparator = (a: string, b: string) => a.trim() === b.trim();
+  let line = 0;
+  return diffArrays(before.split('\n'), after.split('\n'), { comparator }).flatMap(({ added, removed, value }) =>
+    value.map(
+      (text): DiffLine =>
+        removed ? { kind: 'removed', text } : { kind: added ? 'added' : 'context', text, line: ++line },
+    ),
+  );
+}
+
+/** The changed lines with `context` lines around them, without their common indentation. */
+export function getDiff(before: string, after: string, context: number): readonly DiffLine[] {
+  const lines = compareLines(before, after).filter(({ text }) => text.trim() !== '');
+  const shown = lines.filter((_, index) =>
+    lines.slice(Math.max(0, index - context), index + context + 1).some(({ kind }) => kind !== 'context'),
+  );
+  const indent = Math.min(...shown.map(({ text }) => text.search(/\S/)));
+  return shown.flatMap((line, index): readonly DiffLine[] => {
+    const dedented = { ...line, text: line.text.slice(indent) };
+    const followsGap = index > 0 && shown[index - 1] !== lines[lines.indexOf(line) - 1];
+    return followsGap ? [{ kind: 'gap', text: '' }, dedented] : [dedented];
+  });
+}

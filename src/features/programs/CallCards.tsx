@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react';
-import { formatPlaybackClock } from '../../format/clock.ts';
+import { formatRunningSeconds } from '../../format/clock.ts';
 import type { EvidenceCard } from '../../grader/programs/evidenceCards.ts';
 import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
 import { Button, Dialog, formatCounted } from '../../ui/index.ts';
@@ -12,7 +12,7 @@ const MAX_TABLE_ROWS = 300;
 type Props = { readonly cards: readonly EvidenceCard[] };
 
 const formatTimes = ({ atMicros, lastMicros }: EvidenceCard): string =>
-  [...new Set([atMicros, lastMicros].map((micros) => formatPlaybackClock(micros, 1)))].join('–').replace(' s–', '–');
+  [...new Set([atMicros, lastMicros].map(formatRunningSeconds))].join('–').replace(' s–', '–');
 
 /** The cards are one tab stop. */
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {

@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { Dialog, PlayIcon } from '../../ui/index.ts';
+import type { Program } from '../../worlds/shared/programs/program.ts';
 import styles from './EditChoice.module.css';
 import { type Edit, findEdit, getDiff, listEdits } from './edits.ts';
 import type { ProgramStore } from './programStore.ts';
@@ -9,11 +10,14 @@ import { findPattern } from './verdict.ts';
 
 const SIGNS = { added: '+', removed: '−', context: '', gap: '' };
 
-function Diff({ edit, context }: { readonly edit: Edit; readonly context: number }) {
+/** The new lines that set an edit apart from the level's others are bold. */
+function Diff({ program, edit }: { readonly program: Program; readonly edit: Edit }) {
+  const edits = listEdits(program, edit.level);
+  const isDistinct = (text: string) => edits.some(({ code }) => !code.includes(text.trim()));
   return (
     <code className={styles.diff}>
-      {getDiff(edit.before, edit.code, context).map(({ kind, text, line }, index) => (
-        <span key={index} data-kind={kind}>
+      {getDiff(edit.before, edit.code).map(({ kind, text, line }, index) => (
+        <span key={index} data-kind={kind} data-distinct={kind === 'added' && isDistinct(text)}>
           <small>{line}</small>
           <b>{SIGNS[kind]}</b>
           <span style={{ '--indent': text.length - text.trimStart().length } as CSSProperties}>{text.trim()}</span>
@@ -41,7 +45,7 @@ export function EditChoice({ store, onClose }: { readonly store: ProgramStore; r
             <span className={styles.label}>
               <PlayIcon size={14} /> Run edit {index + 1} {edit.code === ranCode && <small>Your last choice</small>}
             </span>
-            <Diff edit={edit} context={1} />
+            <Diff edit={edit} program={store.program} />
           </button>
         ))}
       </div>
@@ -58,7 +62,7 @@ export function ChosenEdit({ store }: { readonly store: ProgramStore }) {
     <div className={styles.chosen}>
       {edit && (
         <figure aria-label="Changed lines">
-          <Diff edit={edit} context={0} />
+          <Diff edit={edit} program={store.program} />
         </figure>
       )}
       {pattern && <PatternNote pattern={pattern} />}

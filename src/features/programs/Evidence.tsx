@@ -7,7 +7,7 @@ import { MICROS_PER_SECOND } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
 import type { World } from '../../simulation/scenarios/types.ts';
-import { Button, CheckIcon, WarningIcon } from '../../ui/index.ts';
+import { Button, CheckIcon, useIsPhone, WarningIcon } from '../../ui/index.ts';
 import { type Harm, SEEDS_PER_LEVEL } from '../../worlds/shared/programs/program.ts';
 import { highlightStore } from '../panels/highlightStore.ts';
 import { useTool } from '../panels/toolStore.ts';
@@ -49,6 +49,7 @@ function useEvidence(calls: readonly CallRow[], selection: Selection | undefined
 export function Evidence({ store, children }: { readonly store: ProgramStore; readonly children: ReactNode }) {
   const { world, select } = useSessionStore().getState();
   const state = useStore(store);
+  const isPhone = useIsPhone();
   const { calls, scenario } = state.run!;
   const verdict = getVerdict(store.program, state);
   const harm = verdict.kind === 'failed' ? verdict.harm : undefined;
@@ -63,7 +64,12 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
   const hasRegression = verdict.kind === 'passed' && verdict.regression !== undefined && ownFaultCount === 0;
   const status = selection ? 'open' : hasRegression ? 'failed' : verdict.kind;
   const crash = harm && evidence?.crash ? `${evidence.crash} ` : '';
-  const sentence = selection ? describeSelection(world, selection) : crash + describeVerdict(verdict, ownFaultCount);
+  // On a phone, the task and the code are below the fold.
+  const summary =
+    isPhone && verdict.kind === 'open'
+      ? state.level.brief.replaceAll('`', '')
+      : describeVerdict(verdict, ownFaultCount);
+  const sentence = selection ? describeSelection(world, selection) : crash + summary;
   const cards = evidence?.cards ?? [];
   return (
     <section className={styles.evidence} aria-label="What happened">

@@ -29,7 +29,7 @@ export function ProgramBar({ store, siteMenu }: { readonly store: ProgramStore; 
             >
               <i data-status={status}>
                 {{ passed: <CheckIcon size={12} />, failed: <CrossIcon size={12} />, open: index + 1 }[status]}
-              </i>
+              </i>{' '}
               <span>{level.title}</span>
             </button>
           );

@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import { describeFault } from '../../grader/programs/evidenceCards.ts';
+import { PAST_CHANGED } from '../../playback/editActions.ts';
 import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
 import { useIsPhone, useMediaQuery } from '../../ui/index.ts';
 import { useCanInjectFaults } from '../panels/toolStore.ts';
@@ -19,20 +20,23 @@ export function ProgramTools({ store }: { readonly store: ProgramStore }) {
   const canAct = useCanInjectFaults();
   const world = useSession((state) => state.world);
   const fault = useSession((state) => getActiveFaults(state, run!.calls).at(-1));
+  // No run before is kept here. Any other notice says why a click did nothing.
+  const refusal = useSession(({ notice }) => notice?.replace(PAST_CHANGED, '').trim());
   if (ranCode === undefined)
     return (
       <p className={styles.tools}>
         This is the link’s recording. It may not come from this code, which has not run here.
       </p>
     );
-  const line = fault?.lines[0];
+  const caption = refusal || (fault && describeFault(fault, withDisplayNamesCapitalised(world, fault.process)));
+  const line = refusal ? undefined : fault?.lines[0];
   return (
     <div className={styles.tools}>
       <div inert={!canAct}>
         <ToolPicker isFolded={isPhone || isProjected || isNarrow} />
       </div>
       <p aria-live="polite">
-        {fault && <span>{describeFault(fault, withDisplayNamesCapitalised(world, fault.process))}</span>}
+        <span title={caption}>{caption}</span>
         {line !== undefined && <code>{run!.scenario.code?.split('\n')[line - 1]?.trim()}</code>}
       </p>
     </div>

@@ -28,23 +28,25 @@ export function findEdit(program: Program, level: Level, code: string | undefine
     .find((edit) => edit.code === code && (edit.level === level || code !== edit.level.solution));
 }
 
-/** Indentation doesn't count, so that a new `try` doesn't mark all the lines inside it. */
+/** A new `try` must not mark all the lines inside it, so indentation counts only where it tells brackets apart. */
+const isSameLine = (a: string, b: string): boolean => (/\w/.test(a) ? a.trim() === b.trim() : a === b);
+
 function compareLines(before: string, after: string): readonly DiffLine[] {
-  const comparator = (a: string, b: string) => a.trim() === b.trim();
   let line = 0;
-  return diffArrays(before.split('\n'), after.split('\n'), { comparator }).flatMap(({ added, removed, value }) =>
-    value.map(
-      (text): DiffLine =>
-        removed ? { kind: 'removed', text } : { kind: added ? 'added' : 'context', text, line: ++line },
-    ),
+  return diffArrays(before.split('\n'), after.split('\n'), { comparator: isSameLine }).flatMap(
+    ({ added, removed, value }) =>
+      value.map(
+        (text): DiffLine =>
+          removed ? { kind: 'removed', text } : { kind: added ? 'added' : 'context', text, line: ++line },
+      ),
   );
 }
 
-/** The changed lines with `context` lines around them, without their common indentation. */
-export function getDiff(before: string, after: string, context: number): readonly DiffLine[] {
+/** The changed lines and their neighbours, without their common indentation. */
+export function getDiff(before: string, after: string): readonly DiffLine[] {
   const lines = compareLines(before, after).filter(({ text }) => text.trim() !== '');
   const shown = lines.filter((_, index) =>
-    lines.slice(Math.max(0, index - context), index + context + 1).some(({ kind }) => kind !== 'context'),
+    lines.slice(Math.max(0, index - 1), index + 2).some(({ kind }) => kind !== 'context'),
   );
   const indent = Math.min(...shown.map(({ text }) => text.search(/\S/)));
   return shown.flatMap((line, index): readonly DiffLine[] => {

@@ -47,7 +47,7 @@ export function describeVerdict(verdict: Verdict, ownFaultCount: number): string
     case 'outdated':
       return 'Your code has a mistake, so this is an earlier run.';
     case 'open':
-      return 'The numbers beside the code show who waits where.';
+      return 'Each process runs this code. Its number stands beside the line in which it waits.';
     case 'failed':
       return verdict.harm.sentence;
     case 'passed':

@@ -1,0 +1,94 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright';
+import { listEdits } from '../../../src/features/programs/edits.ts';
+import { programs } from '../../../src/worlds/registry/programs.ts';
+import {
+  button,
+  expect,
+  findAccessibilityViolations,
+  getHorizontalOverflow,
+  LAPTOP,
+  menuItem,
+  node,
+  PHONE,
+  PROJECTOR,
+  primaryButton,
+  test,
+} from '../../support/journey.ts';
+
+const worker = programs.find(({ id }) => id === 'worker')!;
+
+/** A failing run then opens at its harm, instead of playing up to it. */
+const STILL = { reducedMotion: 'reduce' } as const;
+
+const evidence = (page: Page) => page.getByRole('region', { name: 'What happened' });
+const editor = (page: Page) => page.getByRole('textbox', { name: 'Your program' });
+const waitForFailure = (page: Page) => evidence(page).locator('[data-status="failed"]').waitFor();
+
+async function runCode(page: Page, code: string): Promise<void> {
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(code);
+  await page.keyboard.press('Control+Enter');
+}
+
+test('a learner writes, downloads and kills a worker by keyboard', async ({ open }) => {
+  const level = worker.levels.at(-1)!;
+  const { page } = await open(`#/build/worker?level=${level.id}`, { ...LAPTOP, ...STILL });
+  await waitForFailure(page);
+  expect(await page.title()).toBe(`${level.title} · ${worker.title} · Lockstep`);
+
+  await runCode(page, worker.starter.replace('{\n', '{\n  console.log("<b>up</b>");\n  sleep(5);\n'));
+  await page.locator('summary', { hasText: '<b>up</b>' }).waitFor();
+  await page.locator('.cm-line:has-text("sleep(5)") + :not(.cm-line)', { hasText: 'await' }).waitFor();
+  await page.keyboard.type('queue.rel');
+  await page.getByRole('option', { name: /^release ?\(job/ }).waitFor();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Tab');
+  await page.locator('summary:focus').waitFor();
+
+  await runCode(page, level.solution);
+  await page.getByRole('heading', { name: `passes all ${worker.levels.length} levels` }).waitFor();
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download').press('Enter')]);
+  expect(readFileSync(await download.path(), 'utf8')).toBe(level.solution);
+
+  await button(page, 'Try to break it').press('Enter');
+  await page.keyboard.press('Enter');
+  const line = level.solution.split('\n').findIndex((text) => text.includes('queue.receive')) + 1;
+  await evidence(page)
+    .getByRole('button', { name: new RegExp(`^line ${line} .*killed`) })
+    .press('Enter');
+  await page.getByText(`Worker 1 was killed in line ${line}.`).waitFor();
+  await node(page, 'worker-2').press('Shift+F10');
+  await menuItem(page, /Show its calls/).press('Enter');
+  await evidence(page).getByText('The calls of worker 2').waitFor();
+});
+
+test('on a phone, a wrong edit fails and the fix passes', async ({ open }) => {
+  const level = worker.levels[0]!;
+  const { page } = await open('#/build/worker', { ...PHONE, ...STILL });
+  const edits = listEdits(worker, level).map(({ code }) => code);
+  const changedLines = page.getByRole('figure', { name: 'Changed lines' });
+
+  await button(page, 'Choose an edit').tap();
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await button(page, `Run edit ${edits.indexOf(level.wrongEdits![0]) + 1}`).tap();
+  await changedLines.waitFor();
+  await waitForFailure(page);
+
+  await button(page, 'Choose an edit').tap();
+  await button(page, `Run edit ${edits.indexOf(level.solution) + 1}`).tap();
+  await button(page, `Next: ${worker.levels[1]!.title}`).waitFor();
+  await page.getByRole('link', { name: 'See the recipe' }).waitFor();
+  const diff = (await changedLines.boundingBox())!;
+  expect(diff.y + diff.height).toBeLessThan((await primaryButton(page).boundingBox())!.y);
+  expect((await node(page, 'worker-1').boundingBox())!.y).toBeGreaterThan(0);
+  expect(await getHorizontalOverflow(page)).toBe(0);
+});
+
+test.for(['dark', 'projector'])('axe finds nothing in a failing run in the %s theme', async (theme, { open }) => {
+  const { page } = await open(`#/build/coordinator?theme=${theme}`, { ...PROJECTOR, ...STILL });
+  await waitForFailure(page);
+  await editor(page).waitFor();
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+});

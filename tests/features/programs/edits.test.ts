@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { findEdit, getDiff, listEdits } from '../../../src/features/programs/edits.ts';
+import { programs } from '../../../src/worlds/registry/programs.ts';
+
+const SIGNS = { added: '+', removed: '-', context: '=', gap: '…' };
+
+test.each([
+  ['omits distant lines', 'a|b|c|d|e', 'A|b|c|d|E', '-a|+A|=b|…|=d|-e|+E'],
+  ['removes common indentation', '  a|    b', '  a|    c', '=a|-  b|+  c'],
+  ['marks only the brackets of a new block', 'f {| a|}', 'f {| try {|  a| }|}', '=f {|+ try {|=  a|+ }|=}'],
+])('a diff %s', (_, before, after, expected) => {
+  const diff = getDiff(before.replaceAll('|', '\n'), after.replaceAll('|', '\n'));
+  expect(diff.map(({ kind, text }) => SIGNS[kind] + text).join('|')).toBe(expected);
+});
+
+const withChoices = programs.filter(({ levels }) => levels.every(({ wrongEdits }) => wrongEdits !== undefined));
+
+test.each(withChoices)('the fix of $id has no fixed place', (program) => {
+  const places = program.levels.map((level) =>
+    listEdits(program, level).findIndex(({ code }) => code === level.solution),
+  );
+  expect(new Set(places).size).toBeGreaterThan(1);
+});
+
+test.each(withChoices)('a wrong edit of $id keeps its level while an earlier one is open', (program) => {
+  const first = program.levels[0]!;
+  const last = program.levels.at(-1)!;
+  expect(findEdit(program, first, last.wrongEdits![0])?.level).toBe(last);
+  expect(findEdit(program, first, last.solution)).toBeUndefined();
+});

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import type { ProgramState } from '../../../src/features/programs/programStore.ts';
+import { findPattern, getCheckStatus, getVerdict } from '../../../src/features/programs/verdict.ts';
+import type { Program } from '../../../src/worlds/shared/programs/program.ts';
+
+const program = { levels: [{ id: 'first' }, { id: 'second' }] } as unknown as Program;
+const passing = { scenario: { code: 'a' }, harms: [undefined, undefined, undefined], pattern: { name: 'Lease' } };
+const failing = { scenario: { code: 'a' }, harms: [{ atMicros: 5 }, { atMicros: 9 }, undefined] };
+const passed = { level: program.levels[1], ranCode: 'a', run: passing, results: { first: 'passed', second: 'passed' } };
+
+test.each([
+  ['a passed level', {}, 0, 'passed', 'passed passed passed', 'Lease'],
+  ['a regression', { results: { first: 3, second: 'passed' } }, 0, 'passed', 'passed passed passed', undefined],
+  ['a level that is being graded', { results: {} }, 0, 'open', 'open open open', undefined],
+  ['a typo', { ranCode: 'b', mistake: { sentence: 'Typo.' } }, 0, 'outdated', 'open open open', undefined],
+  ['a harm that lies ahead', { run: failing }, 0, 'open', 'open open open', undefined],
+  ['the first harm', { run: failing, isHarmShown: true }, 5, 'failed', 'failed open open', undefined],
+  ['a rewound harm', { run: failing, isHarmShown: true }, 0, 'failed', 'failed open open', undefined],
+  ['a later harm', { run: failing, isHarmShown: true }, 9, 'failed', 'failed failed open', undefined],
+])('the verdict, checks and pattern agree on %s', (_, change, viewMicros, kind, checks, pattern) => {
+  const state = { ...passed, ...change } as unknown as ProgramState;
+  const verdict = getVerdict(program, state);
+  expect(verdict.kind).toBe(kind);
+  expect(state.run!.harms.map((harm) => getCheckStatus(verdict, harm, viewMicros)).join(' ')).toBe(checks);
+  expect(findPattern(program, state)?.name).toBe(pattern);
+});

@@ -17,7 +17,7 @@ import { CallCards, CallTableButton } from './CallCards.tsx';
 import styles from './Evidence.module.css';
 import { listFaults } from './positions.ts';
 import type { ProgramStore } from './programStore.ts';
-import { describeVerdict, getVerdict } from './verdict.ts';
+import { describeVerdict, findPattern, getVerdict } from './verdict.ts';
 
 const toQuery = ({ kind, id }: Selection, atMicros: Micros): EvidenceQuery =>
   kind === 'item' ? { atMicros, subject: `job ${id}` } : { atMicros, processes: [id] };
@@ -64,12 +64,17 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
   const hasRegression = verdict.kind === 'passed' && verdict.regression !== undefined && ownFaultCount === 0;
   const status = selection ? 'open' : hasRegression ? 'failed' : verdict.kind;
   const crash = harm && evidence?.crash ? `${evidence.crash} ` : '';
-  // On a phone, the task and the code are below the fold.
-  const summary =
-    isPhone && verdict.kind === 'open'
-      ? state.level.brief.replaceAll('`', '')
-      : describeVerdict(verdict, ownFaultCount);
-  const sentence = selection ? describeSelection(world, selection) : crash + summary;
+  function getSummary(): string {
+    const summary = describeVerdict(verdict, ownFaultCount);
+    if (!isPhone) return summary;
+    // The task and the pattern can be below the fold.
+    if (verdict.kind === 'open') return state.level.brief.replaceAll('`', '');
+    const pattern = findPattern(store.program, state);
+    return pattern === undefined ? summary : `${summary} Pattern: ${pattern.name}.`;
+  }
+  const sentence = selection ? describeSelection(world, selection) : crash + getSummary();
+  const subject = selection ? undefined : harm?.subject;
+  const noCalls = subject ? `Until then, no call of the program was about ${subject}.` : 'There are no calls to show.';
   const cards = evidence?.cards ?? [];
   return (
     <section className={styles.evidence} aria-label="What happened">
@@ -89,7 +94,7 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
       </div>
       {children}
       {cards.length > 0 && <CallCards cards={cards} opensAtCause={!selection && harm?.related !== undefined} />}
-      {evidence?.cards.length === 0 && <p className={styles.empty}>The program has made no such call so far.</p>}
+      {evidence?.cards.length === 0 && <p className={styles.empty}>{noCalls}</p>}
       {evidence === undefined && <KillInstruction />}
     </section>
   );

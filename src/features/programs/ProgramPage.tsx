@@ -22,6 +22,7 @@ import { programModules } from './programModules.ts';
 import { createProgramStore, type ProgramStore } from './programStore.ts';
 import { useCanType } from './useCanType.ts';
 import { useProgramKeys } from './useProgramKeys.ts';
+import { isRunCurrent } from './verdict.ts';
 
 export type ProgramPageProps = {
   readonly id: string;
@@ -55,7 +56,7 @@ function OpenedProgram({ program, query, siteMenu }: ProgramPageProps & { readon
 function ProgramPlayer({ store, siteMenu }: { readonly store: ProgramStore; readonly siteMenu: ReactNode }) {
   const root = useRef<HTMLDivElement>(null);
   const session = useStore(store, (state) => state.session);
-  const canAct = useStore(store, ({ ranCode, run }) => ranCode !== undefined && ranCode === run?.scenario.code);
+  const canAct = useStore(store, isRunCurrent);
   const level = useStore(store, (state) => state.level);
   const ranCode = useStore(store, (state) => state.ranCode);
   const canType = useCanType();

@@ -9,11 +9,13 @@ import { getCheckStatus, getVerdict } from './verdict.ts';
 
 const MARKS = { passed: <CheckIcon size={14} />, failed: <CrossIcon size={14} />, open: <i /> };
 
+const keepUnitsAttached = (text: string): string => text.replace(/(\d) (ms|s|min)\b/g, '$1\u00a0$2');
+
 export function Brief({ level: { brief, idea } }: { readonly level: Level }) {
   return (
     <div className={styles.brief}>
-      <p>{renderInlineCode(brief)}</p>
-      {idea && <p>{renderInlineCode(idea)}</p>}
+      <p>{renderInlineCode(keepUnitsAttached(brief))}</p>
+      {idea && <p>{renderInlineCode(keepUnitsAttached(idea))}</p>}
     </div>
   );
 }

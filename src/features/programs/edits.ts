@@ -45,9 +45,11 @@ function compareLines(before: string, after: string): readonly DiffLine[] {
 /** The changed lines and their neighbours, without their common indentation. */
 export function getDiff(before: string, after: string): readonly DiffLine[] {
   const lines = compareLines(before, after).filter(({ text }) => text.trim() !== '');
-  const shown = lines.filter((_, index) =>
+  const isNearChange = lines.map((_, index) =>
     lines.slice(Math.max(0, index - 1), index + 2).some(({ kind }) => kind !== 'context'),
   );
+  // A single line that is left out would save no room, and look deleted.
+  const shown = lines.filter((_, index) => isNearChange[index] || (isNearChange[index - 1] && isNearChange[index + 1]));
   const indent = Math.min(...shown.map(({ text }) => text.search(/\S/)));
   return shown.flatMap((line, index): readonly DiffLine[] => {
     const dedented = { ...line, text: line.text.slice(indent) };

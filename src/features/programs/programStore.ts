@@ -37,6 +37,8 @@ export type ProgramState = {
   /** Why a link's recording was refused. */
   readonly linkProblem?: string;
   readonly run?: ProgramRun;
+  /** The level of the run on the stage. It stays behind the selected one while the code has a mistake. */
+  readonly stagedLevel?: Level;
   /** The playhead has reached the run's harm. */
   readonly isHarmShown: boolean;
   readonly session?: Session;
@@ -69,8 +71,6 @@ export function createProgramStore(program: Program, levelId: string | null, lin
   let cancelGrading = () => {};
   /** Set while a click waits for its tape. */
   let pendingClick: { readonly wasPlaying: boolean } | undefined;
-  /** The level of the run on the stage. It stays behind the selected one while the code has a mistake. */
-  let stagedLevel: Level | undefined;
 
   /** Records a scenario or a seed. Until the user has agreed to run the code, it replays the scenario's tape instead. */
   function requestRun(level: Level, of: Scenario | number, onRun: (run: ProgramRun) => void): void {
@@ -78,7 +78,7 @@ export function createProgramStore(program: Program, levelId: string | null, lin
     cancelTape();
     cancelTape = runCode({ do: 'tape', exercise: program.id, level: level.id, code, of }, (event) => {
       if (event.kind === 'taped') {
-        stagedLevel = level;
+        set({ stagedLevel: level });
         onRun(event.run);
       } else if (event.kind === 'mistake') {
         set(code === undefined ? { linkProblem: event.mistake.sentence } : { mistake: event.mistake });
@@ -125,7 +125,7 @@ export function createProgramStore(program: Program, levelId: string | null, lin
     const { scenario, playing, pause, play, seek, setRule } = session.getState();
     pendingClick ??= { wasPlaying };
     if (playing) pause();
-    const { level, ranCode } = get();
+    const { level, ranCode, stagedLevel } = get();
     // The run of a link, of earlier code or of another level must not take the place of the one that was asked for.
     if (scenario.code !== ranCode || stagedLevel !== level) return;
     requestRun(level, withoutTape(scenario), (run) => {
@@ -192,7 +192,7 @@ export function createProgramStore(program: Program, levelId: string | null, lin
 
   /** The editor's code in the selected level. It has a tape only if the stage shows a run of just that. */
   function getSharedRun(): LinkedRun {
-    const { code, level, session, ranCode } = get();
+    const { code, level, stagedLevel, session, ranCode } = get();
     if (session === undefined || stagedLevel !== level) {
       const waiting = ranCode === undefined ? link : undefined;
       const scenario = waiting?.scenario ?? createLevelScenario(world, program, level, 1);

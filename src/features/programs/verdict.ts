@@ -22,9 +22,13 @@ const findRegression = ({ levels }: Program, { level, results }: ProgramState): 
 export const passesAllLevels = ({ levels }: Program, { results, mistake }: ProgramState): boolean =>
   mistake === undefined && levels.every(({ id }) => results[id] === 'passed');
 
+/** The picture shows the selected level, with the code that was last run. */
+export const isRunCurrent = ({ run, ranCode, level, stagedLevel }: ProgramState): boolean =>
+  ranCode !== undefined && run?.scenario.code === ranCode && stagedLevel === level;
+
 export function getVerdict(program: Program, state: ProgramState): Verdict {
   const { run, ranCode, level, results, isHarmShown, mistake } = state;
-  if (ranCode !== undefined && run?.scenario.code !== ranCode) return { kind: mistake ? 'outdated' : 'running' };
+  if (ranCode !== undefined && !isRunCurrent(state)) return { kind: mistake ? 'outdated' : 'running' };
   const harm = getHarm(run);
   if (harm !== undefined) return isHarmShown ? { kind: 'failed', harm } : { kind: 'open' };
   if (results[level.id] !== 'passed') return { kind: 'open' };

@@ -5,7 +5,8 @@ import { programs } from '../../../src/worlds/registry/programs.ts';
 const SIGNS = { added: '+', removed: '-', context: '=', gap: '…' };
 
 test.each([
-  ['omits distant lines', 'a|b|c|d|e', 'A|b|c|d|E', '-a|+A|=b|…|=d|-e|+E'],
+  ['omits distant lines', 'a|b|c|d|e|f', 'A|b|c|d|e|F', '-a|+A|=b|…|=e|-f|+F'],
+  ['keeps a single line between two changes', 'a|b|c|d|e', 'A|b|c|d|E', '-a|+A|=b|=c|=d|-e|+E'],
   ['removes common indentation', '  a|    b', '  a|    c', '=a|-  b|+  c'],
   ['marks only the brackets of a new block', 'f {| a|}', 'f {| try {|  a| }|}', '=f {|+ try {|=  a|+ }|=}'],
 ])('a diff %s', (_, before, after, expected) => {

@@ -6,12 +6,19 @@ import type { Program } from '../../../src/worlds/shared/programs/program.ts';
 const program = { levels: [{ id: 'first' }, { id: 'second' }] } as unknown as Program;
 const passing = { scenario: { code: 'a' }, harms: [undefined, undefined, undefined], pattern: { name: 'Lease' } };
 const failing = { scenario: { code: 'a' }, harms: [{ atMicros: 5 }, { atMicros: 9 }, undefined] };
-const passed = { level: program.levels[1], ranCode: 'a', run: passing, results: { first: 'passed', second: 'passed' } };
+const passed = {
+  level: program.levels[1],
+  stagedLevel: program.levels[1],
+  ranCode: 'a',
+  run: passing,
+  results: { first: 'passed', second: 'passed' },
+};
 
 test.each([
   ['a passed level', {}, 0, 'passed', 'passed passed passed', 'Lease'],
   ['a regression', { results: { first: 3, second: 'passed' } }, 0, 'passed', 'passed passed passed', undefined],
   ['a level that is being graded', { results: {} }, 0, 'open', 'open open open', undefined],
+  ['the previous level’s run', { stagedLevel: program.levels[0] }, 0, 'running', 'open open open', undefined],
   ['a typo', { ranCode: 'b', mistake: { sentence: 'Typo.' } }, 0, 'outdated', 'open open open', undefined],
   ['a harm that lies ahead', { run: failing }, 0, 'open', 'open open open', undefined],
   ['the first harm', { run: failing, isHarmShown: true }, 5, 'failed', 'failed open open', undefined],

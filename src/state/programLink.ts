@@ -3,11 +3,9 @@ import { decodeBlob, encodeBlob, MAX_BLOB_BYTES } from '../simulation/scenarios/
 import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
 import { type JsonObject, sortedJson } from '../simulation/scenarios/json.ts';
 import { MAX_LINK_LENGTH, MS_PATTERN } from '../simulation/scenarios/linkFormat.ts';
-import { differingParameters } from '../simulation/scenarios/scenario.ts';
 import { checkScenario } from '../simulation/scenarios/schema.ts';
 import type { Checked, RecordedRule, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
-import { isObject } from '../utils/values.ts';
 import { createLevelScenario } from '../worlds/shared/programs/levelScenario.ts';
 import { type Level, type Program, SEEDS_PER_LEVEL } from '../worlds/shared/programs/program.ts';
 import { checkTape } from '../worlds/shared/programs/tapeSchema.ts';
@@ -60,11 +58,9 @@ export function createProgramLinks(world: World, program: Program, run: LinkedRu
 
 function getChanges(scenario: Scenario, original: Scenario): JsonObject {
   const { script, untilMs } = scenario;
-  const parameters = differingParameters(scenario, original);
   return {
     ...(sortedJson(script) !== sortedJson(original.script) && { script }),
     ...(untilMs !== original.untilMs && { untilMs }),
-    ...(Object.keys(parameters).length > 0 && { parameters }),
   };
 }
 
@@ -123,9 +119,8 @@ function readRun(
   if (time !== null && !MS_PATTERN.test(time)) return refuseKey('t', 'milliseconds');
 
   const original = createLevelScenario(world, program, level, seed);
-  const { script = original.script, untilMs = original.untilMs, parameters: changed = {} } = changes;
-  const parameters = isObject(changed) ? { ...original.parameters, ...changed } : changed;
-  const scenario = checkScenario({ ...original, script, untilMs, parameters }, { worlds: [world], presets: [] });
+  const { script = original.script, untilMs = original.untilMs } = changes;
+  const scenario = checkScenario({ ...original, script, untilMs }, { worlds: [world], presets: [] });
   if (!scenario.ok) return refuse('d', `in the link, ${scenario.problem.sentence}`);
   if (scenario.value.untilMs > MAX_UNTIL_MS)
     return refuse('d', `the link’s run lasts ${untilMs} ms: expected at most ${MAX_UNTIL_MS}`);

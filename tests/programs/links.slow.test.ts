@@ -86,6 +86,10 @@ describe('a program’s link', () => {
     expect(opened.scenario.rule).toBeUndefined();
   });
 
+  test('is not replayed beyond its deadline', () => {
+    expect(() => replayProgram(worker, level, run.scenario, () => true)).toThrow('too long');
+  });
+
   test.each([
     ['ends before', steps.slice(0, -1)],
     ['goes on after', [...steps, { calls: [] }]],

@@ -19,7 +19,11 @@ export function recordLevel(program: Program, level: Level, scenario: Scenario, 
   // The scenario may have the early end of another recording.
   const limitMs = program.isIdle ? level.untilMs : scenario.untilMs;
   const trace: TraceEntry[] = [];
-  const simulation = startRun(scenario, world, { ...options, onEntry: (entry) => trace.push(entry) });
+  const onEntry: RunOptions['onEntry'] = (entry, view) => {
+    trace.push(entry);
+    options.onEntry?.(entry, view);
+  };
+  const simulation = startRun(scenario, world, { ...options, onEntry });
   let busyUntilMs = Math.max(0, ...scenario.script.map(({ atMs }) => atMs));
   let untilMs = 0;
   while (untilMs < Math.min(limitMs, busyUntilMs + MAX_IDLE_MS)) {

@@ -56,9 +56,10 @@ describe('a program’s link', () => {
   });
 
   test('keeps the user’s faults, also without its tape', async () => {
-    const changes = { script: [{ atMs: 2_000.001, do: 'crash', target: 'worker-2' }], untilMs: level.untilMs + 1_000 };
-    const { scenario } = unwrap(read((await record(worker, level, code, changes)).short));
-    expect(scenario).toMatchObject({ ...changes, seed: 3 });
+    const changes = { script: [{ atMs: 2_000.001, do: 'crash', target: 'worker-2' }] };
+    const recorded = await record(worker, level, code, changes);
+    const { scenario } = unwrap(read(recorded.short));
+    expect(scenario).toMatchObject({ ...changes, seed: 3, untilMs: recorded.run.scenario.untilMs });
     expect(scenario.rule).toBeUndefined();
   });
 

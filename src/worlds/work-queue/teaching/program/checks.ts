@@ -1,4 +1,3 @@
-import { least } from 'd3-array';
 import { formatMs } from '../../../../format/duration.ts';
 import { formatCounted } from '../../../../format/format.ts';
 import type { RecordedRun } from '../../../../narration/runHistory.ts';
@@ -40,7 +39,7 @@ const checkEachJob = (title: string, findHarm: (run: Run, job: number) => Harm |
   title,
   findHarm(run) {
     const harms = listEntries(run, 'itemEnqueued').flatMap(({ data }) => findHarm(run, data.itemId) ?? []);
-    return least(harms, ({ atMicros }) => atMicros);
+    return harms.toSorted((a, b) => a.atMicros - b.atMicros)[0];
   },
 });
 

@@ -1,4 +1,3 @@
-import { group, median } from 'd3-array';
 import { getPageAddress } from '../../../../failures/pageId.ts';
 import { formatMs } from '../../../../format/duration.ts';
 import { formatCounted } from '../../../../format/format.ts';
@@ -44,12 +43,15 @@ const MIN_BACKOFF_GROWTH = 1.8;
 
 /** The successive waits of each job. If the jobs return at once, it is the workers that wait. */
 function listWaitsMs(run: Run): readonly (readonly number[])[] {
+  const failures = listEntries(run, 'workFailed');
   const measure = (getKey: (failure: Failure) => number | string, findEnd: typeof findRetry) =>
-    [...group(listEntries(run, 'workFailed'), getKey).values()].map((failures) =>
-      failures.flatMap((failure) => {
-        const end = findEnd(run, failure);
-        return end === undefined ? [] : microsToMs(end.atMicros - failure.atMicros);
-      }),
+    [...new Set(failures.map(getKey))].map((key) =>
+      failures
+        .filter((failure) => getKey(failure) === key)
+        .flatMap((failure) => {
+          const end = findEnd(run, failure);
+          return end === undefined ? [] : microsToMs(end.atMicros - failure.atMicros);
+        }),
     );
   const ofJobs = measure(({ data }) => data.itemId, findRetry);
   return ofJobs.flat().some((ms) => ms > LATENCY_MS) ? ofJobs : measure(({ address }) => address, findNextPoll);
@@ -57,14 +59,17 @@ function listWaitsMs(run: Run): readonly (readonly number[])[] {
 
 const findNextPoll = (run: Run, failure: Failure) => listPolls(run, failure.address).find(({ id }) => id > failure.id);
 
+const findMedian = (values: readonly number[]): number | undefined =>
+  values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
+
 const formatWait = (ms: number): string => formatMs(Math.round(ms / 100) * 100);
 
 export function getRetryPattern(run: Run): Pattern {
   const link = getPageAddress('work-queue/retry-storm');
   const series = listWaitsMs(run);
-  const firstMs = median(series, ([first]) => first);
+  const firstMs = findMedian(series.flatMap((waits) => waits.slice(0, 1)));
   if (firstMs === undefined) return { name: 'Retry', sentence: 'No job needed a retry in this run.', link };
-  const laterMs = median(series.flatMap((waits) => waits.slice(waits.length > 2 ? 2 : 1))) ?? firstMs;
+  const laterMs = findMedian(series.flatMap((waits) => waits.slice(waits.length > 2 ? 2 : 1))) ?? firstMs;
   const minMs = Math.min(...series.flat());
   const maxMs = Math.max(...series.flat());
   if (maxMs - minMs <= LATENCY_MS) {

@@ -1,4 +1,4 @@
-import { formatPlaybackClock, formatRunningSeconds } from '../../../../format/clock.ts';
+import { formatRunningSeconds } from '../../../../format/clock.ts';
 import { formatProcesses } from '../../../../narration/wording.ts';
 import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
@@ -91,7 +91,7 @@ function describeLeases(run: Run, first: Write, second: Write): string {
   if (endedLease !== undefined) return endedLease;
   const readMicros = getReadMicros(run, second);
   if (readMicros > findGrant(run, second.data.from, second.atMicros)!.atMicros) return '';
-  return `${formatCoordinator(second.data.from)} got the job at ${formatPlaybackClock(readMicros, 1)}, before its latest lease.`;
+  return `${formatCoordinator(second.data.from)} got the job at ${formatRunningSeconds(readMicros)}, before its latest lease.`;
 }
 
 /** Undefined if the writer still held its lease when the write arrived. */
@@ -127,7 +127,7 @@ function describeWait(run: Run, added: Entry<'jobAdded'>, atMicros: Micros): Har
 function describeHolder(run: Run, atMicros: Micros): string {
   const change = findLeaseChange(run, atMicros);
   if (change === undefined) return 'Nobody has held the lease.';
-  const since = `since ${formatPlaybackClock(change.atMicros, 1)}`;
+  const since = `since ${formatRunningSeconds(change.atMicros)}`;
   if (change.kind !== 'leaseGranted') {
     const hasAsked = listEntries(run, 'campaigned').some((entry) => entry.id > change.id && entry.atMicros <= atMicros);
     return `The lease has been free ${since}${hasAsked ? '' : ', and nobody has asked for it'}.`;

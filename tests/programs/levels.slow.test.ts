@@ -1,7 +1,29 @@
 import { describe, expect, test } from 'vitest';
-import { getLevelScenario, gradeLevel, replayProgram, runProgram } from '../../src/grader/programs/levels.ts';
+import { runScenario } from '../../src/analysis/run.ts';
+import {
+  getLevelScenario,
+  getProgramWorld,
+  gradeLevel,
+  replayProgram,
+  runProgram,
+} from '../../src/grader/programs/levels.ts';
 import { programs } from '../../src/worlds/registry/programs.ts';
 import { compile, findFailure } from './support.ts';
+
+test('each level’s solution has its pinned trace, on which shared tapes depend', async () => {
+  const hashes: Record<string, string | null> = {};
+  for (const program of programs)
+    for (const level of program.levels) {
+      const { scenario } = await runProgram(
+        program,
+        level,
+        getLevelScenario(program, level, 1),
+        compile(program, level.solution),
+      );
+      hashes[`${program.id}/${level.id}`] = runScenario(scenario, getProgramWorld(program), { hash: true }).hash;
+    }
+  await expect(`${JSON.stringify(hashes, null, 2)}\n`).toMatchFileSnapshot('./hashes.json');
+});
 
 describe.each(programs)('$id', (program) => {
   const { levels, starter } = program;

@@ -74,7 +74,7 @@ describe('ordinary code', () => {
       '0 1 x',
     ],
     ['while (Date.now() < 7000) await sleep(50); console.log("polled");', '7000 polled'],
-    ['try { process.exit(1); } catch { console.log("caught"); }', '0 Exit: status 1'],
+    ['try { process.exit(1); } catch { console.log("caught"); }', '0 exit(1)'],
     ['process.exit(0);', '0 exit'],
     [
       'const a = { n: 1 }; a.self = a; console.log(new Set([1]), Object.keys(a), a.self === a, typeof queueMicrotask); console.log(a);',

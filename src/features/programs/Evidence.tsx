@@ -103,5 +103,7 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
 function KillInstruction() {
   const verb = useClickVerb();
   if (useTool() !== 'kill') return null;
-  return <p className={styles.empty}>{verb} a process in the picture to kill it, and see the line in which it dies.</p>;
+  return (
+    <p className={styles.empty}>{verb} a process in the picture to kill it, and see the line in which it stops.</p>
+  );
 }

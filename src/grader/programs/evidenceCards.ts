@@ -47,8 +47,8 @@ export function describeFault({ kind, text, lines }: CallRow, name: string): str
   const where = lines.length > 0 ? ` in line ${lines[0]}` : '';
   if (kind === 'killed') return `${name} was killed${where}.`;
   if (kind === 'frozen') return `${name} is frozen${where}.`;
-  if (text === '') return `${name} exited, with nothing left to wait for.`;
-  return `${name} crashed${where}: uncaught ${getErrorName(text)}.`;
+  if (text === '') return `${name} exited${where || ', with nothing left to wait for'}.`;
+  return `${name} crashed${where}: ${describeCrash(text)}.`;
 }
 
 /** A card in one line: "renew ×3 returned, 0.2 s each". */
@@ -57,6 +57,9 @@ export const formatCard = ({ title, result, duration }: EvidenceCard): string =>
 
 /** A plain `Error` is only recognisable by its message. */
 const getErrorName = (error: string): string => (/^(?!Error:)(\w+):/.exec(error)?.[1] ?? error).replace(/\.$/, '');
+
+const describeCrash = (error: string): string =>
+  error.startsWith('exit(') ? `process.${error}` : `uncaught ${getErrorName(error)}`;
 
 /** Sleeps and logs repeat even if their arguments vary, as they do with jitter or a counter. */
 function getRepeatKey(row: CallRow): string {
@@ -124,7 +127,7 @@ function describeTitle({ kind, text, args = [] }: CallRow): string {
 function describeResult(row: CallRow): string {
   const { kind, text, outcome } = row;
   if (kind === 'log') return text;
-  if (kind === 'exited') return text === '' ? 'nothing to wait for' : `uncaught ${getErrorName(text)}`;
+  if (kind === 'exited') return text === '' ? 'nothing to wait for' : describeCrash(text);
   if (kind !== 'call') return '';
   if (outcome === undefined) return 'never returned';
   if (outcome.error !== undefined) return `threw ${outcome.error.name}`;

@@ -277,7 +277,7 @@ describe('menus', () => {
   it('open from the pane of a scenario', async () => {
     const { node, commands } = openStage('naive');
     click(node('worker-1'));
-    fireEvent.click(screen.getByText('More faults'));
+    fireEvent.click(await screen.findByText('More faults'));
     await choose('Kill');
     expect(commands()).toEqual([{ do: 'crash', target: 'worker-1' }]);
   });
@@ -285,7 +285,7 @@ describe('menus', () => {
   it('offer no fault in a mode without tools, and neither do the pane and the K key', async () => {
     const { session, node, commands } = openStage('naive', { hasTools: false });
     click(node('broker'));
-    fireEvent.click(screen.getByText('More'));
+    fireEvent.click(await screen.findByText('More'));
     await screen.findByText('Explain what it does');
     expect(screen.queryAllByText(/^(Kill|Freeze|Cut)/)).toEqual([]);
     act(() => session.getState().seek(4_000_000));

@@ -66,7 +66,7 @@ export const balancerProgram: Program<Distribution> = {
     },
     {
       id: 'dead-worker',
-      title: 'Dead worker',
+      title: 'Crashed worker',
       brief: 'A worker is killed. It sends no error: it just never answers.',
       hint: 'Give `http.send` a timeout that a busy worker can meet, and then try another. The dead one will look idle.',
       solution: RETRY,

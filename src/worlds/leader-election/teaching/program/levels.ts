@@ -94,7 +94,7 @@ export const levels: readonly Level<LeaderElection>[] = [
   },
   {
     id: 'cut-off',
-    title: 'Cut off',
+    title: 'Isolated',
     brief:
       'The leader still reaches storage, but its calls to the lock service hang for 30 s. In every other run, it is busy with a plan of 30 s.',
     idea: 'Nobody tells a leader that its lease has expired. It has to step down by itself.',

@@ -16,7 +16,7 @@ export function describeLease(run: Run): Pattern {
   const [crash] = listEntries(run, 'crashed');
   const next = crash && grants.find(({ id, data }) => id > crash.id && data.holder !== crash.address);
   const sentence = next
-    ? `${formatCoordinator(next.data.holder)} got the lease ${formatDuration(next.atMicros - crash.atMicros)} after ${formatAddress(crash.address)} went down.`
+    ? `${formatCoordinator(next.data.holder)} got the lease ${formatDuration(next.atMicros - crash.atMicros)} after ${formatAddress(crash.address)} crashed.`
     : `The lock service granted ${formatCounted(grants.length, 'lease')}.`;
   const releasesOften = listEntries(run, 'leaseReleased').length > grants.length / 2;
   return { name: releasesOften ? 'Distributed lock with a lease' : 'Leader election with a lease', sentence, link };

@@ -39,7 +39,7 @@ export const coordinatorProgram: Program<LeaderElection> = {
     { signature: 'jobs.plan(job)', sentence: 'Takes a while to choose a worker, and returns the plan.' },
     {
       signature: 'storage.write(plan, token?)',
-      sentence: 'Assigns the job, even a second time. Throws StaleToken if storage has seen a higher token.',
+      sentence: 'Assigns the job, even a second time. Throws StaleToken if storage has seen a higher fencing token.',
     },
     { signature: 'sleep(ms)', sentence: 'Waits in simulated time, which setInterval and performance.now use too.' },
     { signature: 'lease.token', sentence: 'The fencing token: a number that rises with each new lease.' },

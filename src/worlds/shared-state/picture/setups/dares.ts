@@ -228,7 +228,7 @@ const noticeWebApp = (publishing: string, advice: string) => (moment: Moment) =>
   const kill = findSettledFault(moment, 4_000);
   const isHarmless = kill?.kind === 'crashed' && kill.address === WEB_APP;
   if (isHarmless && moment.view.parameters.publishing === publishing) return advice;
-  return isDown ? 'The web app is down, and saves nothing until you restart it.' : undefined;
+  return isDown ? 'The web app has crashed, and saves nothing until you restart it.' : undefined;
 };
 
 const MISSED_GAP = 'That kill shows no harm so far. It has to fall between the web app’s two writes.';
@@ -300,7 +300,7 @@ const skippedResends = occurrences(['jobSkipped'], ({ data: { reason, itemId } }
 
 function noticeRelay(moment: Moment): string | undefined {
   if (moment.view.process(RELAY)?.status === 'crashed')
-    return 'The relay is down, and sends nothing until you restart it.';
+    return 'The relay has crashed, and sends nothing until you restart it.';
   const restart = findLast(moment, ['restarted'], ({ address }) => address === RELAY);
   if (restart === undefined || !isInStage(restart, moment)) return undefined;
   const send = moment.entries.find((entry) => entry.id > restart.id && entry.kind === 'jobQueued');

@@ -86,7 +86,16 @@ function describeLeases(run: Run, first: Write, second: Write): string {
   const [unleased, other] = [first, second].filter(({ atMicros, data }) => !findGrant(run, data.from, atMicros));
   if (other !== undefined && !isOneWriter) return 'Neither held a lease.';
   if (unleased !== undefined) return `${formatCoordinator(unleased.data.from)} held no lease.`;
-  if (isOneWriter) return '';
+  if (isOneWriter) {
+    const hasTimedOut = listProgramFacts(run, first.data.from).some(
+      (fact) =>
+        fact.kind === 'programResumed' &&
+        fact.atMicros <= second.atMicros &&
+        fact.subject === `job ${first.data.jobId}` &&
+        fact.error?.name === 'Timeout',
+    );
+    return hasTimedOut ? 'A write that timed out had worked.' : '';
+  }
   const endedLease = describeEndedLease(run, first) ?? describeEndedLease(run, second);
   if (endedLease !== undefined) return endedLease;
   const readMicros = getReadMicros(run, second);

@@ -46,13 +46,13 @@ export const coordinatorProgram: Program<LeaderElection> = {
     {
       signature: 'error.name',
       sentence:
-        'LeaseLost, StaleToken, or Timeout after 30 s without an answer. A call that timed out may have worked.',
+        'LeaseLost, StaleToken, or Timeout after 30 s without an answer. A call that timed out may have worked. After an uncaught error, the process restarts in 5 s.',
     },
   ],
   backgroundCalls: ['lock.renew', 'lock.release'],
   levels,
   limitations: [
-    'Fencing isn’t exactly-once. An old leader’s write still gets in if it arrives before the new leader’s first one, so make the write idempotent too.',
+    'Fencing isn’t exactly-once. An old leader’s write still gets in if it arrives before the new leader’s first one, and so does a late write of the same leader. Make the write idempotent too.',
     'After a leader crashes, no job is assigned until its lease expires. Without the lock service, nobody can take over.',
     'A leader that renews its lease while its work is stuck keeps the standbys out.',
     'No level has a wrong clock. At work, measure a deadline with a monotonic clock, and leave a margin for drift.',

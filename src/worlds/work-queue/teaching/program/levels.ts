@@ -60,7 +60,7 @@ const failures: Level<WorkQueue> = {
   id: 'failures',
   title: 'Failures',
   brief:
-    'Three workers run your code. Some resizes fail, and busy workers get killed. A crashed worker restarts after 5 s, and remembers nothing.',
+    'Three workers run your code. A job’s resize can fail twice, and busy workers get killed. After a kill or an uncaught error, a worker restarts in 5 s, and remembers nothing.',
   idea: 'The queue only hides a job that it delivers. If the job is still there after the visibility timeout of 10 s, it is delivered again.',
   hint: 'No `catch` or `finally` runs in a killed process. Leave the job in the queue until it is saved.',
   getPattern: getDeliveryPattern,
@@ -164,7 +164,7 @@ const badDay: Level<WorkQueue> = {
   title: 'Bad day',
   brief:
     'For 70 s, crashes, outages, a pause, timeouts and a poison message come together. Then everything recovers, and your workers must too.',
-  idea: 'Faults add up: a job can use up its deliveries in one fault, and then meet another.',
+  idea: 'Any fault raises a job’s delivery count, so that count alone doesn’t prove a poison message.',
   hint: 'Only `ResizeFailed` says anything about the job. After any other error, leave the job in the queue and carry on.',
   getPattern: getRecoveryPattern,
   solution: code.CLASSIFY_ERRORS,

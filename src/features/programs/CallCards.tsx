@@ -7,6 +7,7 @@ import { useSession, useSessionStore } from '../panels/useSession.ts';
 import styles from './Evidence.module.css';
 
 const MAX_CARDS = 40;
+const CARD_MARGIN_PX = 8;
 const MAX_TABLE_ROWS = 300;
 
 type Props = { readonly cards: readonly EvidenceCard[] };
@@ -23,10 +24,10 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   buttons[buttons.indexOf(event.target as HTMLButtonElement) + step]?.focus();
 }
 
-/** Scrolls to the end, or to the first thing that went wrong, with a part of the card before it. */
+/** Scrolls to the end, or to the first thing that went wrong. */
 function scrollCards(list: HTMLElement, toCause: boolean): void {
   const cause = toCause ? list.querySelector<HTMLElement>('button:not([data-kind="call"], [data-kind="log"])') : null;
-  list.scrollLeft = cause === null ? list.scrollWidth : cause.offsetLeft - cause.offsetWidth / 2;
+  list.scrollLeft = cause === null ? list.scrollWidth : cause.offsetLeft - CARD_MARGIN_PX;
 }
 
 /** The latest calls from left to right, under the process that made them. A press goes to the call's moment. */

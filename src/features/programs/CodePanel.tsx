@@ -9,7 +9,7 @@ import { EarlierVersions, UnsavedWarning } from './EarlierVersions.tsx';
 import { Ending } from './Ending.tsx';
 import { Output } from './Output.tsx';
 import { PrimaryButton } from './PrimaryButton.tsx';
-import { ProgramEditor } from './ProgramEditor.tsx';
+import { GLOBALS, ProgramEditor } from './ProgramEditor.tsx';
 import type { ProgramStore } from './programStore.ts';
 import { PatternNote, Task } from './Task.tsx';
 import { useCanType } from './useCanType.ts';
@@ -43,7 +43,11 @@ export function CodePanel({ store }: Props) {
   const [showsEnding, setShowsEnding] = useEnding(store);
   const pattern = findPattern(program, state);
   const isDone = pattern !== undefined || showsEnding;
-  const levelCalls = isDone ? [] : program.api.filter((entry) => level.introduces?.includes(getName(entry)) ?? true);
+  const allCalls = [...program.api, ...GLOBALS];
+  const introduced = level.introduces
+    ? allCalls.filter((entry) => level.introduces!.includes(getName(entry)))
+    : program.api;
+  const levelCalls = isDone ? [] : introduced;
   return (
     <section className={styles.panel} aria-label="Task and code">
       {showsEnding ? <Ending program={program} code={ranCode!} /> : <Task store={store} />}
@@ -54,7 +58,7 @@ export function CodePanel({ store }: Props) {
         </p>
       )}
       {run && !showsEnding && <Output calls={run.calls} />}
-      {canEdit && <Api entries={showsAllCalls ? program.api : levelCalls} />}
+      {canEdit && <Api entries={showsAllCalls ? allCalls : levelCalls} />}
       {canType && pattern && <PatternNote pattern={pattern} />}
       <UnsavedWarning store={store} />
       <div className={styles.actions}>

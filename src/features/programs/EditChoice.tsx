@@ -10,13 +10,21 @@ import { findPattern } from './verdict.ts';
 
 const SIGNS = { added: '+', removed: '−', context: '', gap: '' };
 
-/** The new lines that set an edit apart from the level's others are bold. */
-function Diff({ program, edit }: { readonly program: Program; readonly edit: Edit }) {
+/** So many are in view below a phone's picture. */
+const LINES_AT_PICTURE = 7;
+
+type DiffProps = { readonly program: Program; readonly edit: Edit; readonly visibleLines?: number };
+
+/** The new lines that set an edit apart from the level's others are bold. If not all are visible, it begins just before them. */
+function Diff({ program, edit, visibleLines = Infinity }: DiffProps) {
   const edits = listEdits(program, edit.level);
   const isDistinct = (text: string) => edits.some(({ code }) => !code.includes(text.trim()));
+  const lines = getDiff(edit.before, edit.code);
+  const firstDistinct = lines.findIndex(({ kind, text }) => kind === 'added' && isDistinct(text));
+  const start = Math.max(0, Math.min(firstDistinct - 1, lines.length - visibleLines));
   return (
     <code className={styles.diff}>
-      {getDiff(edit.before, edit.code).map(({ kind, text, line }, index) => (
+      {lines.slice(start).map(({ kind, text, line }, index) => (
         <span key={index} data-kind={kind} data-distinct={kind === 'added' && isDistinct(text)}>
           <small>{line}</small>
           <b>{SIGNS[kind]}</b>
@@ -62,7 +70,7 @@ export function ChosenEdit({ store }: { readonly store: ProgramStore }) {
     <div className={styles.chosen}>
       {edit && (
         <figure aria-label="Changed lines">
-          <Diff edit={edit} program={store.program} />
+          <Diff edit={edit} program={store.program} visibleLines={LINES_AT_PICTURE} />
         </figure>
       )}
       {pattern && <PatternNote pattern={pattern} />}

@@ -84,7 +84,7 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
           {status === 'passed' && <CheckIcon />}
           {sentence}
         </p>
-        <small>{ownFaultCount > 0 ? 'Your faults aren’t graded' : `Run ${scenario.seed} of ${SEEDS_PER_LEVEL}`}</small>
+        <small>{ownFaultCount > 0 ? 'Your grade stays' : `Run ${scenario.seed} of ${SEEDS_PER_LEVEL}`}</small>
         {cards.length > 0 && <CallTableButton caption={sentence} cards={cards} />}
         {selection && (
           <Button size="small" onClick={() => select(undefined)}>

@@ -40,7 +40,7 @@ export function PrimaryButton({ store, showsEnding, onShowEnding }: Props) {
   function getStepAfterPassing(): Step {
     const next = levels.find(({ id }) => results[id] !== 'passed');
     if (next !== undefined) {
-      if (results[next.id] === undefined) return GRADING;
+      if (results[next.id] === undefined) return { label: `Grading ${next.title} …` };
       const isEarlier = levels.indexOf(next) < levels.indexOf(level);
       return { label: `${isEarlier ? 'Back to' : 'Next:'} ${next.title}`, perform: () => store.selectLevel(next) };
     }

@@ -5,7 +5,7 @@ import styles from './Program.module.css';
 import type { ProgramStore } from './programStore.ts';
 import { ShareButton } from './ShareButton.tsx';
 
-/** The title, a tab for each level, and the link to the run. A level that lies ahead doesn't show that it fails. */
+/** The title, a tab for each level, and the link to the run. A level that lies ahead shows no result, because a wrong program can pass it by luck. */
 export function ProgramBar({ store, siteMenu }: { readonly store: ProgramStore; readonly siteMenu: ReactNode }) {
   const { title, levels } = store.program;
   const { level: current, results, passedLevels, ranCode } = useStore(store);
@@ -15,7 +15,10 @@ export function ProgramBar({ store, siteMenu }: { readonly store: ProgramStore; 
       <h1 className={styles.title}>{title}</h1>
       <nav className={styles.levels} aria-label="Levels">
         {levels.map((level, index) => {
-          const result = results[level.id] ?? (passedLevels.includes(level.id) ? 'passed' : undefined);
+          const isReached = index <= levels.indexOf(current) || passedLevels.includes(level.id);
+          const result = isReached
+            ? (results[level.id] ?? (passedLevels.includes(level.id) ? 'passed' : undefined))
+            : undefined;
           const hasFailed = typeof result === 'number' && index < levels.indexOf(current);
           const status = result === 'passed' ? result : hasFailed ? 'failed' : 'open';
           return (

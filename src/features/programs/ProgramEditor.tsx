@@ -11,11 +11,14 @@ import { usePlayhead } from './usePlayhead.ts';
 /** A link from the terminal can carry C#, which the page shows but can't run. */
 export const isCSharp = (code: string): boolean => /\basync Task\b/.test(code);
 
-const GLOBALS = [
+export const GLOBALS = [
   { signature: 'console.log(...values)', sentence: 'Prints a line below the code.' },
   { signature: 'performance.now()', sentence: 'Simulated milliseconds, on a clock that never jumps.' },
   { signature: 'setTimeout(callback, ms)', sentence: 'Calls back once, in simulated time.' },
-  { signature: 'setInterval(callback, ms)', sentence: 'Calls back repeatedly, in simulated time.' },
+  {
+    signature: 'setInterval(callback, ms)',
+    sentence: 'Calls back repeatedly, beside your other code. Returns a timer.',
+  },
   { signature: 'clearTimeout(timer)', sentence: 'Cancels a timeout.' },
   { signature: 'clearInterval(timer)', sentence: 'Stops an interval.' },
 ];

@@ -1,3 +1,4 @@
+import { formatPlaybackClock } from '../../format/clock.ts';
 import { formatCounted } from '../../format/format.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import {
@@ -11,7 +12,8 @@ import { getHarm, type ProgramState } from './programStore.ts';
 
 /** What the page says about the run in the picture. The sentence and the checks' marks both follow from it. */
 export type Verdict =
-  | { readonly kind: 'running' | 'outdated' | 'open' }
+  | { readonly kind: 'running' | 'outdated' }
+  | { readonly kind: 'open'; readonly harmMicros?: Micros }
   | { readonly kind: 'failed'; readonly harm: Harm }
   | { readonly kind: 'passed'; readonly regression: Level | undefined };
 
@@ -30,7 +32,7 @@ export function getVerdict(program: Program, state: ProgramState): Verdict {
   const { run, ranCode, level, results, isHarmShown, mistake } = state;
   if (ranCode !== undefined && !isRunCurrent(state)) return { kind: mistake ? 'outdated' : 'running' };
   const harm = getHarm(run);
-  if (harm !== undefined) return isHarmShown ? { kind: 'failed', harm } : { kind: 'open' };
+  if (harm !== undefined) return isHarmShown ? { kind: 'failed', harm } : { kind: 'open', harmMicros: harm.atMicros };
   if (results[level.id] !== 'passed') return { kind: 'open' };
   return { kind: 'passed', regression: findRegression(program, state) };
 }
@@ -51,11 +53,11 @@ export function describeVerdict(verdict: Verdict, ownFaultCount: number): string
     case 'outdated':
       return 'Your code has a mistake, so this is an earlier run.';
     case 'open':
-      return 'Each process runs this code. Its number stands beside the line in which it waits.';
+      return `${verdict.harmMicros === undefined ? '' : `This run fails a check at ${formatPlaybackClock(verdict.harmMicros, 1)}. `}The numbers beside the code show where each process waits.`;
     case 'failed':
       return verdict.harm.sentence;
     case 'passed':
-      if (ownFaultCount > 0) return `With ${formatCounted(ownFaultCount, 'fault')} of yours, this run still passes.`;
+      if (ownFaultCount > 0) return `With ${formatCounted(ownFaultCount, 'action')} of yours, this run still passes.`;
       if (verdict.regression !== undefined) return `This level passes, but “${verdict.regression.title}” fails.`;
       return `All ${SEEDS_PER_LEVEL} runs of this level pass.`;
   }

@@ -39,7 +39,15 @@ export function getEvidence(
 ): Evidence {
   const rows = selectEvidence(calls, query);
   const exit = rows.findLast(({ kind }) => kind === 'exited');
-  return { crash: exit && describeFault(exit, getName(exit.process)), cards: foldRepeats(rows).map(toCard) };
+  const crash = exit && describeFault(exit, getName(exit.process));
+  // The picture then shows the process running.
+  const hasRestarted =
+    exit &&
+    calls.some(
+      ({ process, startMicros }) =>
+        process === exit.process && startMicros > exit.atMicros && startMicros <= query.atMicros,
+    );
+  return { crash: hasRestarted ? `${crash} It restarted.` : crash, cards: foldRepeats(rows).map(toCard) };
 }
 
 /** "Worker 2 was killed in line 5." */

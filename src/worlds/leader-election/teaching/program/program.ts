@@ -31,7 +31,7 @@ export const coordinatorProgram: Program<LeaderElection> = {
   api: [
     {
       signature: 'lock.acquire(ttlMs)',
-      sentence: 'Returns a new lease for this long, or null if another holds one.',
+      sentence: 'Returns a new lease, even if you hold one, or null if another does.',
     },
     { signature: 'lock.renew(lease)', sentence: 'Restarts the lease’s time. Throws LeaseLost if it has ended.' },
     { signature: 'lock.release(lease)', sentence: 'Ends the lease early.' },
@@ -41,7 +41,7 @@ export const coordinatorProgram: Program<LeaderElection> = {
       signature: 'storage.write(plan, token?)',
       sentence: 'Assigns the job, even a second time. Throws StaleToken if storage has seen a higher fencing token.',
     },
-    { signature: 'sleep(ms)', sentence: 'Waits in simulated time, which setInterval and performance.now use too.' },
+    { signature: 'sleep(ms)', sentence: 'Waits in simulated time.' },
     { signature: 'lease.token', sentence: 'The fencing token: a number that rises with each new lease.' },
     {
       signature: 'error.name',

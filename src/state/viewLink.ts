@@ -29,6 +29,7 @@ export function getViewKeys(state: SessionState): LinkView {
 
 /** Other runs borrow a set-up's controls, but its dares were made for its own settings. */
 export function listDareIds(scenario: Scenario): readonly string[] {
+  if (!isPlaygroundPreset(scenario)) return [];
   const { preset, dares } = getPlayground(scenario);
   return preset === scenario.preset ? dares.map(({ id }) => id) : [];
 }

@@ -49,7 +49,7 @@ export function Task({ store }: { readonly store: ProgramStore }) {
 export function PatternNote({ pattern: { name, sentence, link } }: { readonly pattern: Pattern }) {
   return (
     <p className={styles.pattern}>
-      <b>Pattern: {name}.</b> {renderInlineCode(sentence)} <a href={link}>See the recipe</a>
+      <b>Pattern: {name}.</b> {renderInlineCode(keepUnitsAttached(sentence))} <a href={link}>See the recipe</a>
     </p>
   );
 }

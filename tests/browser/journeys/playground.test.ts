@@ -398,7 +398,7 @@ test('reduced motion opens it paused, and a phone then shows the timeline above 
   await button(page, 'Play$').tap();
   await page.getByRole('region', { name: 'Transport' }).waitFor({ state: 'detached' });
   await page.getByRole('tab', { name: 'Dares' }).tap();
-  await page.getByText('Kill as many servers as you can').waitFor();
+  await page.getByText('Take out as many servers as you can').waitFor();
 });
 
 test('Keep playing opens the playground on a verdict’s run, also after a reload, and Back returns', async ({

@@ -42,7 +42,7 @@ const endTheTimeouts: Dare<Distribution> = {
   say: 'Overload the service. Then end the timeouts, at the same job time and client timeout.',
   stages: [
     {
-      say: 'Get 3 timeouts at 5 jobs/s or more',
+      say: 'Get 3 timeouts under load',
       when: [load({ min: 5 }), count('Timeouts', rise('gaveUp'), { min: 3 })],
     },
     {

@@ -8,7 +8,7 @@ import { compile } from './support.ts';
 const worker = findProgram('worker')!;
 
 async function run(code: string, script: readonly ScenarioEntry[] = [], untilMs = 8_000, program = worker) {
-  const level = program.levels[0]!;
+  const level = { ...program.levels[0]!, untilMs };
   return runProgram(
     program,
     level,

@@ -314,16 +314,24 @@ describe('the results', () => {
     ['workshop 4', '#/learn/04-consensus'],
     ['glossary', '#/concepts'],
     ['C#', '#/csharp'],
+    ['build', '#/build'],
+    ['build it yourself', '#/build'],
+    ['write a worker', '#/build/worker'],
+    ['implement leader election', '#/build/coordinator'],
   ])('“%s” names the page %s, which comes first', (query, href) => {
     expect(findFirst(query)?.href).toBe(href);
   });
 
-  it.each(['health check', 'bulk import', 'max.poll.interval.ms', 'Invalid configuration: session timeout too short'])(
-    '“%s” names no page',
-    (query) => {
-      expect(findResults(query).lists.map(({ title }) => title)).not.toContain('Pages');
-    },
-  );
+  it.each([
+    'client write timeout',
+    'slow load balancer',
+    'health check',
+    'bulk import',
+    'max.poll.interval.ms',
+    'Invalid configuration: session timeout too short',
+  ])('“%s” names no page', (query) => {
+    expect(findResults(query).lists.map(({ title }) => title)).not.toContain('Pages');
+  });
 
   it('are topics or pages, then failures, workshops and scenarios', () => {
     expect(findResults('import log').lists[0]!.title).toBe('Pages');

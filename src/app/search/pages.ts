@@ -1,4 +1,5 @@
 import { to } from '../../state/route.ts';
+import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
 import { CHECK_LINK, type DescribedLink, IMPORT_LINK } from '../toolLinks.ts';
 import { getContentWords, normalize } from './query.ts';
 
@@ -7,12 +8,20 @@ import { getContentWords, normalize } from './query.ts';
 type Page = DescribedLink & {
   /** What people call it besides its title. */
   readonly names: readonly string[];
+  /** Its names also occur in symptoms, such as "client write timeout". */
+  readonly needsWholeQuery?: boolean;
 };
 
 const CONFIGURATION_NAMES = ['configuration', 'config', 'settings'].flatMap((word) => [
   word,
   ...['check', 'kafka', 'sqs', 'kubernetes'].map((other) => `${other} ${word}`),
 ]);
+
+const PROGRAM_PAGES: readonly Page[] = programList.map(({ id, title, about }) => {
+  const nouns = [id, title.replace(/^Build an? /, '')];
+  const names = ['build', 'write', 'implement'].flatMap((verb) => nouns.map((noun) => `${verb} ${noun}`));
+  return { href: to.build(id), title, about, names: [...nouns, ...names], needsWholeQuery: true };
+});
 
 const PAGES: readonly Page[] = [
   {
@@ -32,6 +41,24 @@ const PAGES: readonly Page[] = [
     title: 'Raft as a state machine',
     about: 'The statechart of a running Raft server, built with XState.',
     names: ['xstate', 'state machine', 'statechart', 'state chart'],
+  },
+  ...PROGRAM_PAGES,
+  {
+    href: to.programs,
+    title: 'Build',
+    about: 'Write a whole process, watch it run, and kill it.',
+    names: [
+      'build yourself',
+      'build own',
+      'program',
+      'write code',
+      'coding exercise',
+      'exercise',
+      'kata',
+      'levels',
+      'typescript',
+      'javascript',
+    ],
   },
   { href: to.scenarios, title: 'Scenarios', about: 'Every prepared run, by topic.', names: ['all scenarios'] },
   {
@@ -78,9 +105,12 @@ const toWords = (text: string) => getContentWords(text).map(normalize);
 /** The pages whose name is most of the query, so that an error text which only contains "config" names none. */
 export function findNamedPages(query: string): readonly DescribedLink[] {
   const typed = toWords(query);
-  const isNamed = (name: string) => {
+  const isNamed = (name: string, needsWholeQuery = false) => {
     const words = toWords(name);
+    if (needsWholeQuery && typed.some((word) => word !== 'own' && !words.includes(word))) return false;
     return 2 * words.length > typed.length && words.every((word) => typed.includes(word));
   };
-  return PAGES.filter(({ title, names }) => [title, ...names].some(isNamed));
+  return PAGES.filter(({ title, names, needsWholeQuery }) =>
+    [title, ...names].some((name) => isNamed(name, needsWholeQuery)),
+  );
 }

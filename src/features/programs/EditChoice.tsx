@@ -1,0 +1,79 @@
+import type { CSSProperties } from 'react';
+import { useStore } from 'zustand';
+import { Dialog, PlayIcon } from '../../ui/index.ts';
+import type { Program } from '../../worlds/shared/programs/program.ts';
+import styles from './EditChoice.module.css';
+import { type Edit, findEdit, getDiff, listEdits } from './edits.ts';
+import type { ProgramStore } from './programStore.ts';
+import { Brief, PatternNote } from './Task.tsx';
+import { findPattern } from './verdict.ts';
+
+const SIGNS = { added: '+', removed: '−', context: '', gap: '' };
+
+/** So many are in view below a phone's picture. */
+const LINES_AT_PICTURE = 7;
+
+type DiffProps = { readonly program: Program; readonly edit: Edit; readonly visibleLines?: number };
+
+/** The new lines that set an edit apart from the level's others are bold. If not all are visible, it begins just before them. */
+function Diff({ program, edit, visibleLines = Infinity }: DiffProps) {
+  const edits = listEdits(program, edit.level);
+  const isDistinct = (text: string) => edits.some(({ code }) => !code.includes(text.trim()));
+  const lines = getDiff(edit.before, edit.code);
+  const firstDistinct = lines.findIndex(({ kind, text }) => kind === 'added' && isDistinct(text));
+  const start = Math.max(0, Math.min(firstDistinct - 1, lines.length - visibleLines));
+  return (
+    <code className={styles.diff}>
+      {lines.slice(start).map(({ kind, text, line }, index) => (
+        <span key={index} data-kind={kind} data-distinct={kind === 'added' && isDistinct(text)}>
+          <small>{line}</small>
+          <b>{SIGNS[kind]}</b>
+          <span style={{ '--indent': text.length - text.trimStart().length } as CSSProperties}>{text.trim()}</span>
+        </span>
+      ))}
+    </code>
+  );
+}
+
+/** A phone's way to change the code. The chosen edit runs like typed code. */
+export function EditChoice({ store, onClose }: { readonly store: ProgramStore; readonly onClose: () => void }) {
+  const { level: shownLevel, ranCode } = useStore(store);
+  const level = findEdit(store.program, shownLevel, ranCode)?.level ?? shownLevel;
+  function choose({ code }: Edit): void {
+    if (level !== shownLevel) store.selectLevel(level);
+    store.replaceCode(code);
+    onClose();
+  }
+  return (
+    <Dialog title={`Which edit passes “${level.title}”?`} onClose={onClose}>
+      <div className={styles.choices}>
+        <Brief level={level} />
+        {listEdits(store.program, level).map((edit, index) => (
+          <button key={edit.code} type="button" onClick={() => choose(edit)}>
+            <span className={styles.label}>
+              <PlayIcon size={14} /> Run edit {index + 1} {edit.code === ranCode && <small>Your last choice</small>}
+            </span>
+            <Diff edit={edit} program={store.program} />
+          </button>
+        ))}
+      </div>
+    </Dialog>
+  );
+}
+
+/** On a phone the code is below the fold, so what has changed, and what that is called, stand with the picture. */
+export function ChosenEdit({ store }: { readonly store: ProgramStore }) {
+  const state = useStore(store);
+  const edit = findEdit(store.program, state.level, state.run?.scenario.code);
+  const pattern = findPattern(store.program, state);
+  return (
+    <div className={styles.chosen}>
+      {edit && (
+        <figure aria-label="Changed lines">
+          <Diff edit={edit} program={store.program} visibleLines={LINES_AT_PICTURE} />
+        </figure>
+      )}
+      {pattern && <PatternNote pattern={pattern} />}
+    </div>
+  );
+}

@@ -1,0 +1,109 @@
+import { type ReactNode, useLayoutEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
+import type { CallRow, EvidenceQuery } from '../../grader/programs/evidence.ts';
+import { getEvidence } from '../../grader/programs/evidenceCards.ts';
+import type { Selection, SessionState } from '../../playback/types.ts';
+import { MICROS_PER_SECOND } from '../../simulation/kernel/time.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import type { World } from '../../simulation/scenarios/types.ts';
+import { Button, CheckIcon, useIsPhone, WarningIcon } from '../../ui/index.ts';
+import { type Harm, SEEDS_PER_LEVEL } from '../../worlds/shared/programs/program.ts';
+import { highlightStore } from '../panels/highlightStore.ts';
+import { useTool } from '../panels/toolStore.ts';
+import { useSession, useSessionStore } from '../panels/useSession.ts';
+import { useClickVerb } from '../player/tools/useToolInstruction.ts';
+import { CallCards, CallTableButton } from './CallCards.tsx';
+import styles from './Evidence.module.css';
+import { listFaults } from './positions.ts';
+import type { ProgramStore } from './programStore.ts';
+import { describeVerdict, findPattern, getVerdict } from './verdict.ts';
+
+const toQuery = ({ kind, id }: Selection, atMicros: Micros): EvidenceQuery =>
+  kind === 'item' ? { atMicros, subject: `job ${id}` } : { atMicros, processes: [id] };
+
+const describeSelection = (world: World, { kind, id }: Selection): string =>
+  kind === 'item' ? `The calls about job ${id}` : `The calls of ${withDisplayNames(world, id)}`;
+
+/** One click can issue several commands, all at the same moment. */
+const getOwnMoments = ({ marks }: SessionState): ReadonlySet<Micros> =>
+  new Set(marks.filter(({ own, missed }) => own && !missed).map(({ atMicros }) => atMicros));
+
+/** The evidence of the selection, or else of the harm, or else of the process that the user has last stopped. */
+function useEvidence(calls: readonly CallRow[], selection: Selection | undefined, harm: Harm | undefined) {
+  const { world } = useSessionStore().getState();
+  // Whole seconds, so that playback doesn't fold all calls again in every frame.
+  const seconds = useSession(({ frontierMicros }) => (selection ? Math.ceil(frontierMicros / MICROS_PER_SECOND) : 0));
+  const ownFault = useSession((state) => {
+    const moments = getOwnMoments(state);
+    return listFaults(calls).findLast(({ atMicros }) => moments.has(atMicros));
+  });
+  return useMemo(() => {
+    const stopped = ownFault && { atMicros: ownFault.atMicros, processes: [ownFault.process] };
+    const query = selection ? toQuery(selection, seconds * MICROS_PER_SECOND) : (harm ?? stopped);
+    return query && getEvidence(calls, query, (address) => withDisplayNamesCapitalised(world, address));
+  }, [world, calls, selection, seconds, harm, ownFault]);
+}
+
+/** The verdict on the run, with the calls that were measured for it. `children` stand between the two. */
+export function Evidence({ store, children }: { readonly store: ProgramStore; readonly children: ReactNode }) {
+  const { world, select } = useSessionStore().getState();
+  const state = useStore(store);
+  const isPhone = useIsPhone();
+  const { calls, scenario } = state.run!;
+  const verdict = getVerdict(store.program, state);
+  const harm = verdict.kind === 'failed' ? verdict.harm : undefined;
+  const selection = useSession((session) => session.selection);
+  const ownFaultCount = useSession((session) => getOwnMoments(session).size);
+  const evidence = useEvidence(calls, selection, harm);
+  useLayoutEffect(() => {
+    highlightStore.setState({ caption: harm?.sentence });
+    return () => highlightStore.setState({ caption: undefined });
+  }, [harm]);
+
+  const hasRegression = verdict.kind === 'passed' && verdict.regression !== undefined && ownFaultCount === 0;
+  const status = selection ? 'open' : hasRegression ? 'failed' : verdict.kind;
+  const crash = harm && evidence?.crash ? `${evidence.crash} ` : '';
+  function getSummary(): string {
+    const summary = describeVerdict(verdict, ownFaultCount);
+    if (!isPhone) return summary;
+    // The task and the pattern can be below the fold.
+    if (verdict.kind === 'open') return state.level.brief.replaceAll('`', '');
+    const pattern = findPattern(store.program, state);
+    return pattern === undefined ? summary : `${summary} Pattern: ${pattern.name}.`;
+  }
+  const sentence = selection ? describeSelection(world, selection) : crash + getSummary();
+  const subject = selection ? undefined : harm?.subject;
+  const noCalls = subject ? `Until then, no call of the program was about ${subject}.` : 'There are no calls to show.';
+  const cards = evidence?.cards ?? [];
+  return (
+    <section className={styles.evidence} aria-label="What happened">
+      <div className={styles.head}>
+        <p role="status" data-status={status}>
+          {status === 'failed' && <WarningIcon />}
+          {status === 'passed' && <CheckIcon />}
+          {sentence}
+        </p>
+        <small>{ownFaultCount > 0 ? 'Your grade stays' : `Run ${scenario.seed} of ${SEEDS_PER_LEVEL}`}</small>
+        {cards.length > 0 && <CallTableButton caption={sentence} cards={cards} />}
+        {selection && (
+          <Button size="small" onClick={() => select(undefined)}>
+            Close
+          </Button>
+        )}
+      </div>
+      {children}
+      {cards.length > 0 && <CallCards cards={cards} opensAtCause={!selection && harm?.related !== undefined} />}
+      {evidence?.cards.length === 0 && <p className={styles.empty}>{noCalls}</p>}
+      {evidence === undefined && <KillInstruction />}
+    </section>
+  );
+}
+
+function KillInstruction() {
+  const verb = useClickVerb();
+  if (useTool() !== 'kill') return null;
+  return (
+    <p className={styles.empty}>{verb} a process in the picture to kill it, and see the line in which it stops.</p>
+  );
+}

@@ -1,0 +1,157 @@
+import { formatRunningSeconds } from '../../../../format/clock.ts';
+import { formatProcesses } from '../../../../narration/wording.ts';
+import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
+import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
+import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { formatList } from '../../../../utils/text.ts';
+import { listEntries } from '../../../shared/programs/levelHelpers.ts';
+import type { Check, Harm } from '../../../shared/programs/program.ts';
+import { getCoordinators } from '../../model/protocol/addresses.ts';
+import type { Entry, LeaderElection } from '../../model/types.ts';
+import {
+  findLeaseChange,
+  formatCoordinator,
+  getStatus,
+  listEvents,
+  listPendingCalls,
+  listProgramFacts,
+  type Run,
+} from './history.ts';
+
+/* Only what the job board and storage have recorded decides a check. Leases and calls are its evidence. */
+
+type Write = Entry<'writeAccepted'>;
+
+const LOCK_CALLS = ['lock.acquire', 'lock.renew', 'lock.release'];
+
+export const assignedOnce: Check<LeaderElection> = {
+  title: 'No job is assigned twice',
+  findHarm(run) {
+    const firstWrites = new Map<number, Write>();
+    for (const write of listEntries(run, 'writeAccepted')) {
+      const first = firstWrites.get(write.data.jobId);
+      if (first !== undefined) return describeDuplicate(run, first, write);
+      firstWrites.set(write.data.jobId, write);
+    }
+    return undefined;
+  },
+};
+
+export const assignedWithin = (seconds: number): Check<LeaderElection> => ({
+  title: `Every job is assigned within ${seconds} s`,
+  findHarm(run) {
+    const writes = listEntries(run, 'writeAccepted');
+    for (const added of listEntries(run, 'jobAdded')) {
+      const dueMicros = added.atMicros + seconds * MICROS_PER_SECOND;
+      const write = writes.find(({ data }) => data.jobId === added.data.jobId);
+      if ((write?.atMicros ?? run.end.nowMicros) > dueMicros) return describeWait(run, added, dueMicros);
+    }
+    return undefined;
+  },
+});
+
+/** When the writer first got the job. */
+const getReadMicros = (run: Run, { data }: Write): Micros =>
+  listProgramFacts(run, data.from).find(
+    (fact) => fact.kind === 'programResumed' && fact.subject === `job ${data.jobId}`,
+  )!.atMicros;
+
+const findGrant = (run: Run, holder: Address, untilMicros: Micros) =>
+  listEntries(run, 'leaseGranted').findLast(({ atMicros, data }) => atMicros <= untilMicros && data.holder === holder);
+
+function describeDuplicate(run: Run, first: Write, second: Write): Harm {
+  const { atMicros } = second;
+  const writes = [first, second];
+  const processes = [...new Set(writes.map(({ data }) => data.from))];
+  const starts = writes.map((write) => findGrant(run, write.data.from, getReadMicros(run, write))?.atMicros ?? 0);
+  const fromMicros = Math.min(...starts);
+  const subject = `job ${second.data.jobId}`;
+  const writers = formatProcesses(processes, formatAddress);
+  return {
+    atMicros,
+    sentence: `Job ${second.data.jobId} is assigned twice, by ${writers}. ${describeLeases(run, first, second)}`.trim(),
+    subject,
+    processes,
+    related: { names: LOCK_CALLS, fromMicros },
+    events: [
+      ...listEvents(run, processes, fromMicros, atMicros),
+      ...writes.map((write) => ({ atMicros: write.atMicros, process: write.data.from, text: `${subject} assigned` })),
+    ],
+  };
+}
+
+/** Empty if the leases explain nothing. */
+function describeLeases(run: Run, first: Write, second: Write): string {
+  const isOneWriter = first.data.from === second.data.from;
+  const [unleased, other] = [first, second].filter(({ atMicros, data }) => !findGrant(run, data.from, atMicros));
+  if (other !== undefined && !isOneWriter) return 'Neither held a lease.';
+  if (unleased !== undefined) return `${formatCoordinator(unleased.data.from)} held no lease.`;
+  if (isOneWriter) {
+    const hasTimedOut = listProgramFacts(run, first.data.from).some(
+      (fact) =>
+        fact.kind === 'programResumed' &&
+        fact.atMicros <= second.atMicros &&
+        fact.subject === `job ${first.data.jobId}` &&
+        fact.error?.name === 'Timeout',
+    );
+    return hasTimedOut ? 'A write that timed out had worked.' : '';
+  }
+  const endedLease = describeEndedLease(run, first) ?? describeEndedLease(run, second);
+  if (endedLease !== undefined) return endedLease;
+  const readMicros = getReadMicros(run, second);
+  if (readMicros > findGrant(run, second.data.from, second.atMicros)!.atMicros) return '';
+  return `${formatCoordinator(second.data.from)} got the job at ${formatRunningSeconds(readMicros)}, before its latest lease.`;
+}
+
+/** Undefined if the writer still held its lease when the write arrived. */
+function describeEndedLease(run: Run, write: Write): string | undefined {
+  const { from } = write.data;
+  const grant = findGrant(run, from, write.atMicros)!;
+  const ends = [...listEntries(run, 'leaseExpired'), ...listEntries(run, 'leaseReleased')];
+  const end = ends.find(({ id, data }) => data.holder === from && id > grant.id && id < write.id);
+  if (end === undefined) return undefined;
+  const verb = end.kind === 'leaseExpired' ? 'expired' : 'was released';
+  const delay = formatRunningSeconds(write.atMicros - end.atMicros);
+  return `${formatCoordinator(from)}’s write arrived ${delay} after its lease ${verb}.`;
+}
+
+function describeWait(run: Run, added: Entry<'jobAdded'>, atMicros: Micros): Harm {
+  const { jobId } = added.data;
+  const processes = getCoordinators(run.end.parameters);
+  const fromMicros = findLeaseChange(run, added.atMicros)?.atMicros ?? 0;
+  const seconds = (atMicros - added.atMicros) / MICROS_PER_SECOND;
+  return {
+    atMicros,
+    sentence: `Job ${jobId} is not assigned after ${seconds} s. ${describeHolder(run, atMicros)}`,
+    subject: `job ${jobId}`,
+    processes,
+    related: { names: LOCK_CALLS, fromMicros },
+    events: [
+      ...listEvents(run, processes, fromMicros, atMicros),
+      ...processes.map((process) => ({ atMicros, process, text: describeActivity(run, process, atMicros) })),
+    ],
+  };
+}
+
+function describeHolder(run: Run, atMicros: Micros): string {
+  const change = findLeaseChange(run, atMicros);
+  if (change === undefined) return 'Nobody has held the lease.';
+  const since = `since ${formatRunningSeconds(change.atMicros)}`;
+  if (change.kind !== 'leaseGranted') {
+    const hasAsked = listEntries(run, 'campaigned').some((entry) => entry.id > change.id && entry.atMicros <= atMicros);
+    return `The lease has been free ${since}${hasAsked ? '' : ', and nobody has asked for it'}.`;
+  }
+  const name = formatCoordinator(change.data.holder);
+  const status = getStatus(run, change.data.holder, atMicros);
+  return status === 'up' ? `${name} has held the lease ${since}.` : `${name} is ${status}, but still holds the lease.`;
+}
+
+function describeActivity(run: Run, process: Address, atMicros: Micros): string {
+  const status = getStatus(run, process, atMicros);
+  if (status !== 'up') return `still ${status}`;
+  // `setInterval` and `setTimeout` are sleeps too.
+  const waits = listPendingCalls(run, process, atMicros).map(
+    ({ name, line }) => `${name === 'sleep' ? 'a timer' : name} (line ${line})`,
+  );
+  return waits.length === 0 ? 'has no open call' : `waits for ${formatList([...new Set(waits)])}`;
+}

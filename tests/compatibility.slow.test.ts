@@ -28,6 +28,8 @@ const GUARDED_USES: { readonly [file: string]: readonly string[] } = {
   'src/app/SearchField.tsx': ['<input autocapitalize>'],
   'src/features/panels/Messages/useGestures.ts': ['wheel event'],
   'src/features/panels/Stage/useStagePointer.ts': ['Navigator.vibrate'],
+  // Without it, the page still warns that only this tab has the code.
+  'src/features/programs/savedCode.ts': ['beforeunload event'],
   'src/features/share/clip/formats.ts': ['VideoEncoder', 'VideoEncoder.isConfigSupported'],
   'src/features/share/ShareDialog.tsx': ['Navigator.share'],
   'src/ui/clipboard.ts': ['Navigator.clipboard', 'ClipboardItem'],

@@ -11,8 +11,9 @@ import { formatList } from '../../utils/text.ts';
 import type { Playground } from '../../worlds/shared/picture/playground.ts';
 import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
 import { findMoves } from '../controls/playgroundMoves.ts';
-import { getPressCommands, isButtonShown } from '../panels/actions.ts';
+import { isButtonShown } from '../panels/actions.ts';
 import { getNodeActions } from '../panels/NodeMenu/nodeActions.ts';
+import { getPressCommands } from '../panels/pressCommands.ts';
 import { getToolEffect } from '../panels/tools.ts';
 import { describeParticipantAction } from './actionDescriptions.ts';
 

@@ -5,6 +5,7 @@ import { getStageActions, isStep } from '../../simulation/scenarios/stageActions
 import type { StageAction } from '../../simulation/scenarios/types.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
+import { getPressCommands } from './pressCommands.ts';
 
 type PressAction = Extract<StageAction, { readonly kind: 'press' }>;
 
@@ -54,12 +55,6 @@ export function tapNthNode(session: Session, position: number): boolean {
 
 export const isButtonShown = (button: PlaygroundButton, view: WorldView): boolean =>
   button.appliesTo?.(view.parameters) !== false;
-
-/** Empty if the button has no target. */
-export function getPressCommands(button: PlaygroundButton, view: WorldView): readonly Command[] {
-  const command = button.command(view);
-  return command === undefined ? [] : [...(button.prepare?.(view) ?? []), command];
-}
 
 /** Performs a stage action, if it has a target. A scenario plays on to show its effect, and a paused playground waits. */
 export function performStageAction(session: Session, action: PlaygroundButton): void {

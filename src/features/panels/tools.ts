@@ -2,7 +2,7 @@ import type { SessionState } from '../../playback/types.ts';
 import { findBlockingRule } from '../../simulation/kernel/network.ts';
 import type { Address, Command, Rule } from '../../simulation/kernel/types.ts';
 import { getJobNoun } from '../../simulation/scenarios/names.ts';
-import { SLOW_FACTOR } from '../../simulation/scenarios/stageActions.ts';
+import { hasOutage, SLOW_FACTOR } from '../../simulation/scenarios/stageActions.ts';
 import { findPlaygroundBase } from '../../state/worldModules.ts';
 
 /* What the tools do to the processes and links in the picture. */
@@ -17,10 +17,6 @@ export type ToolEffect = {
   /** Without a command, the process is selected, which opens the pane. */
   readonly command?: Command;
 };
-
-/** Killing such a process begins its outage, as its button does. After a crash, callers would wait instead of failing. */
-export const hasOutage = ({ commands }: RunState['world'], kind: string): boolean =>
-  commands.some((command) => command.do === 'outage' && command.on?.includes(kind));
 
 /** Undefined if the tool doesn't apply to the process. */
 export function getToolEffect(

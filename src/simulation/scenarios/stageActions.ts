@@ -16,3 +16,7 @@ export function getStageActions(world: World, scenario: Scenario): readonly Stag
 
 /** How many times as long a process takes once the user has slowed it down. */
 export const SLOW_FACTOR = 4;
+
+/** Killing such a process begins its outage, as its button does. After a crash, callers would wait instead of failing. */
+export const hasOutage = ({ commands }: World, kind: string): boolean =>
+  commands.some((command) => command.do === 'outage' && command.on?.includes(kind));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { findHelpGesture, findPlaygroundGesture } from '../../../src/features/live/playgroundGestures.ts';
-import { getPressCommands } from '../../../src/features/panels/actions.ts';
 import { getNodeActions } from '../../../src/features/panels/NodeMenu/nodeActions.ts';
+import { getPressCommands } from '../../../src/features/panels/pressCommands.ts';
 import { getToolEffect } from '../../../src/features/panels/tools.ts';
 import type { Json } from '../../../src/simulation/kernel/types.ts';
 import { listOptions } from '../../../src/simulation/scenarios/fixRows.ts';

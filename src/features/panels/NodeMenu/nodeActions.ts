@@ -1,8 +1,7 @@
 import type { Address, Command, ProcessView, WorldView } from '../../../simulation/kernel/types.ts';
 import { getCommands, hasEffect } from '../../../simulation/scenarios/commands.ts';
-import { SLOW_FACTOR } from '../../../simulation/scenarios/stageActions.ts';
+import { hasOutage, SLOW_FACTOR } from '../../../simulation/scenarios/stageActions.ts';
 import type { CommandDescription, World } from '../../../simulation/scenarios/types.ts';
-import { hasOutage } from '../tools.ts';
 
 /** An item of a node's menu. */
 export type NodeAction = {

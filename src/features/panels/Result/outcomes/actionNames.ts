@@ -7,7 +7,7 @@ import { formatCommand, formatTarget } from '../../../../simulation/scenarios/fo
 import { sortedJson } from '../../../../simulation/scenarios/json.ts';
 import { applyTerms } from '../../../../simulation/scenarios/terms.ts';
 import type { World } from '../../../../simulation/scenarios/types.ts';
-import { getPressCommands } from '../../actions.ts';
+import { getPressCommands } from '../../pressCommands.ts';
 
 /** One use of one control. */
 export type NamedAction = MarkedAction & { readonly commands: readonly Command[] };

@@ -10,7 +10,7 @@ import { findPattern } from './verdict.ts';
 
 const SIGNS = { added: '+', removed: '−', context: '', gap: '' };
 
-/** So many are in view below a phone's picture. */
+/** The number of diff lines that fit below a phone's picture. */
 const LINES_AT_PICTURE = 7;
 
 type DiffProps = { readonly program: Program; readonly edit: Edit; readonly visibleLines?: number };

@@ -5,7 +5,7 @@ import type { Program } from '../../../shared/programs/program.ts';
 import type { Distribution } from '../../model/types.ts';
 import { nobodyGivesUp, succeedAtLeast } from './checks.ts';
 import { balancerDriver } from './driver.ts';
-import { EJECT_BROKEN, LEAST_BUSY, RETRY, ROUND_ROBIN, SHED, STARTER } from './solutions.ts';
+import { EJECT_BROKEN, LEAST_OUTSTANDING, RETRY, ROUND_ROBIN, SHED, STARTER } from './solutions.ts';
 
 const parameters = {
   workers: 4,
@@ -57,7 +57,7 @@ export const balancerProgram: Program<Distribution> = {
       title: 'Slow worker',
       brief: 'One worker takes eight times as long as the others.',
       hint: 'Count each worker’s unanswered requests, and choose the worker with the fewest.',
-      solution: LEAST_BUSY,
+      solution: LEAST_OUTSTANDING,
       introduces: ['http.send', 'workers'],
       untilMs: 44_000,
       parameters: { ...parameters, itemCount: 80 },

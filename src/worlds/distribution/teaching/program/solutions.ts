@@ -25,7 +25,7 @@ const withPool = (body: string): string => `${HEAD}
 }
 `;
 
-export const LEAST_BUSY = withPool(`
+export const LEAST_OUTSTANDING = withPool(`
     const [worker] = pool.toSorted((a, b) => a.busy - b.busy);
     worker.busy++;
     await http.send(worker.name, request).catch(console.log);

@@ -60,7 +60,7 @@ const failures: Level<WorkQueue> = {
   id: 'failures',
   title: 'Failures',
   brief:
-    'Three workers run your code. A job’s resize can fail twice, and busy workers get killed. After a kill or an uncaught error, a worker restarts in 5 s, and remembers nothing.',
+    'Three workers run your code. A job’s first two attempts can fail, and busy workers get killed. After a kill or an uncaught error, a worker restarts in 5 s, and remembers nothing.',
   idea: 'The queue only hides a job that it delivers. If the job is still there after the visibility timeout of 10 s, it is delivered again.',
   hint: 'No `catch` or `finally` runs in a killed process. Leave the job in the queue until it is saved.',
   getPattern: getDeliveryPattern,
@@ -77,7 +77,7 @@ const poison: Level<WorkQueue> = {
   id: 'poison',
   title: 'Poison',
   brief:
-    'Two jobs are poison messages: their resize fails every time. A good job can fail with the same error, but at most twice.',
+    'Two jobs are poison messages: their resize fails every time. A good job can fail with the same error, but only in its first two attempts.',
   idea: 'A dead-letter queue keeps the jobs that you give up on, so that a person can look at them.',
   hint: 'Catch the error. Once `job.deliveryCount` reaches 3, call `queue.deadLetter`. Before that, `queue.release` the job.',
   getPattern: getPoisonPattern,

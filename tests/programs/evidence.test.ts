@@ -36,7 +36,8 @@ describe('a card', () => {
     ['send returned, took 0.2 s', {}],
     ['send(6000) → null, took 0.2 s', { args: [{ id: 1 }, 6_000.4], value: null }],
     ['send("a", 0.123) → 0, took 0.2 s', { args: ['a', 0.1234], value: 0 }],
-    ['send → { ok: false, leader: "s" }, took 0.2 s', { value: { ok: false, leader: 's' } }],
+    ['send → { ok: false, leader: "s" }, took 0.2 s, refused', { value: { ok: false, leader: 's' } }],
+    ['send(key: 7) returned, took 0.2 s', { args: [{ timeoutMs: 500, key: 7 }] }],
     ['send → { a: 1, b: 2, … }, took 0.2 s', { value: { a: 1, b: 2, c: 3 }, gets: 'job 1' }],
     ['send threw Timeout, took 0.2 s', { throws: 'Timeout' }],
   ])('reads: %s', (text, options) => {
@@ -109,6 +110,8 @@ describe('a crash', () => {
   test.each([
     ['another job', { subject: 'job 1' }],
     ['an earlier harm', { atMicros: 1_400_000 }],
+    ['a harm that an earlier call caused', { causeMicros: 1_000_000 }],
+    ['a harm that its last step caused', { causeMicros: 1_500_000 }],
   ])('is not blamed for %s', (_, query) => {
     expect(explain(trace, query).crash).toBeUndefined();
   });

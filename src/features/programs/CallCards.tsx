@@ -24,9 +24,14 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   buttons[buttons.indexOf(event.target as HTMLButtonElement) + step]?.focus();
 }
 
-/** Scrolls to the end, or to the first thing that went wrong. */
+/** The first marked call, or else the first thing that went wrong. */
+const findCause = (list: HTMLElement): HTMLElement | null =>
+  list.querySelector<HTMLElement>('[data-marked]') ??
+  list.querySelector<HTMLElement>('button:not([data-kind="call"], [data-kind="log"])');
+
+/** Scrolls to the end, or to the cause. */
 function scrollCards(list: HTMLElement, toCause: boolean): void {
-  const cause = toCause ? list.querySelector<HTMLElement>('button:not([data-kind="call"], [data-kind="log"])') : null;
+  const cause = toCause ? findCause(list) : null;
   list.scrollLeft = cause === null ? list.scrollWidth : cause.offsetLeft - CARD_MARGIN_PX;
 }
 
@@ -51,6 +56,7 @@ export function CallCards({ cards, opensAtCause }: Props & { readonly opensAtCau
                 type="button"
                 className={styles.call}
                 data-kind={card.kind}
+                data-marked={card.isMarked || undefined}
                 aria-current={card === current || undefined}
                 tabIndex={card === (current ?? shown[0]) ? 0 : -1}
                 onClick={() => lookAt(card.atMicros, '')}
@@ -58,7 +64,10 @@ export function CallCards({ cards, opensAtCause }: Props & { readonly opensAtCau
                 <small>{[card.place, formatTimes(card)].filter(Boolean).join(' · ')}</small>
                 <code>{card.title}</code>
                 <span>{card.result}</span>
-                <small>{card.duration}</small>
+                <small>
+                  {card.duration}
+                  {card.note && <strong> · {card.note}</strong>}
+                </small>
               </button>
             ))}
           </div>
@@ -111,8 +120,13 @@ function CallTable({ cards, caption }: Props & { readonly caption: string }) {
             <th scope="row">{formatTimes(card)}</th>
             {processes.map((process) =>
               process === card.process ? (
-                <td key={process} className={styles.call} data-kind={card.kind}>
-                  <code>{card.title}</code> <span>{card.result}</span>{' '}
+                <td
+                  key={process}
+                  className={styles.call}
+                  data-kind={card.kind}
+                  data-marked={card.isMarked || undefined}
+                >
+                  <code>{card.title}</code> <span>{card.result}</span> <strong>{card.note}</strong>{' '}
                   <small>{[card.duration, card.place].filter(Boolean).join(' · ')}</small>
                 </td>
               ) : (

@@ -11,7 +11,7 @@ const TENTH_SECOND_MICROS = 100_000;
 
 /** One row, or a series of the same call with the same outcome. A text that doesn't apply is empty. */
 export type EvidenceCard = {
-  readonly kind: CallRow['kind'] | 'threw' | 'unanswered';
+  readonly kind: CallRow['kind'] | 'threw' | 'refused' | 'unanswered';
   readonly process: Address;
   readonly atMicros: Micros;
   /** When the last call of a series was made. */
@@ -24,6 +24,9 @@ export type EvidenceCard = {
   readonly result: string;
   /** "took 0.2 s" */
   readonly duration: string;
+  /** "took effect: entry 8" */
+  readonly note: string;
+  readonly isMarked: boolean;
 };
 
 export type Evidence = {
@@ -38,7 +41,8 @@ export function getEvidence(
   getName: (process: Address) => string,
 ): Evidence {
   const rows = selectEvidence(calls, query);
-  const exit = rows.findLast(({ kind }) => kind === 'exited');
+  const { causeMicros = Number.POSITIVE_INFINITY } = query;
+  const exit = rows.findLast(({ kind, atMicros }) => kind === 'exited' && atMicros < causeMicros);
   const crash = exit && describeFault(exit, getName(exit.process));
   // The picture then shows the process running.
   const hasRestarted =
@@ -60,8 +64,8 @@ export function describeFault({ kind, text, lines }: CallRow, name: string): str
 }
 
 /** A card in one line: "renew ×3 returned, 0.2 s each". */
-export const formatCard = ({ title, result, duration }: EvidenceCard): string =>
-  [title, [result, duration].filter(Boolean).join(', ')].filter(Boolean).join(' ');
+export const formatCard = ({ title, result, duration, note }: EvidenceCard): string =>
+  [title, [result, duration, note].filter(Boolean).join(', ')].filter(Boolean).join(' ');
 
 /** A plain `Error` is only recognisable by its message. */
 const getErrorName = (error: string): string => (/^(?!Error:)(\w+):/.exec(error)?.[1] ?? error).replace(/\.$/, '');
@@ -71,7 +75,7 @@ const describeCrash = (error: string): string =>
 
 /** Sleeps and logs repeat even if their arguments vary, as they do with jitter or a counter. */
 function getRepeatKey(row: CallRow): string {
-  const site = `${row.process} ${row.lines} ${row.kind}`;
+  const site = `${row.process} ${row.lines} ${row.kind} ${row.note?.text}`;
   if (row.kind === 'log') return site;
   if (isSleep(row)) return `${site} sleep ${describeResult(row)}`;
   return `${site} ${describeTitle(row)} ${row.subjects} ${describeResult(row)}`;
@@ -104,8 +108,9 @@ function toCard(series: readonly CallRow[]): EvidenceCard {
   const last = series.at(-1)!;
   const titles = new Set(series.map(describeTitle));
   const title = titles.size > 1 ? `${last.text}(…)` : describeTitle(last);
+  const kind = getCardKind(last);
   return {
-    kind: getCardKind(last),
+    kind,
     process: last.process,
     atMicros: series[0]!.atMicros,
     lastMicros: last.atMicros,
@@ -113,22 +118,31 @@ function toCard(series: readonly CallRow[]): EvidenceCard {
     title: series.length > 1 ? `${title} ×${formatCount(series.length)}` : title,
     result: describeResult(last),
     duration: describeDuration(series),
+    note: last.note?.text ?? (kind === 'refused' ? 'refused' : ''),
+    isMarked: last.note?.isMarked ?? false,
   };
 }
 
 function getCardKind(row: CallRow): EvidenceCard['kind'] {
   if (row.kind !== 'call' || isSleep(row)) return row.kind;
   if (row.outcome === undefined) return 'unanswered';
-  return row.outcome.error === undefined ? 'call' : 'threw';
+  const { error, value } = row.outcome;
+  if (error !== undefined) return 'threw';
+  return isObject(value) && value.ok === false ? 'refused' : 'call';
 }
 
-/** The client and objects, such as the job, are left out, because the line names them. */
+/** Objects, such as the job, are left out, because the line names them. It doesn't show an idempotency key's value. */
+function describeArgument(arg: Json): readonly string[] {
+  if (!isObject(arg)) return [formatValue(arg)];
+  return arg.key === undefined ? [] : [`key: ${formatValue(arg.key as Json)}`];
+}
+
 function describeTitle({ kind, text, args = [] }: CallRow): string {
   if (kind === 'event') return text;
   if (kind === 'exited') return text === '' ? 'exited' : 'crashed';
   if (kind !== 'call') return kind;
   const method = text.slice(text.lastIndexOf('.') + 1);
-  const shown = args.filter((arg) => !isObject(arg)).map(formatValue);
+  const shown = args.flatMap(describeArgument);
   return shown.length > 0 ? `${method}(${shown.join(', ')})` : method;
 }
 

@@ -12,10 +12,23 @@ import type { ScenarioEntry, World } from '../../../simulation/scenarios/types.t
 
 export const SEEDS_PER_LEVEL = 20;
 
+/** What became of a call, which its result doesn't say: "took effect: entry 8". */
+export type CallNote = {
+  /** The id of its `programCalled` entry. */
+  readonly entryId: number;
+  readonly text: string;
+  /** The harm's sentence is about this call, so it is shown whatever its subject. */
+  readonly isMarked?: boolean;
+};
+
 /** A measured outcome that fails a check. The sentence never guesses at the code. */
 export type Harm = {
   readonly atMicros: Micros;
   readonly sentence: string;
+  /** When the harmful call was made, if there is one. Only a crash before it is named in the sentence. */
+  readonly causeMicros?: Micros;
+  /** The first one for each call counts. */
+  readonly notes?: readonly CallNote[];
   /** The evidence is the calls with this subject, or else the calls of these processes, or else all calls. */
   readonly subject?: string;
   readonly processes?: readonly Address[];

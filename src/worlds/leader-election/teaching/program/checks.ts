@@ -56,6 +56,15 @@ const getReadMicros = (run: Run, { data }: Write): Micros =>
     (fact) => fact.kind === 'programResumed' && fact.subject === `job ${data.jobId}`,
   )!.atMicros;
 
+const getSendMicros = (run: Run, { atMicros, data }: Write): Micros =>
+  listProgramFacts(run, data.from).findLast(
+    (fact) =>
+      fact.kind === 'programCalled' &&
+      fact.name === 'storage.write' &&
+      fact.subject === `job ${data.jobId}` &&
+      fact.atMicros <= atMicros,
+  )!.atMicros;
+
 const findGrant = (run: Run, holder: Address, untilMicros: Micros) =>
   listEntries(run, 'leaseGranted').findLast(({ atMicros, data }) => atMicros <= untilMicros && data.holder === holder);
 
@@ -67,8 +76,10 @@ function describeDuplicate(run: Run, first: Write, second: Write): Harm {
   const fromMicros = Math.min(...starts);
   const subject = `job ${second.data.jobId}`;
   const writers = formatProcesses(processes, formatAddress);
+  const isFirstLate = findGrant(run, first.data.from, first.atMicros) && describeEndedLease(run, first);
   return {
     atMicros,
+    causeMicros: getSendMicros(run, isFirstLate && processes.length > 1 ? first : second),
     sentence: `Job ${second.data.jobId} is assigned twice, by ${writers}. ${describeLeases(run, first, second)}`.trim(),
     subject,
     processes,

@@ -1,14 +1,6 @@
+import { type Answers, edit } from '../../../shared/programs/edits.ts';
+
 /* Each level's solution and its wrong edits are small changes to the solution before it. */
-
-/** Throws if the code doesn't have the text, so that no edit silently does nothing. */
-function edit(code: string, ...changes: readonly (readonly [before: string, after: string])[]): string {
-  return changes.reduce((edited, [before, after]) => {
-    if (!edited.includes(before)) throw new Error(`The program has no "${before}".`);
-    return edited.replace(before, after);
-  }, code);
-}
-
-type Answers = { readonly solution: string; readonly wrongEdits: readonly [string, string] };
 
 export const STARTER = `export async function coordinator({ lock, jobs, storage }) {
   while (true) {

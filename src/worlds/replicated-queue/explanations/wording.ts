@@ -26,7 +26,10 @@ export function formatOperation(operation: Operation): string {
 export function formatEntryLabel(entry: Entry): string {
   if (entry.kind === 'noOp') return 'no-op';
   if (entry.kind === 'configuration') return 'config';
-  const { operation } = entry.command;
+  return formatOperationLabel(entry.command.operation);
+}
+
+export function formatOperationLabel(operation: Operation): string {
   switch (operation.op) {
     case 'register':
       return 'session';

@@ -2,10 +2,11 @@ import { getTermHue } from '../../../scene/parts/hue.ts';
 import type { SceneContext } from '../../../scene/sceneDescription.ts';
 import type { DiscProps } from '../../../scene/shapes/disc.ts';
 import type { LogEntry, LogRow, LogsProps } from '../../../scene/shapes/logs.ts';
+import { findProgramId } from '../../../simulation/programs/protocol.ts';
 import { formatEntryLabel } from '../explanations/wording.ts';
 import { isPreloaded, isRetry, type LogHistory, logHistory } from '../model/metrics/logHistory.ts';
 import type { Entry } from '../model/protocol/index.ts';
-import { entriesFrom } from '../model/protocol/log.ts';
+import { entriesFrom, type Log } from '../model/protocol/log.ts';
 import type { RaftView, ReplicatedQueue } from '../model/types.ts';
 import {
   getDisk,
@@ -51,6 +52,7 @@ export function getLogsProps(context: Moment): LogsProps {
     ],
     firstIndex,
     lastIndex,
+    framesMentioned: findProgramId(context.ruleName) !== undefined,
     sides: getPartitionSides(view).map((side) =>
       side.map((address) => getLogRow(getServer(view, address), firstIndex, context)),
     ),
@@ -69,7 +71,7 @@ function getLogRow(process: ServerProcess, firstIndex: number, context: Moment):
     snapshotIndex: log.snapshotIndex,
     lastIndex: log.lastIndex,
     firstIndex: from,
-    entries: entriesFrom(log, from, MAX_ENTRIES_SHOWN).map((entry) => describeEntry(entry, context)),
+    entries: entriesFrom(log, from, MAX_ENTRIES_SHOWN).map((entry) => describeEntry(entry, context, log)),
     commitIndex: getCommitIndex(process, context),
   };
 }
@@ -81,12 +83,26 @@ export function getCommitIndex({ address, data, disk }: ServerProcess, { fold }:
   return Math.max(commitIndexes[address] ?? 0, disk?.snapshot?.lastIndex ?? 0);
 }
 
-export function describeEntry(entry: Entry, { fold, isBetOpen }: Moment): LogEntry {
+const findKey = (entry: Entry): string | undefined =>
+  entry.kind === 'command' && entry.command.operation.op === 'submit'
+    ? entry.command.operation.idempotencyKey
+    : undefined;
+
+/** An earlier entry with the same idempotency key. It searches the whole log, which is short in a program's run. */
+function findOriginal(entry: Entry, log: Log): Entry | undefined {
+  const key = findKey(entry);
+  return key === undefined ? undefined : entriesFrom(log, 1, entry.index - 1).find((other) => findKey(other) === key);
+}
+
+export function describeEntry(entry: Entry, { fold, isBetOpen, ruleName }: Moment, log: Log): LogEntry {
   const history = fold<LogHistory>(logHistory.id);
   const { term } = entry;
   if (isPreloaded(entry, history)) return { term, label: `term ${term}` };
   if (isRetry(entry, history))
     return { term, label: 'retry', meaning: isBetOpen ? 'same request' : 'same request, applied once' };
   const label = formatEntryLabel(entry);
+  const original = findProgramId(ruleName) && findOriginal(entry, log);
+  if (original)
+    return { term, label: formatEntryLabel(original) === label ? 'retry' : 'ignored', meaning: 'known key, no effect' };
   return entry.kind === 'noOp' ? { term, label, meaning: 'a new leader’s first entry' } : { term, label };
 }

@@ -1,6 +1,8 @@
 import { getTermHue } from '../../../scene/parts/hue.ts';
 import type { LegendEntry, MessageAppearance } from '../../../scene/scene.ts';
 import { getProcesses } from '../../../simulation/kernel/processLookup.ts';
+import { getPendingCalls } from '../../../simulation/programs/protocol.ts';
+import { formatOperationLabel } from '../explanations/wording.ts';
 import { isManualJobId } from '../model/protocol/client.actions.ts';
 import type { RaftMessage, Term } from '../model/protocol/index.ts';
 import type { RaftView } from '../model/types.ts';
@@ -25,6 +27,9 @@ const vote = (term: Term, isGranted: boolean): MessageAppearance => ({
 /** A bare number could be taken for a job's or a log entry's. */
 const request = (number: number, view: RaftView): MessageAppearance =>
   isBackgroundLoad(view) ? REQUEST : { form: 'capsule', label: `req ${number}` };
+
+/** A learner's program never sees the numbers of its requests. */
+const runsProgram = (view: RaftView): boolean => getProcesses(view, 'client').some(getPendingCalls);
 
 const MAX_LABELLED_SENDERS = 3;
 
@@ -52,12 +57,18 @@ export function getMessageAppearance(message: RaftMessage, view: RaftView): Mess
       return capsule(message.term, 'take over');
     case 'request': {
       const { operation, number } = message;
+      if (runsProgram(view)) return { form: 'capsule', label: formatOperationLabel(operation) };
       // The job that a user has sent must stand out from the unlabelled load.
       const standsOut = isBackgroundLoad(view) && operation.op === 'submit' && isManualJobId(operation.jobId);
       return standsOut ? { form: 'capsule', label: `job ${operation.jobId}` } : request(number, view);
     }
     case 'reply':
-      return { ...request(message.number, view), isHollow: true, isRefused: message.status !== 'ok' };
+      return {
+        ...request(message.number, view),
+        ...(runsProgram(view) && { label: message.status }),
+        isHollow: true,
+        isRefused: message.status !== 'ok',
+      };
     case 'preVoteReply':
     case 'appendEntriesReply':
     case 'installSnapshotReply':

@@ -7,6 +7,8 @@ import type { RaftEvidence } from './types.ts';
 
 /* Which servers could work together at each moment of a run. */
 
+type ClusterRun = Pick<RaftEvidence, 'recorded' | 'parameters' | 'endMs'>;
+
 /** A period in which no fault begins or ends, and the members stay the same. */
 export type ClusterPeriod = {
   readonly fromMs: number;
@@ -33,15 +35,15 @@ const CHANGE_KINDS: ReadonlySet<RaftEntryKind> = new Set([
 ]);
 
 /** Caches what is derived from a run, because most detectors ask for it. */
-export function cacheByRun<T>(derive: (run: RaftEvidence) => T): (run: RaftEvidence) => T {
-  const cache = new WeakMap<RaftEvidence, T>();
+export function cacheByRun<T, Run extends object = RaftEvidence>(derive: (run: Run) => T): (run: Run) => T {
+  const cache = new WeakMap<Run, T>();
   return (run) => {
     if (!cache.has(run)) cache.set(run, derive(run));
     return cache.get(run)!;
   };
 }
 
-const getClusterPeriods = cacheByRun((run): readonly ClusterPeriod[] => {
+const getClusterPeriods = cacheByRun((run: ClusterRun): readonly ClusterPeriod[] => {
   const events = new RunEvents<ReplicatedQueue>(run.recorded.scenario, run.recorded.world);
   const hungDisks = new Set<Address>();
   const affected = new Set<Address>();
@@ -60,7 +62,7 @@ const getClusterPeriods = cacheByRun((run): readonly ClusterPeriod[] => {
   return starts.map((start, index) => ({ ...start, toMs: starts[index + 1]?.fromMs ?? run.endMs }));
 });
 
-export const getPeriodAt = (run: RaftEvidence, atMs: number): ClusterPeriod =>
+export const getPeriodAt = (run: ClusterRun, atMs: number): ClusterPeriod =>
   getClusterPeriods(run).findLast(({ fromMs }) => fromMs <= atMs)!;
 
 export const getVoters = ({ configuration }: ClusterPeriod): readonly Address[] => [
@@ -87,7 +89,7 @@ export type QuorumLoss = {
 const getLengthMs = ({ fromMs, toMs }: ClusterPeriod): number => toMs - fromMs;
 
 /** The longest first. */
-export const getQuorumLosses = cacheByRun((run): readonly QuorumLoss[] => {
+export const getQuorumLosses = cacheByRun((run: ClusterRun): readonly QuorumLoss[] => {
   const losses: QuorumLoss[] = [];
   for (const period of getClusterPeriods(run)) {
     if (getLengthMs(period) === 0 || hasQuorum(period)) continue;

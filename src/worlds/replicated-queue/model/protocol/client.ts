@@ -45,6 +45,8 @@ export type Client = {
   readonly unknown: number;
   /** The last operation that ended. */
   readonly latest: EndedOperation | undefined;
+  /** Only under a learner's program: its app's latest request, or the value that it has read. */
+  readonly requestLabel?: string;
 };
 
 /** What a client's disk keeps. */

@@ -1,96 +1,101 @@
-import type { RecordedRun } from '../../../../narration/runHistory.ts';
-import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Check, Harm } from '../../../shared/programs/program.ts';
-import { EMPTY_LOG, entriesFrom } from '../../model/protocol/log.ts';
-import type { ReplicatedQueue } from '../../model/types.ts';
+import type { Check } from '../../../shared/programs/program.ts';
+import type { RaftRun, ReplicatedQueue } from '../../model/types.ts';
+import {
+  describeDuplicate,
+  describeInventedRead,
+  describeStaleRead,
+  describeUncommitted,
+  describeWait,
+  type Wait,
+} from './harms.ts';
+import { type Commit, listCommits, listQuorumLosses } from './history.ts';
 
 /* The checks compare what the apps were told with what the cluster has committed. */
 
-type Run = RecordedRun<ReplicatedQueue>;
+const MAX_WAIT_SECONDS = 25;
 
-const harm = (id: number, atMicros: Micros, sentence: string): Harm => ({
-  atMicros,
-  subject: `request ${id}`,
-  sentence,
-});
+const listEffects = (run: RaftRun): readonly Commit[] =>
+  listCommits(run).filter(({ original }) => original === undefined);
 
-/** Read from the disks, because every server may be down. The most up-to-date log has all committed entries. */
-function listCommitted(run: Run) {
-  const [log = EMPTY_LOG] = getProcesses(run.end, 'server')
-    .flatMap(({ disk }) => disk?.log ?? [])
-    .sort((a, b) => b.lastTerm - a.lastTerm || b.lastIndex - a.lastIndex);
-  const commits = listEntries(run, 'committed');
-  return entriesFrom(log, 1, log.lastIndex).flatMap((entry) => {
-    const commit = commits.find(({ data }) => data.to >= entry.index);
-    return commit && entry.kind === 'command' ? [{ ...entry.command.operation, atMicros: commit.atMicros }] : [];
-  });
-}
+const findEffect = (run: RaftRun, id: unknown, untilMicros: Micros): Commit | undefined =>
+  listEffects(run).find(({ requestId, atMicros }) => requestId === id && atMicros <= untilMicros);
 
-function listQueuedJobs(run: Run) {
-  const submits = listCommitted(run).filter((operation) => operation.op === 'submit');
-  const keys = submits.map(({ idempotencyKey }) => idempotencyKey);
-  return submits.filter(({ idempotencyKey }, k) => idempotencyKey === undefined || keys.indexOf(idempotencyKey) === k);
-}
-
-export const answeredWithin = (seconds: number): Check<ReplicatedQueue> => ({
-  title: `No app waits for ${seconds} s`,
+export const confirmedAfterCommit: Check<ReplicatedQueue> = {
+  title: 'Confirm only what is committed',
   findHarm(run) {
-    for (const { address } of getProcesses(run.end, 'client')) {
-      const answers = listEntries(run, 'appAnswered').filter((answer) => answer.address === address);
-      let dueMicros = seconds * MICROS_PER_SECOND;
-      for (const { atMicros } of answers) if (atMicros <= dueMicros) dueMicros = atMicros + seconds * MICROS_PER_SECOND;
-      const sentence = `The app of ${formatAddress(address)} has had no answer for ${seconds} s.`;
-      if (dueMicros < run.end.nowMicros) return { atMicros: dueMicros, processes: [address], sentence };
+    const answer = listEntries(run, 'appAnswered').find(
+      ({ atMicros, data }) => data.op !== 'read' && findEffect(run, data.id, atMicros) === undefined,
+    );
+    return answer && describeUncommitted(run, answer);
+  },
+};
+
+export const noDuplicates: Check<ReplicatedQueue> = {
+  title: 'No job is in the log twice',
+  findHarm(run) {
+    // Writing the same value again does no harm.
+    if (run.end.parameters.workload !== 'jobs') return undefined;
+    for (const effect of listEffects(run)) {
+      const first = findEffect(run, effect.requestId, effect.atMicros)!;
+      if (first !== effect) return describeDuplicate(run, first, effect);
     }
     return undefined;
   },
-});
-
-export const confirmedJobsQueued: Check<ReplicatedQueue> = {
-  title: 'Every confirmed job is in the queue',
-  findHarm(run) {
-    const jobs = listQueuedJobs(run);
-    const lie = listEntries(run, 'appAnswered').find(
-      ({ atMicros, data }) => !jobs.some((job) => job.jobId === data.id && job.atMicros <= atMicros),
-    );
-    return lie && harm(lie.data.id, lie.atMicros, `Job ${lie.data.id} is confirmed, but it is not in the queue.`);
-  },
 };
 
-export const queuedOnce: Check<ReplicatedQueue> = {
-  title: 'No job is in the queue twice',
-  findHarm(run) {
-    const again = listQueuedJobs(run).find((job, k, jobs) => jobs.findIndex(({ jobId }) => jobId === job.jobId) < k);
-    return again && harm(again.jobId, again.atMicros, `Job ${again.jobId} is in the queue twice.`);
-  },
-};
-
-/** A write's value is its request's id, so later writes have higher values. */
 export const readsAreFresh: Check<ReplicatedQueue> = {
   title: 'A read sees every confirmed write',
   findHarm(run) {
-    const writes = listCommitted(run).filter((operation) => operation.op === 'write');
-    const oldestAllowed = new Map<number, number>();
-    let confirmed = 0;
-    for (const { kind, atMicros, data } of run.entries) {
-      if (kind === 'appAsked' && data.op === 'read') oldestAllowed.set(data.id, confirmed);
-      else if (kind === 'appAnswered') {
-        const oldest = oldestAllowed.get(data.id);
-        const read = `A read returns ${JSON.stringify(data.value)}`;
-        if (oldest === undefined) confirmed = data.id;
-        else if (
-          data.value !== null &&
-          !writes.some((write) => write.value === data.value && write.atMicros <= atMicros)
-        )
-          return harm(data.id, atMicros, `${read}, which nobody has written.`);
-        else if (Number(data.value) < oldest)
-          return harm(data.id, atMicros, `${read}, but the write of ${oldest} was confirmed before it began.`);
-      }
+    const requests = listEntries(run, 'appAsked');
+    const answers = listEntries(run, 'appAnswered');
+    for (const read of answers.filter(({ data }) => data.op === 'read')) {
+      const { value } = read.data;
+      if (value !== null && findEffect(run, value, read.atMicros) === undefined) return describeInventedRead(run, read);
+      const start = requests.findLast(({ data }) => data.id === read.data.id)!;
+      const write = answers.findLast(({ id, data }) => data.op === 'write' && id < start.id);
+      if (write !== undefined && Number(value) < write.data.id) return describeStaleRead(run, read, write);
     }
     return undefined;
+  },
+};
+
+/** The clock stops while the cluster has no quorum. */
+function getDueMicros(run: RaftRun, startMicros: Micros): Micros {
+  let dueMicros = startMicros + MAX_WAIT_SECONDS * MICROS_PER_SECOND;
+  for (const { fromMicros, toMicros } of listQuorumLosses(run))
+    if (fromMicros < dueMicros && toMicros > startMicros) dueMicros += toMicros - Math.max(fromMicros, startMicros);
+  return dueMicros;
+}
+
+/** An app waits first for its client to take a request, and then for the answer. A restart doesn't reset the clock. */
+function findLongWait(run: RaftRun, client: Address): Wait | undefined {
+  const requests = listEntries(run, 'appAsked').filter(({ address }) => address === client);
+  const answers = listEntries(run, 'appAnswered').filter(({ address }) => address === client);
+  for (let turn = 0; turn < run.end.parameters.operationCount && turn <= answers.length; turn++) {
+    const previous = answers[turn - 1];
+    const asked = requests.find(({ id }) => id > (previous?.id ?? 0));
+    const phases = [
+      { request: undefined, fromMicros: previous?.atMicros ?? 0, end: asked },
+      ...(asked ? [{ request: asked.data, fromMicros: asked.atMicros, end: answers[turn] }] : []),
+    ];
+    for (const { request, fromMicros, end } of phases) {
+      const dueMicros = getDueMicros(run, fromMicros);
+      if (dueMicros < (end?.atMicros ?? run.end.nowMicros)) return { client, request, fromMicros, dueMicros };
+    }
+  }
+  return undefined;
+}
+
+export const answeredInTime: Check<ReplicatedQueue> = {
+  title: `Answer within ${MAX_WAIT_SECONDS} s`,
+  findHarm(run) {
+    const [wait] = getProcesses(run.end, 'client')
+      .flatMap(({ address }) => findLongWait(run, address) ?? [])
+      .sort((a, b) => a.dueMicros - b.dueMicros);
+    return wait && describeWait(run, wait, MAX_WAIT_SECONDS);
   },
 };

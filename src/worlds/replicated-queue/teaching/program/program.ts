@@ -1,27 +1,13 @@
-import type { ParamOverrides } from '../../../../simulation/kernel/types.ts';
-import { around } from '../../../shared/programs/levelHelpers.ts';
+import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import type { Program } from '../../../shared/programs/program.ts';
-import type { ReplicatedQueue } from '../../model/types.ts';
-import { answeredWithin, confirmedJobsQueued, queuedOnce, readsAreFresh } from './checks.ts';
+import type { RaftView, ReplicatedQueue } from '../../model/types.ts';
 import { clientDriver } from './driver.ts';
-import { CONSISTENT, FOLLOW_HINT, IDEMPOTENT, STARTER, TIME_OUT } from './solutions.ts';
+import { levels } from './levels.ts';
+import { STARTER } from './solutions.ts';
 
-/** Ten times slower than a real cluster, so that it can be watched in real time. */
-const parameters = {
-  servers: 3,
-  clients: 2,
-  workers: 0,
-  workload: 'jobs',
-  delivery: 'atMostOnce',
-  operationIntervalMs: 1_200,
-  electionTimeoutMinMs: 1_500,
-  electionTimeoutMaxMs: 3_000,
-  heartbeatIntervalMs: 600,
-  linkMs: 80,
-  linkJitterMs: 20,
-} as const satisfies ParamOverrides<ReplicatedQueue>;
-
-const answered = answeredWithin(25);
+/** Every app has all its answers. */
+const isIdle = (view: RaftView): boolean =>
+  getProcesses(view, 'client').every(({ data }) => data?.made === view.parameters.operationCount);
 
 export const clientProgram: Program<ReplicatedQueue> = {
   id: 'client',
@@ -29,76 +15,53 @@ export const clientProgram: Program<ReplicatedQueue> = {
   world: 'replicated-queue',
   processKind: 'client',
   driver: clientDriver,
+  restartsAfterKill: true,
+  isIdle,
   starter: STARTER,
   api: [
-    { signature: 'app.next()', sentence: 'Waits for your app’s next request: to submit a job, to write, or to read.' },
-    { signature: 'app.reply(request, value)', sentence: 'Tells the app that it is done. Only then comes the next.' },
+    {
+      signature: 'app.next()',
+      sentence: 'Waits for your app’s next request: { id, kind }. It repeats an unanswered one only after a restart.',
+    },
+    {
+      signature: 'app.reply(request, value)',
+      sentence: 'Confirms success, with the value of a read. Only then does the app make its next request.',
+    },
     {
       signature: 'cluster.send(server, request, options?)',
-      sentence: 'Returns { ok: true, value }, or { ok: false, leader }. The leader may be null.',
+      sentence:
+        'Returns { ok: true, value } once committed, or a refusal: { ok: false, leader }. The leader is null if that server knows none.',
     },
     { signature: 'sleep(ms)', sentence: 'Waits in simulated time.' },
-    { signature: 'servers', sentence: 'Three names.' },
-    { signature: 'options.timeoutMs', sentence: 'By default 30 s.' },
-    { signature: 'options.key', sentence: 'The cluster ignores a job whose key it has seen.' },
-    { signature: 'options.consistent', sentence: 'A read asks a majority. Otherwise any server answers from memory.' },
-    { signature: 'request.id', sentence: 'The same when the app repeats a request after a crash.' },
-    { signature: 'error.name', sentence: 'Timeout or LeaderChanged. The request may still have taken effect.' },
+    { signature: 'servers', sentence: 'The names of the three servers.' },
+    {
+      signature: 'options.timeoutMs',
+      sentence: 'How long cluster.send(server, request, options) waits: by default 30 s. A commit takes 0.4 s.',
+    },
+    {
+      signature: 'options.key',
+      sentence: 'An idempotency key. If any client’s job has had this key, the cluster answers ok, but adds no job.',
+    },
+    {
+      signature: 'options.consistent',
+      sentence:
+        'If true, only a leader that a quorum confirms answers a read. Otherwise any server answers from its own copy.',
+    },
+    { signature: 'request.id', sentence: 'Unique among all apps, and the same when an app repeats its request.' },
+    { signature: 'request.kind', sentence: '"submit" for a job, "write" or "read".' },
+    {
+      signature: 'error.name',
+      sentence:
+        'Timeout, or LeaderChanged if the leader steps down. Either way, the request may or may not take effect. After an uncaught error, the process restarts in 5 s.',
+    },
   ],
   backgroundCalls: ['app.reply'],
-  levels: [
-    {
-      id: 'find-leader',
-      title: 'Find the leader',
-      brief: 'Two clients run your code. Only the leader accepts jobs, and at first there is none.',
-      hint: 'Try again until `response.ok`. Go to `response.leader` if there is one.',
-      solution: FOLLOW_HINT,
-      introduces: ['cluster.send', 'app.reply', 'servers'],
-      untilMs: 26_000,
-      parameters,
-      getScript: () => [],
-      checks: [confirmedJobsQueued, answered],
-    },
-    {
-      id: 'failover',
-      title: 'Failover',
-      brief: 'The leader is killed, and stays down. For a moment, the others still name it.',
-      hint: 'Set `timeoutMs`, catch the error, and try another server.',
-      solution: TIME_OUT,
-      introduces: ['cluster.send', 'options.timeoutMs', 'error.name'],
-      untilMs: 38_000,
-      parameters,
-      getScript: (seed) => [{ atMs: around(8_000, seed), do: 'crash', target: 'leader' }],
-      checks: [confirmedJobsQueued, answered],
-    },
-    {
-      id: 'exactly-once',
-      title: 'Exactly once',
-      brief: 'An answer gets lost. Later, a client is killed, and its app repeats the open request.',
-      hint: 'You can’t know whether the job arrived. Send a `key` that stays the same, even after a restart.',
-      solution: IDEMPOTENT,
-      introduces: ['options.key', 'request.id'],
-      untilMs: 42_000,
-      parameters,
-      getScript: (seed) => [
-        { atMs: around(6_000, seed), do: 'drop', kind: 'reply', from: 'leader', to: 'client-2' },
-        { atMs: around(11_000, seed), do: 'drop', kind: 'reply', from: 'leader', to: 'client-1' },
-        { atMs: around(12_700, seed), do: 'crash', target: 'client-1' },
-        { atMs: around(14_000, seed), do: 'restart', target: 'client-1' },
-      ],
-      checks: [confirmedJobsQueued, queuedOnce, answered],
-    },
-    {
-      id: 'stale-read',
-      title: 'Stale read',
-      brief: 'One app writes, and the other reads. The leader is cut off from the other servers, and doesn’t notice.',
-      hint: 'A server’s memory may be old, even if it thinks that it leads. Set `consistent`.',
-      solution: CONSISTENT,
-      introduces: ['options.consistent'],
-      untilMs: 38_000,
-      parameters: { ...parameters, workload: 'readsAndWrites', checkQuorum: false },
-      getScript: (seed) => [{ atMs: around(8_000, seed), do: 'partition', sides: [['leader'], ['other-servers']] }],
-      checks: [readsAreFresh, answered],
-    },
+  levels,
+  limitations: [
+    'Without a quorum, your app gets no answer, even to a read. At work, set a deadline, and then report that the outcome is unknown.',
+    'Here, the cluster never forgets a key, and the app never forgets an id. If either does, a retry adds the job again.',
+    'Keys cover only jobs. A write of x that timed out can still arrive, and overwrite a newer one.',
+    'A job that is added once can still run twice, if its worker crashes.',
+    'No level has more than two clients. Thousands need jitter, or they all retry at once.',
   ],
 };

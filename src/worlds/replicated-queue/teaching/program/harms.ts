@@ -1,0 +1,179 @@
+import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
+import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
+import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
+import type { CallNote, Harm } from '../../../shared/programs/program.ts';
+import { readField } from '../../../shared/programs/programCalls.ts';
+import type { RaftRun, RaftTraceEntry } from '../../model/types.ts';
+import { type AppRequest, formatRequest, toSubject } from './appRequest.ts';
+import {
+  type Call,
+  type Commit,
+  findResponse,
+  findServerFault,
+  getTarget,
+  hasRestartedBetween,
+  listClientCalls,
+  listCommits,
+  listQuorumLosses,
+  listSends,
+} from './history.ts';
+
+/* The sentence and the evidence for each failed check. */
+
+type Answer = RaftTraceEntry<'appAnswered'>;
+
+/** Without a `request`, the client has taken none. */
+export type Wait = {
+  readonly client: Address;
+  readonly request: AppRequest | undefined;
+  readonly fromMicros: Micros;
+  readonly dueMicros: Micros;
+};
+
+const mark = ({ entryId }: Call, text: string): CallNote => ({ entryId, text, isMarked: true });
+const markEffect = ({ send, index }: Commit): CallNote => mark(send, `took effect: entry ${index}`);
+
+const listSendsOf = (run: RaftRun, request: AppRequest, untilMicros: Micros): readonly Call[] =>
+  listSends(run).filter(({ subject, atMicros }) => subject === toSubject(request) && atMicros <= untilMicros);
+
+/** Undefined if the call's own result says all. */
+function describeSend(run: RaftRun, send: Call, untilMicros: Micros): string | undefined {
+  const commit = listCommits(run).find((other) => other.send === send && other.atMicros <= untilMicros);
+  if (commit !== undefined) return commit.original ? 'known key' : 'took effect';
+  const fault = findResponse(send) === undefined ? findServerFault(run, send) : undefined;
+  return fault === 'not running' ? 'server not running' : fault;
+}
+
+/** The evidence is the calls about one request, the marked calls, and the client's faults since it took the request. */
+function createHarm(
+  run: RaftRun,
+  request: AppRequest,
+  atMicros: Micros,
+  sentence: string,
+  marks: readonly CallNote[],
+): Harm {
+  const subject = toSubject(request);
+  const [first, ...repeats] = listClientCalls(run).filter(
+    (call) => call.name === 'app.next' && call.subject === subject,
+  );
+  const sendNotes = listSendsOf(run, request, atMicros).flatMap((send) => {
+    const text = describeSend(run, send, atMicros);
+    return text === undefined ? [] : { entryId: send.entryId, text };
+  });
+  return {
+    atMicros,
+    causeMicros: atMicros,
+    sentence,
+    subject,
+    processes: [first!.client],
+    related: { names: [], fromMicros: first!.endMicros! },
+    notes: [...marks, ...sendNotes, ...repeats.map(({ entryId }) => ({ entryId, text: 'after the restart' }))],
+  };
+}
+
+function describeLastSend(sends: readonly Call[], atMicros: Micros): string {
+  const last = sends.at(-1);
+  if (last === undefined) return 'It was never sent.';
+  const send = sends.length === 1 ? 'Its only send' : `The last of its ${sends.length} sends`;
+  if (last.outcome === undefined || last.endMicros! > atMicros) return `${send} had not returned.`;
+  if (last.outcome.error !== undefined) return `${send} threw ${last.outcome.error.name}.`;
+  return `${send} was ${findResponse(last)!.ok ? 'answered' : 'refused'} by ${formatAddress(getTarget(last))}.`;
+}
+
+export function describeUncommitted(run: RaftRun, { address, atMicros, data: request }: Answer): Harm {
+  const confirmed = `${getDisplayName(address)} confirmed ${formatRequest(request)}`;
+  const ignored = listCommits(run).find((commit) => commit.requestId === request.id && commit.atMicros <= atMicros);
+  if (ignored?.original !== undefined) {
+    const { original, index, send } = ignored;
+    const sentence = `${confirmed}, but the cluster ignored it (entry ${index}), because job ${original.requestId} had the same key.`;
+    return createHarm(run, request, atMicros, sentence, [markEffect(original), mark(send, `ignored: entry ${index}`)]);
+  }
+  const sends = listSendsOf(run, request, atMicros);
+  const sentence = `${confirmed}, but it is not committed in any log. ${describeLastSend(sends, atMicros)}`;
+  const marks = sends
+    .slice(-1)
+    .map((send) => mark(send, findResponse(send)?.ok === false ? 'refused' : 'not committed'));
+  return createHarm(run, request, atMicros, sentence, marks);
+}
+
+function describeKeys(first: Commit, second: Commit): string {
+  if (first.key === undefined && second.key === undefined) return 'Neither send had a key.';
+  if (first.key === undefined || second.key === undefined) return 'Only one send had a key.';
+  return 'The key had changed.';
+}
+
+export function describeDuplicate(run: RaftRun, first: Commit, second: Commit): Harm {
+  const { send } = second;
+  const error = first.send.endMicros! <= send.atMicros ? first.send.outcome?.error : undefined;
+  const reasons = [error && `a ${error.name} error`, hasRestartedBetween(run, first.send, send) && 'a restart'].filter(
+    Boolean,
+  );
+  const after = reasons.length > 0 ? ` after ${reasons.join(' and ')}` : '';
+  const sentence = `Job ${first.requestId} is in the log twice, as entries ${first.index} and ${second.index}. ${getDisplayName(send.client)} sent it again${after}. ${describeKeys(first, second)}`;
+  const request = { id: first.requestId, op: 'submit' } as const;
+  const harm = createHarm(run, request, second.atMicros, sentence, [first, second].map(markEffect));
+  return { ...harm, causeMicros: send.atMicros };
+}
+
+const describeRead = ({ address, data }: Answer): string =>
+  `${getDisplayName(address)} answered a read with ${data.value === null ? 'no value' : `x=${JSON.stringify(data.value)}`}`;
+
+export const describeInventedRead = (run: RaftRun, read: Answer): Harm =>
+  createHarm(run, read.data, read.atMicros, `${describeRead(read)}, which is not committed in any log.`, []);
+
+export function describeStaleRead(run: RaftRun, read: Answer, write: Answer): Harm {
+  const { atMicros, data: request } = read;
+  const commit = listCommits(run).find((other) => other.requestId === write.data.id && other.atMicros <= atMicros);
+  const marks = commit ? [mark(commit.send, `${formatRequest(write.data)}: entry ${commit.index}`)] : [];
+  const stale = `${describeRead(read)}, but ${formatRequest(write.data)}${commit ? ` (entry ${commit.index})` : ''} was already confirmed.`;
+  const source = listSendsOf(run, request, atMicros).findLast((send) => findResponse(send)?.value === request.value);
+  if (source === undefined)
+    return createHarm(run, request, atMicros, `${stale} No send for this read returned that.`, marks);
+  if (readField(source, 2, 'consistent'))
+    return createHarm(run, request, atMicros, `${stale} An older write was committed after it.`, marks);
+  const quorum = findServerFault(run, source) === 'no quorum' ? 'had no quorum' : 'asked no quorum';
+  const sentence = `${stale} ${getDisplayName(getTarget(source))} ${quorum}, and used its own copy.`;
+  return createHarm(run, request, atMicros, sentence, [...marks, mark(source, 'from its own copy')]);
+}
+
+function describeOpenCall(run: RaftRun, call: Call): string {
+  if (call.name === 'sleep') return `sleep(${Math.round(Number(call.args[0]))}) in line ${call.line}`;
+  if (call.name !== 'cluster.send') return `${call.name} in line ${call.line}`;
+  const server = formatAddress(getTarget(call));
+  const fault = findServerFault(run, call);
+  return fault === undefined ? server : `${server}, which ${fault === 'no quorum' ? 'had' : 'was'} ${fault}`;
+}
+
+function describeActivity(run: RaftRun, sends: readonly Call[], open: Call | undefined): string {
+  const last = sends.at(-1);
+  const streak = sends.length - 1 - sends.findLastIndex((send) => getTarget(send) !== getTarget(last!));
+  if (streak > 2 && open?.name !== 'app.next')
+    return `Its last ${streak} sends went to ${describeOpenCall(run, last!)}.`;
+  if (open === undefined) return '';
+  const subject = sends.length > 1 ? `After ${sends.length} sends, it` : 'It';
+  return `${subject} waits for ${describeOpenCall(run, open)}.`;
+}
+
+export function describeWait(run: RaftRun, { client, request, fromMicros, dueMicros }: Wait, seconds: number): Harm {
+  const open = listClientCalls(run).findLast(
+    (call) =>
+      call.client === client && call.atMicros <= dueMicros && (call.endMicros ?? Number.POSITIVE_INFINITY) > dueMicros,
+  );
+  const excusedMicros = dueMicros - fromMicros - seconds * MICROS_PER_SECOND;
+  const excused = excusedMicros > 0 ? `, plus ${Math.round(excusedMicros / MICROS_PER_SECOND)} s without a quorum` : '';
+  const omission = request
+    ? `not answered ${request.op === 'read' ? 'a read' : formatRequest(request)}`
+    : 'taken no request';
+  const activity = describeActivity(run, request ? listSendsOf(run, request, dueMicros) : [], open);
+  const sentence = `${getDisplayName(client)} has ${omission} for ${seconds} s${excused}. ${activity}`.trim();
+  if (request === undefined) return { atMicros: dueMicros, sentence, processes: [client] };
+  const events = listQuorumLosses(run)
+    .filter(({ toMicros }) => toMicros > fromMicros)
+    .flatMap((loss) => [
+      { atMicros: loss.fromMicros, process: client, text: 'cluster loses its quorum' },
+      { atMicros: loss.toMicros, process: client, text: 'quorum is back' },
+    ]);
+  const harm = createHarm(run, request, dueMicros, sentence, open ? [mark(open, 'waits here')] : []);
+  return { ...harm, events, related: { names: ['sleep'], fromMicros } };
+}

@@ -1,0 +1,74 @@
+import { getPageAddress } from '../../../../failures/pageId.ts';
+import { formatDuration } from '../../../../format/duration.ts';
+import { formatCounted } from '../../../../format/format.ts';
+import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
+import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
+import { listEntries } from '../../../shared/programs/levelHelpers.ts';
+import type { Pattern } from '../../../shared/programs/program.ts';
+import { readField } from '../../../shared/programs/programCalls.ts';
+import type { RaftRun } from '../../model/types.ts';
+import {
+  type Call,
+  findResponse,
+  findServerFault,
+  getTarget,
+  hasRestartedBetween,
+  listCommits,
+  listQuorumLosses,
+  listSends,
+} from './history.ts';
+
+/* What a passing run was measured to do. A fault can miss, and the learner can add others, so no entry is taken for granted. */
+
+const toLink = (page: string): string => getPageAddress(`replicated-queue/${page}`);
+
+const findSuccess = (run: RaftRun, fromMicros: Micros): Call | undefined =>
+  listSends(run).find((send) => send.atMicros >= fromMicros && findResponse(send)?.ok);
+
+export function describeDiscovery(run: RaftRun): Pattern {
+  const refusals = listSends(run).filter((send) => findResponse(send)?.ok === false);
+  const jobs = listEntries(run, 'appAnswered');
+  const sentence = `Your clients got ${formatCounted(jobs.length, 'job')} to the leader, and met ${formatCounted(refusals.length, 'refusal')} on the way.`;
+  return { name: 'Leader discovery', sentence, link: toLink('election-gap') };
+}
+
+export function describeFailover(run: RaftRun): Pattern {
+  const crash = listEntries(run, 'crashed').find(({ address }) => address.startsWith('server'));
+  const success = crash && findSuccess(run, crash.atMicros);
+  const sentence = success
+    ? `${getDisplayName(getTarget(success))} answered ${formatDuration(success.endMicros! - crash.atMicros)} after ${formatAddress(crash.address)} crashed.`
+    : 'No server took over in this run.';
+  return { name: 'Client failover', sentence, link: toLink('no-retry') };
+}
+
+export function describeKeys(run: RaftRun): Pattern {
+  const link = toLink('retry-duplicates');
+  const retries = listCommits(run).filter(({ original }) => original !== undefined);
+  const afterRestart = retries.find(({ original, send }) => hasRestartedBetween(run, original!.send, send));
+  const retry = afterRestart ?? retries[0];
+  if (retry === undefined) return { name: 'Retry', sentence: 'No job was committed twice in this run.', link };
+  const sentence = `${getDisplayName(retry.send.client)} sent job ${retry.requestId} again${afterRestart ? ' after its restart' : ''}, with the same key. So entry ${retry.original!.index} took effect, and entry ${retry.index} is only a retry.`;
+  return { name: 'Idempotency key', sentence, link };
+}
+
+export function describeReads(run: RaftRun): Pattern {
+  const link = toLink('stale-read');
+  const reader = listEntries(run, 'appAsked').find(({ data }) => data.op === 'read')?.address;
+  const reads = listSends(run).filter((send) => send.client === reader && readField(send, 2, 'consistent'));
+  if (reads.length === 0) return { name: 'Local read', sentence: 'No read asked a quorum in this run.', link };
+  const unanswered = reads.find((send) => !findResponse(send) && findServerFault(run, send) === 'no quorum');
+  const sentence = unanswered
+    ? `Without a quorum, ${formatAddress(getTarget(unanswered))} left your consistent read unanswered. That wait is the price of never reading an old value.`
+    : 'The leader asked a quorum before it answered a consistent read. Without one, it would not answer.';
+  return { name: 'Linearizable read', sentence, link };
+}
+
+export function describeRecovery(run: RaftRun): Pattern {
+  const loss = listQuorumLosses(run).at(-1);
+  const success = loss && findSuccess(run, loss.toMicros);
+  const sentence = success
+    ? `Your clients waited out ${formatDuration(loss.toMicros - loss.fromMicros)} without a quorum, and had an answer ${formatDuration(success.endMicros! - loss.toMicros)} after it was back.`
+    : 'Your clients gave no wrong answer in this run.';
+  return { name: 'Consistency over availability', sentence, link: toLink('no-quorum') };
+}

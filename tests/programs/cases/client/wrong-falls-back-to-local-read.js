@@ -1,0 +1,19 @@
+// After twelve tries, it reads from any server’s copy.
+export async function client({ app, cluster, servers }) {
+  let server = servers[0];
+  while (true) {
+    const request = await app.next();
+    await app.reply(request, await execute(request));
+  }
+
+  async function execute(request) {
+    for (let attempt = 0; ; attempt++) {
+      const response = await cluster
+        .send(server, request, { timeoutMs: 2000, key: request.id, consistent: attempt < 12 })
+        .catch((error) => ({ error: error.name }));
+      if (response.ok) return response.value;
+      server = response.leader ?? servers[(servers.indexOf(server) + 1) % servers.length];
+      await sleep(300);
+    }
+  }
+}

@@ -49,7 +49,7 @@ describe('a repeated job', () => {
     expect(evidence.cards.filter(({ note, kind }) => note || kind === 'killed').map(formatCard)).toEqual([
       expect.stringMatching(`threw Timeout.*took effect: entry ${indexes[0]}$`),
       'killed',
-      expect.stringMatching(`id: ${job},.*after the restart`),
+      expect.stringMatching(`id: ${job},.*after restart`),
       expect.stringMatching(`ok: true.*took effect: entry ${indexes[1]}$`),
     ]);
   });

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { startRun } from '../../src/analysis/run.ts';
 import { unsimulatedFailures } from '../../src/failures/unsimulated/index.ts';
 import { selectEvidence } from '../../src/grader/programs/evidence.ts';
+import { getEvidence } from '../../src/grader/programs/evidenceCards.ts';
 import { getLevelScenario, getProgramWorld, runProgram } from '../../src/grader/programs/levels.ts';
 import type { Context } from '../../src/worlds/leader-election/picture/context.ts';
 import { getCoordinatorProps } from '../../src/worlds/leader-election/picture/coordinatorProps.ts';
@@ -32,6 +33,13 @@ describe('a duplicate', () => {
     expect(first).toEqual(expect.arrayContaining([...both, 'link to lock cut', 'lease expired']));
     expect(second).toEqual(expect.arrayContaining(both));
     expect(harm.sentence).toContain('after its lease expired');
+  });
+
+  test('is not blamed on a crash after the late write', async () => {
+    const { harm, calls } = await run('long-job', ONE_LEADER.solution);
+    const { crash, cards } = getEvidence(calls, harm, String);
+    expect(cards.map(({ kind }) => kind)).toContain('exited');
+    expect(crash).toBeUndefined();
   });
 
   test('is drawn without beliefs, deadlines or stale tokens', async () => {

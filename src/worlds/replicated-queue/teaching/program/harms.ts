@@ -68,7 +68,7 @@ function createHarm(
     subject,
     processes: [first!.client],
     related: { names: [], fromMicros: first!.endMicros! },
-    notes: [...marks, ...sendNotes, ...repeats.map(({ entryId }) => ({ entryId, text: 'after the restart' }))],
+    notes: [...marks, ...sendNotes, ...repeats.map(({ entryId }) => ({ entryId, text: 'same id after restart' }))],
   };
 }
 

@@ -33,13 +33,13 @@ const getServer = (turn: number) => createAddress('server', (turn % parameters.s
 
 const dropReply = (atMs: number, to: string) => ({ atMs, do: 'drop', kind: 'reply', from: 'leader', to }) as const;
 
-/** The kill comes once the app's next job is committed, and before a client with a usual timeout has retried it. */
+/** In most seeds, the kill comes once the app's next job is committed, and before a client with a usual timeout has retried it. */
 function loseReplies(seed: number): Script {
   const atMs = around(6_000, seed);
   return [
     dropReply(atMs, 'client-1'),
-    { atMs: atMs + 1_650, do: 'crash', target: 'client-1' },
-    { atMs: atMs + 2_200, do: 'restart', target: 'client-1' },
+    { atMs: atMs + 1_500, do: 'crash', target: 'client-1' },
+    { atMs: atMs + 1_700, do: 'restart', target: 'client-1' },
     dropReply(atMs + 5_000, 'client-2'),
   ];
 }
@@ -107,7 +107,7 @@ export const levels: readonly Level<ReplicatedQueue>[] = [
     brief:
       'The leader’s reply to each client is lost once. Client 1 is then killed and loses its variables, and its app repeats the request.',
     idea: 'You can’t tell a lost request from a lost reply, so the cluster has to recognise a retry.',
-    hint: 'Give every send a `key`. It must differ between jobs, and stay the same for one job. Compare the two `next` calls below the picture: what survives the restart?',
+    hint: 'Give every send a `key`. It must differ between jobs, and stay the same for one job. A counter or a random number is lost in the restart, but the app repeats its `request.id`.',
     ...EXACTLY_ONCE,
     getPattern: describeKeys,
     introduces: ['options.key', 'app.next'],

@@ -8,12 +8,13 @@ import type { Micros } from '../../simulation/kernel/types.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
 import type { World } from '../../simulation/scenarios/types.ts';
 import { Button, CheckIcon, useIsPhone, WarningIcon } from '../../ui/index.ts';
-import { type Harm, SEEDS_PER_LEVEL } from '../../worlds/shared/programs/program.ts';
+import { type Harm, SEEDS_PER_LEVEL, showsOnlyTable } from '../../worlds/shared/programs/program.ts';
 import { highlightStore } from '../panels/highlightStore.ts';
 import { useTool } from '../panels/toolStore.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { useClickVerb } from '../player/tools/useToolInstruction.ts';
 import { CallCards, CallTableButton } from './CallCards.tsx';
+import { Counts } from './Counts.tsx';
 import styles from './Evidence.module.css';
 import { listFaults } from './positions.ts';
 import type { ProgramStore } from './programStore.ts';
@@ -73,7 +74,9 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
     return pattern === undefined ? summary : `${summary} Pattern: ${pattern.name}.`;
   }
   const sentence = selection ? describeSelection(world, selection) : crash + getSummary();
-  const subject = selection ? undefined : harm?.subject;
+  const shownHarm = selection ? undefined : harm;
+  const subject = shownHarm?.subject;
+  const showsCalls = shownHarm === undefined || !showsOnlyTable(shownHarm);
   const noCalls = subject ? `Until then, no call of the program was about ${subject}.` : 'There are no calls to show.';
   const cards = evidence?.cards ?? [];
   return (
@@ -93,8 +96,13 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
         )}
       </div>
       {children}
-      {cards.length > 0 && <CallCards cards={cards} opensAtCause={!selection && harm?.related !== undefined} />}
-      {evidence?.cards.length === 0 && <p className={styles.empty}>{noCalls}</p>}
+      <div className={styles.body}>
+        {shownHarm?.table && <Counts table={shownHarm.table} />}
+        {showsCalls && cards.length > 0 && (
+          <CallCards cards={cards} opensAtCause={!selection && harm?.related !== undefined} />
+        )}
+        {showsCalls && evidence?.cards.length === 0 && <p className={styles.empty}>{noCalls}</p>}
+      </div>
       {evidence === undefined && <KillInstruction />}
     </section>
   );

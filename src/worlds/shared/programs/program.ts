@@ -21,6 +21,15 @@ export type CallNote = {
   readonly isMarked?: boolean;
 };
 
+/** Counts by process, up to a harm. `title` heads the rows' names. */
+export type CountTable = {
+  readonly title: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly { readonly name: string; readonly counts: readonly number[] }[];
+  /** Such as "3 rejected". */
+  readonly totals: readonly string[];
+};
+
 /** A measured outcome that fails a check. The sentence never guesses at the code. */
 export type Harm = {
   readonly atMicros: Micros;
@@ -29,6 +38,8 @@ export type Harm = {
   readonly causeMicros?: Micros;
   /** The first one for each call counts. */
   readonly notes?: readonly CallNote[];
+  /** For a cause that no single call shows. Without a `subject`, it takes the place of the calls. */
+  readonly table?: CountTable;
   /** The evidence is the calls with this subject, or else the calls of these processes, or else all calls. */
   readonly subject?: string;
   readonly processes?: readonly Address[];
@@ -37,6 +48,8 @@ export type Harm = {
   /** What the world did to a process without a call, such as "lease expired". */
   readonly events?: readonly { readonly atMicros: Micros; readonly process: Address; readonly text: string }[];
 };
+
+export const showsOnlyTable = ({ table, subject }: Harm): boolean => table !== undefined && subject === undefined;
 
 export type Check<W extends WorldTypes = WorldTypes> = {
   /** The goal, in a few words: "Every photo reaches the album". */

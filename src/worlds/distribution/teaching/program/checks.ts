@@ -1,41 +1,132 @@
-import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
+import { formatMs } from '../../../../format/duration.ts';
+import { formatCounted } from '../../../../format/format.ts';
+import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
+import { msToMicros } from '../../../../simulation/kernel/time.ts';
+import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { RESTART_MICROS } from '../../../../simulation/programs/protocol.ts';
+import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Check } from '../../../shared/programs/program.ts';
+import type { Check, CountTable, Harm } from '../../../shared/programs/program.ts';
 import type { Distribution } from '../../model/types.ts';
+import {
+  countCalls,
+  countMisses,
+  countRepeated,
+  getFailureMicros,
+  type JobTimes,
+  LATE_MS,
+  listJobs,
+  type Run,
+  truncateRun,
+} from './measurements.ts';
 
-/* The checks read only what the clients have seen. */
+/* The checks read what happened to the jobs. Every count is that of the harm's moment, at which the picture stops. */
 
-export const nobodyGivesUp: Check<Distribution> = {
-  title: 'No client gives up',
+/** The album also has the jobs that a worker finished after their call had ended, so it can exceed the successes. */
+function describeAlbum(run: Run, succeeded: number): readonly string[] {
+  const stored = listEntries(run, 'effectApplied').filter(({ data }) => data.times === 1).length;
+  return stored > succeeded ? [`${stored - succeeded} done after their call ended`] : [];
+}
+
+function createTable(run: Run, atMicros: Micros): CountTable {
+  const past = truncateRun(run, atMicros);
+  const { byWorker, maxOpen } = countCalls(past);
+  const { late, rejected } = countMisses(listJobs(run), atMicros);
+  const successes = [...byWorker.values()].reduce((sum, { succeeded }) => sum + succeeded, 0);
+  return {
+    title: 'Calls to',
+    columns: ['sent', 'succeeded', 'failed', 'timed out', 'most open'],
+    rows: [...byWorker].map(([address, calls]) => ({
+      name: getDisplayName(address),
+      counts: [calls.sent, calls.succeeded, calls.failed, calls.timedOut, calls.maxOpen],
+    })),
+    totals: [
+      `at most ${maxOpen} open at once`,
+      `${late} late (over ${formatMs(LATE_MS)})`,
+      `${rejected} rejected`,
+      `${countRepeated(past)} repeated`,
+      ...describeAlbum(past, successes),
+    ],
+  };
+}
+
+const createJobHarm = (run: Run, job: JobTimes, atMicros: Micros, predicate: string): Harm => ({
+  atMicros,
+  sentence: `Job ${job.id} ${predicate}.`,
+  subject: `job ${job.id}`,
+  // A crash loses the jobs that the program holds, and those that arrive until its restart.
+  related: { names: [], fromMicros: job.createdMicros - RESTART_MICROS },
+  table: createTable(run, atMicros),
+});
+
+export const noClientTimesOut: Check<Distribution> = {
+  title: 'No client times out',
   findHarm(run) {
-    const [first] = listEntries(run, 'clientGaveUp');
-    const subject = `job ${first?.data.itemId}`;
-    return (
-      first && { atMicros: first.atMicros, subject, sentence: `The client of ${subject} gives up without an answer.` }
-    );
+    const job = listJobs(run).find(({ timedOutMicros }) => timedOutMicros < Infinity);
+    const predicate = `has timed out: its client got neither a result nor a rejection in ${formatMs(run.end.parameters.clientTimeoutMs)}`;
+    return job && createJobHarm(run, job, job.timedOutMicros, predicate);
   },
 };
 
-/** The harm is the first job that is one too many. */
-export function succeedAtLeast(percent: number, seconds?: number): Check<Distribution> {
-  const succeed = seconds === undefined ? 'succeed' : `succeed within ${seconds} s`;
+export const noJobRejected: Check<Distribution> = {
+  title: 'No job is rejected',
+  findHarm(run) {
+    const job = listJobs(run).find(({ rejectedMicros }) => rejectedMicros < Infinity);
+    return job && createJobHarm(run, job, job.rejectedMicros, 'is rejected');
+  },
+};
+
+function describeStoredMisses(run: Run, missed: readonly JobTimes[]): string {
+  const stored = new Set(listEntries(run, 'effectApplied').map(({ data }) => data.itemId));
+  const count = missed.filter(({ id }) => stored.has(id)).length;
+  return count === 0 ? '' : ` The album includes ${count} that came too late.`;
+}
+
+type SuccessOptions = {
+  /** A late job is a miss too. */
+  readonly isTimed?: true;
+  /** Only this many jobs count, from the run's start. */
+  readonly firstJobs?: number;
+};
+
+/** The harm is the moment from which the share is out of reach. No single job is to blame for it. */
+export function succeedAtLeast(percent: number, { isTimed, firstJobs }: SuccessOptions = {}): Check<Distribution> {
+  const succeed = isTimed ? `succeed within ${formatMs(LATE_MS)}` : 'succeed';
+  const scope = firstJobs === undefined ? undefined : `first ${firstJobs} jobs`;
   return {
-    title: `${percent}% of the jobs ${succeed}`,
+    title: `${percent}% of the ${scope ?? 'jobs'} ${succeed}`,
     findHarm(run) {
-      const ends = (['clientAnswered', 'clientRefused', 'clientGaveUp'] as const).flatMap((kind) =>
-        listEntries(run, kind),
-      );
-      const endsByJob = new Map(ends.map((end) => [end.data.itemId, end]));
-      const jobs = listEntries(run, 'itemCreated');
-      const misses = jobs.flatMap(({ atMicros, data: { itemId } }) => {
-        const end = endsByJob.get(itemId);
-        const dueMicros = seconds === undefined ? run.end.nowMicros : atMicros + seconds * MICROS_PER_SECOND;
-        if (end?.data.isDone && end.atMicros <= dueMicros) return [];
-        return [{ atMicros: Math.min(dueMicros, end?.atMicros ?? dueMicros), subject: `job ${itemId}` }];
-      });
-      const miss = misses.sort((a, b) => a.atMicros - b.atMicros)[Math.floor((jobs.length * (100 - percent)) / 100)];
-      const sentence = `Only ${jobs.length - misses.length} of ${jobs.length} jobs ${succeed}, and ${miss?.subject} is not among them.`;
-      return miss && { ...miss, sentence };
+      const jobs = listJobs(run).slice(0, firstJobs);
+      const allowedMisses = Math.floor((jobs.length * (100 - percent)) / 100);
+      const missTimes = jobs.map((job) => Math.min(getFailureMicros(job), isTimed ? job.lateMicros : Infinity));
+      const atMicros = missTimes.filter(Number.isFinite).sort((a, b) => a - b)[allowedMisses];
+      if (atMicros === undefined) return undefined;
+      const { late, rejected, timedOut } = countMisses(jobs, atMicros);
+      const misses = Object.entries({ late: isTimed ? late : 0, rejected, 'timed out': timedOut })
+        .filter(([, count]) => count > 0)
+        .map(([name, count]) => `${count} ${name}`);
+      const missed = jobs.filter((_, index) => missTimes[index]! <= atMicros);
+      const sentence = `With ${misses.join(' and ')} so far, fewer than ${percent}% of the ${scope ?? formatCounted(jobs.length, 'job')} can ${succeed}.${describeStoredMisses(truncateRun(run, atMicros), missed)}`;
+      return { atMicros, sentence, table: createTable(run, atMicros) };
     },
   };
 }
+
+/** Under a light load, the other workers would hide one that the program has stopped using. */
+export const allWorkersShareRush = (minJobs: number, fromMs: number, toMs: number): Check<Distribution> => ({
+  title: `Each worker gets ${minJobs} jobs of the last rush`,
+  findHarm(run) {
+    const atMicros = msToMicros(toMs);
+    const sends = listEntries(truncateRun(run, atMicros), 'jobDispatched').filter(
+      (send) => send.atMicros >= msToMicros(fromMs),
+    );
+    const [least] = getProcesses(run.end, 'worker')
+      .map(({ address }) => ({ address, count: sends.filter(({ data }) => data.to === address).length }))
+      .sort((a, b) => a.count - b.count);
+    if (least === undefined || least.count >= minJobs) return undefined;
+    const share = least.count === 0 ? 'no job' : `only ${formatCounted(least.count, 'job')}`;
+    const { open } = countCalls(truncateRun(run, atMicros)).byWorker.get(least.address)!;
+    const sentence = `${getDisplayName(least.address)} got ${share} in the ${formatMs(toMs - fromMs)} of the last rush, and has ${formatCounted(open, 'open call')}.`;
+    return { atMicros, sentence, table: createTable(run, atMicros) };
+  },
+});

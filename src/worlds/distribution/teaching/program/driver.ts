@@ -1,6 +1,8 @@
 import { createAddress } from '../../../../simulation/kernel/addresses.ts';
 import { emptyDeque, type PersistentDeque } from '../../../../simulation/kernel/persistentDeque.ts';
 import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
+import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
+import type { Address } from '../../../../simulation/kernel/types.ts';
 import { programProcess, readDuration, type Turn } from '../../../../simulation/programs/programProcess.ts';
 import { type PendingCall, ProgramError } from '../../../../simulation/programs/protocol.ts';
 import { readField, readKnown, update } from '../../../shared/programs/programCalls.ts';
@@ -15,8 +17,12 @@ import {
 import { addLoad, admit } from '../../model/protocol/dispatching.ts';
 import type { Job } from '../../model/protocol/job.ts';
 import { CHOOSE_WORKER } from '../../model/protocol/rules.ts';
+import type { View } from '../../model/types.ts';
 
-/* Turns the calls of a learner's load balancer into the messages and facts of the built-in one. Its clients don't retry. */
+/*
+ * Turns the calls of a learner's load balancer into the messages and facts of the built-in one. A worker sends a result
+ * straight to the client, but an error only to the program. So a job stays `open` until it succeeds or is rejected.
+ */
 
 type Data = DispatcherData & {
   /** The jobs that `requests.next` has not returned yet, and those that it has. */
@@ -25,46 +31,64 @@ type Data = DispatcherData & {
 };
 type BalancerTurn = Turn<Data, Params>;
 
-const listWorkers = ({ workers }: Params) => Array.from({ length: workers }, (_, k) => createAddress('worker', k + 1));
-const readJobId = (call: PendingCall) => readField(call, call.name === 'http.send' ? 1 : 0, 'id') as number | undefined;
+const listWorkers = ({ workers }: Params) =>
+  Array.from({ length: workers }, (_, index) => createAddress('worker', index + 1));
+
+/** Checks the effects against the built-in load balancer's types. */
 const emit = (turn: BalancerTurn, ...effects: readonly DispatcherEffect[]) => turn.emit(...effects);
 
-function onCall(turn: BalancerTurn, call: PendingCall): void {
-  const { id, name, args, line } = call;
-  if (name === 'requests.next') return;
-  const { read, waiting, open, unfinished } = turn.data;
-  const job = read.get(Number(readJobId(call)) || 0);
-  if (job === undefined) throw new ProgramError(`${name} needs the request that requests.next returns.`, line);
-  const [itemId, key] = [job.id, String(job.id)];
-  update(turn, { waiting: waiting.filter((other) => other !== job) });
-  if (name === 'http.send') {
-    const to = readKnown(call, args[0], listWorkers(turn.env.parameters), 'one of the names in workers');
-    const worker = getWorkerNumber(to);
-    const had = unfinished[worker - 1] ?? 0;
-    update(turn, {
-      unfinished: addLoad(unfinished, worker, 1),
-      open: open.has(itemId) ? open.set(itemId, worker) : open,
-    });
-    emit(
-      turn,
-      { kind: 'note', fact: { kind: 'jobDispatched', itemId, to, policy: CHOOSE_WORKER.name, had } },
-      { kind: 'send', to, message: { kind: 'job', key, job } },
-    );
-    turn.startTimer(id, Math.max(1, readDuration(call, 2, turn.env.parameters.clientTimeoutMs)));
-    return;
+const getRequestIndex = ({ name }: PendingCall): number => (name === 'http.send' ? 1 : 0);
+
+function findJob(call: PendingCall, { read }: Data): Job | undefined {
+  const id = readField(call, getRequestIndex(call), 'id');
+  return typeof id === 'number' && Number.isSafeInteger(id) && id > 0 ? read.get(id) : undefined;
+}
+
+/** Reads a call's request, which then no longer waits at the load balancer. */
+function takeJob(turn: BalancerTurn, call: PendingCall): Job {
+  const job = findJob(call, turn.data);
+  if (job === undefined) {
+    const received = JSON.stringify(call.args[getRequestIndex(call)]);
+    throw new ProgramError(`${call.name} needs the request that requests.next returns, not ${received}.`, call.line);
   }
+  update(turn, { waiting: turn.data.waiting.filter(({ id }) => id !== job.id) });
+  return job;
+}
+
+function send(turn: BalancerTurn, call: PendingCall): void {
+  const { parameters } = turn.env;
+  const to = readKnown(call, call.args[0], listWorkers(parameters), 'one of the names in workers');
+  const job = takeJob(turn, call);
+  const worker = getWorkerNumber(to);
+  const { open, unfinished } = turn.data;
+  const had = unfinished[worker - 1] ?? 0;
+  update(turn, {
+    unfinished: addLoad(unfinished, worker, 1),
+    open: open.has(job.id) ? open.set(job.id, worker) : open,
+  });
+  emit(
+    turn,
+    { kind: 'note', fact: { kind: 'jobDispatched', itemId: job.id, to, policy: CHOOSE_WORKER.name, had } },
+    { kind: 'send', to, message: { kind: 'job', key: String(job.id), job } },
+  );
+  turn.startTimer(call.id, Math.max(1, readDuration(call, 2, parameters.clientTimeoutMs)));
+}
+
+function reject(turn: BalancerTurn, call: PendingCall): void {
+  const { id: itemId } = takeJob(turn, call);
+  const { open } = turn.data;
   // A client gets only one answer.
   if (open.has(itemId))
     emit(
       turn,
       { kind: 'note', fact: { kind: 'jobRefused', itemId, open: open.size - 1, limit: 0 } },
-      { kind: 'send', to: CLIENTS, message: { kind: 'refused', key, itemId } },
+      { kind: 'send', to: CLIENTS, message: { kind: 'refused', key: String(itemId), itemId } },
     );
   update(turn, { open: open.delete(itemId) });
-  turn.resolve(id);
+  turn.resolve(call.id);
 }
 
-function deliver(turn: BalancerTurn): void {
+function deliverRequest(turn: BalancerTurn): void {
   const call = turn.pending.find(({ name }) => name === 'requests.next');
   const [job, unread] = turn.data.unread.popFront() ?? [];
   if (call === undefined || job === undefined) return;
@@ -76,13 +100,33 @@ function endSend(turn: BalancerTurn, { args }: PendingCall): void {
   update(turn, { unfinished: addLoad(turn.data.unfinished, getWorkerNumber(String(args[0])), -1) });
 }
 
+function handleUpload(turn: BalancerTurn, job: Job): void {
+  update(turn, { ...admit(turn.data, job), unread: turn.data.unread.pushBack(job) });
+  deliverRequest(turn);
+}
+
+function handleReply(turn: BalancerTurn, worker: Address, jobId: number, isDone: boolean): void {
+  if (isDone) update(turn, { open: turn.data.open.delete(jobId) });
+  const call = turn.pending.find(
+    (sent) => sent.name === 'http.send' && sent.args[0] === worker && findJob(sent, turn.data)?.id === jobId,
+  );
+  if (call === undefined) return;
+  endSend(turn, call);
+  if (isDone) turn.resolve(call.id);
+  else turn.reject(call.id, 'ServerError', 'the worker has failed the job');
+}
+
 export const balancerDriver = programProcess<Data, Params>({
   boot: (env) => ({ ...NEW_DISPATCHER, workerCount: env.parameters.workers, unread: emptyDeque(), read: emptyMap() }),
   getConstants: (env) => ({ workers: listWorkers(env.parameters) }),
-  getSubject: (call) => (readJobId(call) === undefined ? undefined : `job ${readJobId(call)}`),
+  getSubject(call, data) {
+    const job = findJob(call, data);
+    return job && `job ${job.id}`;
+  },
   onCall(turn, call) {
-    onCall(turn, call);
-    deliver(turn);
+    if (call.name === 'http.send') send(turn, call);
+    else if (call.name === 'requests.reject') reject(turn, call);
+    else deliverRequest(turn);
   },
   onTimer(turn, call) {
     endSend(turn, call);
@@ -91,17 +135,16 @@ export const balancerDriver = programProcess<Data, Params>({
   onEvent(turn, event) {
     if (event.type !== 'message') return;
     const message = event.message as DispatcherSpec['receives'];
-    if (message.kind === 'upload') {
-      update(turn, { ...admit(turn.data, message.job), unread: turn.data.unread.pushBack(message.job) });
-      deliver(turn);
-    } else if (message.kind === 'finished') {
-      update(turn, { open: turn.data.open.delete(message.itemId) });
-      const call = turn.pending.find((sent) => sent.args[0] === event.from && readJobId(sent) === message.itemId);
-      if (call === undefined) return;
-      endSend(turn, call);
-      if (message.isDone) turn.resolve(call.id);
-      else turn.reject(call.id, 'ServerError', 'the worker has sent the client an error');
-    }
+    if (message.kind === 'upload') handleUpload(turn, message.job);
+    else if (message.kind === 'finished') handleReply(turn, event.from, message.itemId, message.isDone === true);
   },
   settle: () => 'dispatching',
 });
+
+/** No job is to come, and no client waits. */
+export function isIdle(view: View): boolean {
+  const clients = getProcess(view, CLIENTS)?.data;
+  if (clients === undefined || clients.waiting.size > 0) return false;
+  const { arrivalRatePerSecond, itemCount } = view.parameters;
+  return arrivalRatePerSecond === 0 || (itemCount > 0 && clients.made >= itemCount);
+}

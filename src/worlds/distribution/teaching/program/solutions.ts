@@ -1,56 +1,123 @@
-const HEAD = 'export async function balancer({ requests, http, workers }) {';
+/* Each program is a small edit of the solution before it, because a phone shows it as a diff. */
 
-export const STARTER = `${HEAD}
+export const STARTER = `export async function balancer({ requests, http, workers }) {
   while (true) {
     const request = await requests.next();
-    await http.send(workers[0], request);
+    await forward(request);
   }
-}
-`;
 
-export const ROUND_ROBIN = `${HEAD}
-  for (let turn = 0; ; turn++) {
-    const request = await requests.next();
-    http.send(workers[turn % workers.length], request).catch(console.log);
-  }
-}
-`;
-
-const withPool = (body: string): string => `${HEAD}
-  const pool = workers.map((name) => ({ name, busy: 0, outUntil: 0 }));
-  while (true) forward(await requests.next());
-
-  async function forward(request) {${body}
-  }
-}
-`;
-
-export const LEAST_OUTSTANDING = withPool(`
-    const [worker] = pool.toSorted((a, b) => a.busy - b.busy);
-    worker.busy++;
-    await http.send(worker.name, request).catch(console.log);
-    worker.busy--;`);
-
-const withRetry = (onError: string, limit = ''): string =>
-  withPool(`
-    for (let attempt = 1; attempt <= 2; attempt++) {
-      const [worker] = pool
-        .filter((w) => w.outUntil <= Date.now()${limit})
-        .sort((a, b) => a.busy - b.busy);
-      if (!worker) break;
-      worker.busy++;
-      try {
-        return await http.send(worker.name, request, 4000);
-      } catch (error) {${onError}
-      } finally {
-        worker.busy--;
-      }
+  async function forward(request) {
+    const worker = workers[0];
+    try {
+      await http.send(worker, request);
+    } catch (error) {
+      await requests.reject(request);
     }
-    await requests.reject(request);`);
+  }
+}
+`;
 
-const EJECT = '\n        worker.outUntil = Date.now() + 8000;';
-const END_IF_ANSWERED = "\n        if (error.name !== 'Timeout') return;";
+// ————— Spread —————
 
-export const RETRY = withRetry(END_IF_ANSWERED + EJECT);
-export const EJECT_BROKEN = withRetry(EJECT + END_IF_ANSWERED);
-export const SHED = withRetry(EJECT + END_IF_ANSWERED, ' && w.busy < 3');
+const IN_TURN = 'const worker = workers[turn++ % workers.length];';
+
+const withConcurrency = (code: string): string => code.replace('await forward', 'forward');
+
+export const AWAIT_EACH = STARTER.replace('while', 'let turn = 0;\n  while').replace(
+  'const worker = workers[0];',
+  IN_TURN,
+);
+
+export const ALL_TO_FIRST = withConcurrency(STARTER);
+
+export const ROUND_ROBIN = withConcurrency(AWAIT_EACH);
+
+// ————— Slow worker —————
+
+export const NEVER_COUNT_DOWN = ROUND_ROBIN.replace(
+  'let turn = 0;',
+  'const pool = workers.map((name) => ({ name, open: 0 }));',
+)
+  .replace(
+    IN_TURN,
+    `const [worker] = pool
+      .toSorted((a, b) => a.open - b.open);
+    worker.open++;`,
+  )
+  .replace('send(worker,', 'send(worker.name,');
+
+export const LEAST_OUTSTANDING = NEVER_COUNT_DOWN.replace(
+  'reject(request);',
+  `reject(request);
+    } finally {
+      worker.open--;`,
+);
+
+export const CHOOSE_AT_RANDOM = ROUND_ROBIN.replace('  let turn = 0;\n', '').replace(
+  'turn++ % workers.length',
+  'Math.floor(Math.random() * workers.length)',
+);
+
+// ————— Broken worker —————
+
+const REJECT = 'await requests.reject(request);';
+const RETRY = 'forward(request, [...tried, worker]);';
+
+const withFilter = (code: string, condition: string): string =>
+  code.replace('.toSorted', `.filter((w) => ${condition})\n      .toSorted`);
+
+export const RETRY_ELSEWHERE = withFilter(LEAST_OUTSTANDING, '!tried.includes(w)')
+  .replace(REJECT, RETRY)
+  .replace(
+    'forward(request) {',
+    `forward(request, tried = []) {
+    if (tried.length === 2) return requests.reject(request);`,
+  );
+
+export const RETRY_SAME_WORKER = LEAST_OUTSTANDING.replace(
+  REJECT,
+  `await http.send(worker.name, request)
+        .catch(() => requests.reject(request));`,
+);
+
+export const RETRY_ONLY_TIMEOUTS = RETRY_ELSEWHERE.replace(
+  RETRY,
+  `if (error.name !== 'Timeout') return;\n      ${RETRY}`,
+);
+
+// ————— Crashed worker —————
+
+const withTimeout = (ms: number): string => RETRY_ELSEWHERE.replace('name, request)', `name, request, ${ms})`);
+
+export const TIME_OUT = withTimeout(4_000);
+
+export const TIME_OUT_EARLY = withTimeout(500);
+
+export const TIME_OUT_LATE = withTimeout(9_000);
+
+// ————— Overload —————
+
+const withLimit = (limit: number, whenFull: string): string =>
+  withFilter(TIME_OUT, `w.open < ${limit}`).replace('worker.open++;', `if (!worker) ${whenFull};\n    worker.open++;`);
+
+export const SHED = withLimit(3, 'return requests.reject(request)');
+
+export const DROP_SILENTLY = withLimit(3, 'return');
+
+export const LIMIT_ABOVE_TIMEOUT = withLimit(10, 'return requests.reject(request)');
+
+// ————— Bad day —————
+
+const withEjection = (statement: string): string =>
+  withFilter(SHED, 'w.outUntil <= performance.now()')
+    .replace('open: 0', 'open: 0, outUntil: 0')
+    .replace(RETRY, `${statement}\n      ${RETRY}`);
+
+export const EJECT = withEjection('worker.outUntil = performance.now() + 5000;');
+
+export const EJECT_FOR_EVER = withEjection('worker.outUntil = Infinity;');
+
+export const KEEP_FAILURES_OPEN = SHED.replace('\n    } finally {\n      worker.open--;', '').replace(
+  '4000);',
+  '4000);\n      worker.open--;',
+);

@@ -1,0 +1,196 @@
+import { createAddress } from '../../../../simulation/kernel/addresses.ts';
+import type { ParamOverrides } from '../../../../simulation/kernel/types.ts';
+import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
+import { around } from '../../../shared/programs/levelHelpers.ts';
+import { type Level, SEEDS_PER_LEVEL } from '../../../shared/programs/program.ts';
+import type { Distribution } from '../../model/types.ts';
+import { allWorkersShareRush, noClientTimesOut, noJobRejected, succeedAtLeast } from './checks.ts';
+import {
+  getRecoveryPattern,
+  getRetryPattern,
+  getRoutingPattern,
+  getSheddingPattern,
+  getSpreadPattern,
+  getTimeoutPattern,
+} from './patterns.ts';
+import * as code from './solutions.ts';
+
+type Script = readonly ScenarioEntry<Distribution>[];
+
+const RUSH_PER_SECOND = 7;
+
+const parameters = {
+  workers: 4,
+  processingMs: 1_000,
+  clientTimeoutMs: 10_000,
+  failAfterMs: 100,
+  linkMs: 80,
+} as const satisfies ParamOverrides<Distribution>;
+
+/** The seeds take turns, so that no program can know which worker is hit. */
+const pickWorker = (seed: number): number => 1 + ((seed + parameters.workers - 1) % parameters.workers);
+const pickTarget = (seed: number) => createAddress('worker', pickWorker(seed));
+
+/**
+ * Gives each seed its own rate, up to 0.4 jobs/s below the maximum. Poisson arrivals would overload the healthy workers
+ * by chance, and so fail a program for a small limit or a short timeout.
+ */
+const varyRate = (maxPerSecond: number, seed: number) => ({
+  arrivalRatePerSecond: Math.round(100 * maxPerSecond - 2 * ((seed * 7) % SEEDS_PER_LEVEL)) / 100,
+});
+
+const setRate = (atMs: number, value: number) =>
+  ({ atMs, do: 'set', parameter: 'arrivalRatePerSecond', value }) as const;
+const setBroken = (atMs: number, value: readonly number[]) =>
+  ({ atMs, do: 'set', parameter: 'brokenWorkers', value }) as const;
+
+const spread: Level<Distribution> = {
+  id: 'spread',
+  title: 'Spread',
+  brief:
+    'About 3 jobs arrive each second. Each of four workers does one job at a time, in 1 s. A client times out after 10 s.',
+  idea: 'A call is open until it returns or throws. To keep several workers busy, you need several open calls.',
+  hint: 'Use the workers in turn. Call `forward` without `await`, so that the loop takes the next request at once. Keep its `catch`: an uncaught error crashes the balancer.',
+  getPattern: getSpreadPattern,
+  solution: code.ROUND_ROBIN,
+  wrongEdits: [code.AWAIT_EACH, code.ALL_TO_FIRST],
+  introduces: ['requests.next', 'http.send', 'workers'],
+  untilMs: 35_000,
+  parameters: { ...parameters, itemCount: 40 },
+  getParameters: (seed) => ({ ...varyRate(2.9, seed), ...(seed % 2 === 0 && { arrivals: 'bursts', burstSize: 2 }) }),
+  getScript: () => [],
+  checks: [succeedAtLeast(80, { isTimed: true }), noClientTimesOut],
+};
+
+const slowWorker: Level<Distribution> = {
+  id: 'slow-worker',
+  title: 'Slow worker',
+  brief:
+    'One worker takes 8 s for a job, instead of 1 s. It isn’t the same one in each run. About 2 jobs arrive each second.',
+  idea: 'You can’t see a worker’s queue, but you know how many of your calls to it are still open.',
+  hint: 'Choose the worker with the fewest open calls. Count up before `http.send`, and down in a `finally`. Keep the `catch`, because a call can throw `Timeout`.',
+  getPattern: getRoutingPattern,
+  solution: code.LEAST_OUTSTANDING,
+  wrongEdits: [code.NEVER_COUNT_DOWN, code.CHOOSE_AT_RANDOM],
+  introduces: ['http.send', 'error.name'],
+  untilMs: 50_000,
+  parameters: { ...parameters, itemCount: 60 },
+  getParameters: (seed) => varyRate(2.5, seed),
+  getScript: (seed) => [{ atMs: 0, do: 'slow', target: pickTarget(seed), factor: 8 }],
+  checks: [succeedAtLeast(80, { isTimed: true })],
+};
+
+const brokenWorker: Level<Distribution> = {
+  id: 'broken-worker',
+  title: 'Broken worker',
+  brief:
+    'One worker fails every job at once, and `http.send` throws `ServerError`. The client hears nothing of it, so you must retry or reject.',
+  idea: 'A worker that fails fast has no open calls, so it looks like the best choice, even for the retry.',
+  hint: 'After an error, send the request once more, but leave out the worker that has just failed it. If that fails too, reject it.',
+  getPattern: getRetryPattern,
+  solution: code.RETRY_ELSEWHERE,
+  wrongEdits: [code.RETRY_SAME_WORKER, code.RETRY_ONLY_TIMEOUTS],
+  introduces: ['requests.reject', 'error.name'],
+  untilMs: 45_000,
+  parameters: { ...parameters, itemCount: 45 },
+  getParameters: (seed) => varyRate(2.4, seed),
+  getScript: (seed) => [setBroken(around(1_000, seed), [pickWorker(seed)])],
+  checks: [noClientTimesOut, succeedAtLeast(80)],
+};
+
+const crashedWorker: Level<Distribution> = {
+  id: 'dead-worker',
+  title: 'Crashed worker',
+  brief:
+    'A worker is killed, and never answers. A healthy one takes 1 s for each job that it holds. A client times out after 10 s.',
+  idea: 'Only a timeout turns silence into an error. It must be long enough for a busy worker, and leave time for a retry.',
+  hint: 'Give `http.send` a timeout of a few seconds, so that two attempts fit into the client’s 10 s. Catch the `Timeout`, and retry on another worker.',
+  getPattern: getTimeoutPattern,
+  solution: code.TIME_OUT,
+  wrongEdits: [code.TIME_OUT_EARLY, code.TIME_OUT_LATE],
+  introduces: ['http.send', 'error.name'],
+  untilMs: 40_000,
+  parameters: { ...parameters, itemCount: 25 },
+  getParameters: (seed) => varyRate(1.7, seed),
+  getScript: (seed) => [{ atMs: around(2_000, seed), do: 'crash', target: pickTarget(seed) }],
+  checks: [noClientTimesOut, noJobRejected],
+};
+
+const overload: Level<Distribution> = {
+  id: 'overload',
+  title: 'Overload',
+  brief:
+    'About 7 jobs arrive each second, and the workers can do 4. You will have to reject many, before their clients time out at 10 s.',
+  idea: 'A worker still does a job whose call has timed out. Once its queue outlasts your timeout, retries only add work: a retry storm.',
+  hint: 'Limit each worker’s open calls, and reject a request if no worker has room. A job takes 1 s, so keep the limit below your timeout in seconds.',
+  getPattern: getSheddingPattern,
+  solution: code.SHED,
+  wrongEdits: [code.DROP_SILENTLY, code.LIMIT_ABOVE_TIMEOUT],
+  introduces: ['requests.reject', 'workers'],
+  untilMs: 60_000,
+  parameters: { ...parameters, arrivals: 'poisson', arrivalRatePerSecond: RUSH_PER_SECOND, itemCount: 220 },
+  getScript: () => [],
+  checks: [noClientTimesOut, succeedAtLeast(35)],
+};
+
+const CALM_PER_SECOND = 0.5;
+const LAST_RUSH_MS = 115_000;
+const LAST_RUSH_END_MS = 125_000;
+
+/** It fills every slot of a faulty worker, and ends in time for the others to take the retries. */
+const scheduleShortRush = (atMs: number): Script => [
+  setRate(atMs, RUSH_PER_SECOND),
+  setRate(atMs + 2_100, CALM_PER_SECOND),
+];
+
+/** One worker is hit again and again, so that whatever a program leaks at each error adds up. */
+function getBadDayScript(seed: number): Script {
+  const target = pickTarget(seed);
+  const scheduleCrash = (atMs: number): Script => [
+    { atMs, do: 'crash', target },
+    ...scheduleShortRush(atMs),
+    { atMs: atMs + 9_000, do: 'restart', target },
+  ];
+  return [
+    setBroken(0, [pickWorker(seed), pickWorker(seed + 1)]),
+    setBroken(23_000, [pickWorker(seed)]),
+    ...scheduleShortRush(28_000),
+    setBroken(33_000, []),
+
+    ...scheduleCrash(40_000),
+    { atMs: 54_000, do: 'pause', target, forMs: 9_000 },
+    ...scheduleShortRush(54_000),
+    ...scheduleCrash(68_000),
+
+    setBroken(82_000, [1, 2, 3, 4]),
+    setBroken(84_000, []),
+
+    setRate(LAST_RUSH_MS, 5),
+    setRate(LAST_RUSH_END_MS, 0),
+  ];
+}
+
+const badDay: Level<Distribution> = {
+  id: 'bad-day',
+  title: 'Bad day',
+  brief:
+    'Two workers are broken at once. Then come crashes, a pause, short rushes, and 2 s in which all workers fail. A last rush follows 30 s after all have recovered.',
+  idea: 'One request’s error can warn the next ones off a worker. But workers recover, so nothing may count against one for ever.',
+  hint: 'After an error, leave that worker out for 3 to 30 s, by `performance.now()`. If it never gets jobs again, check that its count of open calls goes down after every error too.',
+  getPattern: getRecoveryPattern,
+  solution: code.EJECT,
+  wrongEdits: [code.EJECT_FOR_EVER, code.KEEP_FAILURES_OPEN],
+  introduces: ['performance.now', 'error.name'],
+  untilMs: LAST_RUSH_END_MS + 15_000,
+  parameters: { ...parameters, itemCount: 0 },
+  getParameters: (seed) => varyRate(1.7, seed),
+  getScript: getBadDayScript,
+  checks: [
+    succeedAtLeast(50, { firstJobs: 30 }),
+    noClientTimesOut,
+    allWorkersShareRush(5, LAST_RUSH_MS, LAST_RUSH_END_MS),
+  ],
+};
+
+/** *Broken worker* comes before *Crashed worker*, because the retry after a timeout would solve both. */
+export const levels = [spread, slowWorker, brokenWorker, crashedWorker, overload, badDay];

@@ -1,0 +1,70 @@
+import { getPageAddress } from '../../../../failures/pageId.ts';
+import { formatCounted } from '../../../../format/format.ts';
+import { listEntries } from '../../../shared/programs/levelHelpers.ts';
+import type { Pattern } from '../../../shared/programs/program.ts';
+import { countCalls, countRepeated, type Run } from './measurements.ts';
+
+/* Names what a passing run did. Every number is measured in that run. */
+
+const formatJobs = (run: Run): string => formatCounted(listEntries(run, 'itemCreated').length, 'job');
+
+const formatFailures = (run: Run): string => formatCounted(listEntries(run, 'workFailed').length, 'call');
+
+export function getSpreadPattern(run: Run): Pattern {
+  const targets = listEntries(run, 'jobDispatched').map(({ data }) => data.to);
+  const used = new Set(targets).size;
+  const isInTurn = used === run.end.parameters.workers && targets.every((to, index) => to === targets[index % used]);
+  return {
+    name: isInTurn ? 'Round robin' : 'Load balancing',
+    sentence: `${formatCounted(used, 'worker')} shared ${formatJobs(run)}, with up to ${countCalls(run).maxOpen} open at once.`,
+    link: getPageAddress('distribution/uneven-load'),
+  };
+}
+
+export function getRoutingPattern(run: Run): Pattern {
+  const { byWorker, isLeastOutstanding } = countCalls(run);
+  const sent = [...byWorker.values()].map((calls) => calls.sent);
+  return {
+    name: isLeastOutstanding ? 'Least outstanding requests' : 'Routing around a slow worker',
+    sentence: `The workers got between ${Math.min(...sent)} and ${formatCounted(Math.max(...sent), 'call')} each.`,
+    link: getPageAddress('distribution/slow-backend'),
+  };
+}
+
+export function getRetryPattern(run: Run): Pattern {
+  const repeated = countRepeated(run);
+  return {
+    name: repeated > 0 ? 'Retry on another worker' : 'Routing around a broken worker',
+    sentence: `${formatFailures(run)} failed, and your balancer sent ${formatCounted(repeated, 'job')} again.`,
+    link: getPageAddress('distribution/failing-backend'),
+  };
+}
+
+export const getTimeoutPattern = (run: Run): Pattern => ({
+  name: 'Timeout and retry',
+  sentence: `Your balancer sent ${formatCounted(countRepeated(run), 'job')} again, and all ${formatJobs(run)} succeeded.`,
+  link: getPageAddress('distribution/dead-backend'),
+});
+
+export const getSheddingPattern = (run: Run): Pattern => ({
+  name: 'Load shedding',
+  sentence: `Your balancer rejected ${listEntries(run, 'jobRefused').length} of ${formatJobs(run)}, and had at most ${countCalls(run).maxOpen} open at once.`,
+  link: getPageAddress('distribution/overload'),
+});
+
+/** Without ejection, a broken worker's next failure comes with one of the next few jobs. */
+const MIN_EJECTION_MICROS = 3_000_000;
+
+export function getRecoveryPattern(run: Run): Pattern {
+  const sends = listEntries(run, 'jobDispatched');
+  const failures = listEntries(run, 'workFailed');
+  const ejections = failures.filter((failure) => {
+    const next = sends.find(({ id, data }) => id > failure.id && data.to === failure.address);
+    return next === undefined || next.atMicros - failure.atMicros >= MIN_EJECTION_MICROS;
+  });
+  return {
+    name: ejections.length > failures.length / 2 ? 'Passive health checks' : 'Failover and failback',
+    sentence: `${formatFailures(run)} failed, no client timed out, and every worker got jobs again.`,
+    link: getPageAddress('distribution/failing-backend'),
+  };
+}

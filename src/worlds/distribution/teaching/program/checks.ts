@@ -4,6 +4,7 @@ import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../../simulation/kernel/types.ts';
 import { RESTART_MICROS } from '../../../../simulation/programs/protocol.ts';
+import { formatList } from '../../../../utils/text.ts';
 import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
 import type { Check, CountTable, Harm } from '../../../shared/programs/program.ts';
@@ -106,7 +107,7 @@ export function succeedAtLeast(percent: number, { isTimed, firstJobs }: SuccessO
         .filter(([, count]) => count > 0)
         .map(([name, count]) => `${count} ${name}`);
       const missed = jobs.filter((_, index) => missTimes[index]! <= atMicros);
-      const sentence = `With ${misses.join(' and ')} so far, fewer than ${percent}% of the ${scope ?? formatCounted(jobs.length, 'job')} can ${succeed}.${describeStoredMisses(truncateRun(run, atMicros), missed)}`;
+      const sentence = `With ${formatList(misses)} so far, fewer than ${percent}% of the ${scope ?? formatCounted(jobs.length, 'job')} can ${succeed}.${describeStoredMisses(truncateRun(run, atMicros), missed)}`;
       return { atMicros, sentence, table: createTable(run, atMicros) };
     },
   };

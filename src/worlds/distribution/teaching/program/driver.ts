@@ -2,7 +2,8 @@ import { createAddress } from '../../../../simulation/kernel/addresses.ts';
 import { emptyDeque, type PersistentDeque } from '../../../../simulation/kernel/persistentDeque.ts';
 import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
 import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { msToMicros } from '../../../../simulation/kernel/time.ts';
+import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { programProcess, readDuration, type Turn } from '../../../../simulation/programs/programProcess.ts';
 import { type PendingCall, ProgramError } from '../../../../simulation/programs/protocol.ts';
 import { readField, readKnown, update } from '../../../shared/programs/programCalls.ts';
@@ -28,6 +29,8 @@ type Data = DispatcherData & {
   /** The jobs that `requests.next` has not returned yet, and those that it has. */
   readonly unread: PersistentDeque<Job>;
   readonly read: PersistentMap<number, Job>;
+  /** By job: from when on a rejection would arrive after its client has timed out. */
+  readonly deadlines: PersistentMap<number, Micros>;
 };
 type BalancerTurn = Turn<Data, Params>;
 
@@ -76,9 +79,9 @@ function send(turn: BalancerTurn, call: PendingCall): void {
 
 function reject(turn: BalancerTurn, call: PendingCall): void {
   const { id: itemId } = takeJob(turn, call);
-  const { open } = turn.data;
-  // A client gets only one answer.
-  if (open.has(itemId))
+  const { open, deadlines } = turn.data;
+  // A job that has succeeded or timed out must not count as rejected too.
+  if (open.has(itemId) && turn.env.elapsedMicros < deadlines.get(itemId)!)
     emit(
       turn,
       { kind: 'note', fact: { kind: 'jobRefused', itemId, open: open.size - 1, limit: 0 } },
@@ -101,7 +104,14 @@ function endSend(turn: BalancerTurn, { args }: PendingCall): void {
 }
 
 function handleUpload(turn: BalancerTurn, job: Job): void {
-  update(turn, { ...admit(turn.data, job), unread: turn.data.unread.pushBack(job) });
+  const { clientTimeoutMs, submitLinkMs } = turn.env.parameters;
+  const deadlineMicros = turn.env.elapsedMicros + msToMicros(clientTimeoutMs - 2 * submitLinkMs);
+  const { unread, deadlines } = turn.data;
+  update(turn, {
+    ...admit(turn.data, job),
+    unread: unread.pushBack(job),
+    deadlines: deadlines.set(job.id, deadlineMicros),
+  });
   deliverRequest(turn);
 }
 
@@ -117,7 +127,13 @@ function handleReply(turn: BalancerTurn, worker: Address, jobId: number, isDone:
 }
 
 export const balancerDriver = programProcess<Data, Params>({
-  boot: (env) => ({ ...NEW_DISPATCHER, workerCount: env.parameters.workers, unread: emptyDeque(), read: emptyMap() }),
+  boot: (env) => ({
+    ...NEW_DISPATCHER,
+    workerCount: env.parameters.workers,
+    unread: emptyDeque(),
+    read: emptyMap(),
+    deadlines: emptyMap(),
+  }),
   getConstants: (env) => ({ workers: listWorkers(env.parameters) }),
   getSubject(call, data) {
     const job = findJob(call, data);

@@ -104,7 +104,7 @@ const crashedWorker: Level<Distribution> = {
   brief:
     'A worker is killed, and never answers. A healthy one takes 1 s for each job that it holds. A client times out after 10 s.',
   idea: 'Only a timeout turns silence into an error. It must be long enough for a busy worker, and leave time for a retry.',
-  hint: 'Give `http.send` a timeout of a few seconds, so that two attempts fit into the client’s 10 s. Catch the `Timeout`, and retry on another worker.',
+  hint: 'Give `http.send` a timeout of a few seconds: above the time for two jobs, and short enough for two attempts in 10 s. Catch the `Timeout`, and retry on another worker.',
   getPattern: getTimeoutPattern,
   solution: code.TIME_OUT,
   wrongEdits: [code.TIME_OUT_EARLY, code.TIME_OUT_LATE],
@@ -134,8 +134,8 @@ const overload: Level<Distribution> = {
 };
 
 const CALM_PER_SECOND = 0.5;
-const LAST_RUSH_MS = 115_000;
-const LAST_RUSH_END_MS = 125_000;
+const LAST_RUSH_MS = 125_000;
+const LAST_RUSH_END_MS = 135_000;
 
 /** It fills every slot of a faulty worker, and ends in time for the others to take the retries. */
 const scheduleShortRush = (atMs: number): Script => [
@@ -154,16 +154,17 @@ function getBadDayScript(seed: number): Script {
   return [
     setBroken(0, [pickWorker(seed), pickWorker(seed + 1)]),
     setBroken(23_000, [pickWorker(seed)]),
-    ...scheduleShortRush(28_000),
-    setBroken(33_000, []),
+    ...scheduleShortRush(26_000),
+    ...scheduleShortRush(37_000),
+    setBroken(41_000, []),
 
-    ...scheduleCrash(40_000),
-    { atMs: 54_000, do: 'pause', target, forMs: 9_000 },
-    ...scheduleShortRush(54_000),
-    ...scheduleCrash(68_000),
+    ...scheduleCrash(50_000),
+    { atMs: 64_000, do: 'pause', target, forMs: 9_000 },
+    ...scheduleShortRush(64_000),
+    ...scheduleCrash(78_000),
 
-    setBroken(82_000, [1, 2, 3, 4]),
-    setBroken(84_000, []),
+    setBroken(92_000, [1, 2, 3, 4]),
+    setBroken(94_000, []),
 
     setRate(LAST_RUSH_MS, 5),
     setRate(LAST_RUSH_END_MS, 0),

@@ -1,0 +1,24 @@
+// Neither retries nor rejects after a ServerError.
+export async function balancer({ requests, http, workers }) {
+  const pool = workers.map((name) => ({ name, busy: 0, outUntil: 0 }));
+  while (true) forward(await requests.next());
+
+  async function forward(request) {
+    for (let attempt = 1; attempt <= 2; attempt++) {
+      const [worker] = pool
+        .filter((w) => w.outUntil <= Date.now() && w.busy < 3)
+        .sort((a, b) => a.busy - b.busy);
+      if (!worker) break;
+      worker.busy++;
+      try {
+        return await http.send(worker.name, request, 4000);
+      } catch (error) {
+        worker.outUntil = Date.now() + 8000;
+        if (error.name !== 'Timeout') return;
+      } finally {
+        worker.busy--;
+      }
+    }
+    await requests.reject(request);
+  }
+}

@@ -94,6 +94,7 @@ describe('the evidence', () => {
 
   test('a retry storm shows its timeouts and repeats, and blames no job', async () => {
     const { harm } = await run('overload', code.TIME_OUT.replace('4000', '3000'));
+    expect(harm.sentence).toMatch(/^Most calls have timed out\..* In the album, \d+ came too late\.$/);
     expect(harm.subject).toBeUndefined();
     expect(sumColumn(harm, 'timed out')).toBeGreaterThan(sumColumn(harm, 'succeeded'));
     expect(readTotal(harm, 'repeated')).toBeGreaterThan(100);
@@ -113,10 +114,7 @@ describe('the evidence', () => {
   );
 
   test.each(['slow-worker', 'dead-worker'])('an uncaught Timeout comes first in %s', async (id) => {
-    const source = code.ROUND_ROBIN.replace('await requests.reject(request)', 'throw error').replace(
-      'worker, request',
-      'worker, request, 4000',
-    );
+    const source = code.ROUND_ROBIN.replace('await requests.reject(request)', 'throw error');
     const { harm, calls } = await run(id, source);
     expect(getEvidence(calls, harm, () => 'It').crash).toMatch(/^It crashed in line \d+: uncaught Timeout\./);
   });

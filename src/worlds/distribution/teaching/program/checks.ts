@@ -18,6 +18,7 @@ import {
   LATE_MS,
   listJobs,
   type Run,
+  sumCalls,
   truncateRun,
 } from './measurements.ts';
 
@@ -31,25 +32,28 @@ function describeAlbum(run: Run, succeeded: number): readonly string[] {
 
 function createTable(run: Run, atMicros: Micros): CountTable {
   const past = truncateRun(run, atMicros);
-  const { byWorker, maxOpen } = countCalls(past);
+  const counts = countCalls(past);
   const { late, rejected } = countMisses(listJobs(run), atMicros);
-  const successes = [...byWorker.values()].reduce((sum, { succeeded }) => sum + succeeded, 0);
   return {
     title: 'Calls to',
     columns: ['sent', 'succeeded', 'failed', 'timed out', 'most open'],
-    rows: [...byWorker].map(([address, calls]) => ({
+    rows: [...counts.byWorker].map(([address, calls]) => ({
       name: getDisplayName(address),
       counts: [calls.sent, calls.succeeded, calls.failed, calls.timedOut, calls.maxOpen],
     })),
     totals: [
-      `at most ${maxOpen} open at once`,
+      `at most ${counts.maxOpen} open at once`,
       `${late} late (over ${formatMs(LATE_MS)})`,
       `${rejected} rejected`,
       `${countRepeated(past)} repeated`,
-      ...describeAlbum(past, successes),
+      ...describeAlbum(past, sumCalls(counts, 'succeeded')),
     ],
   };
 }
+
+/** The load balancer is one link behind its clients. Only after that delay do its calls agree with their timeouts. */
+const addLinkDelay = ({ end }: Run, atMicros: Micros): Micros =>
+  Math.min(end.nowMicros, atMicros + msToMicros(end.parameters.submitLinkMs));
 
 const createJobHarm = (run: Run, job: JobTimes, atMicros: Micros, predicate: string): Harm => ({
   atMicros,
@@ -65,7 +69,7 @@ export const noClientTimesOut: Check<Distribution> = {
   findHarm(run) {
     const job = listJobs(run).find(({ timedOutMicros }) => timedOutMicros < Infinity);
     const predicate = `has timed out: its client got neither a result nor a rejection in ${formatMs(run.end.parameters.clientTimeoutMs)}`;
-    return job && createJobHarm(run, job, job.timedOutMicros, predicate);
+    return job && createJobHarm(run, job, addLinkDelay(run, job.timedOutMicros), predicate);
   },
 };
 
@@ -77,10 +81,17 @@ export const noJobRejected: Check<Distribution> = {
   },
 };
 
-function describeStoredMisses(run: Run, missed: readonly JobTimes[]): string {
+/** Explains an album that seems to meet the goal. */
+function describeStoredMisses(run: Run, missed: readonly JobTimes[], neededCount: number): string | undefined {
   const stored = new Set(listEntries(run, 'effectApplied').map(({ data }) => data.itemId));
   const count = missed.filter(({ id }) => stored.has(id)).length;
-  return count === 0 ? '' : ` The album includes ${count} that came too late.`;
+  return count > 0 && stored.size >= neededCount ? `In the album, ${count} came too late.` : undefined;
+}
+
+/** In a retry storm, the rejections alone would read as too much load shedding. */
+function describeTimeouts(run: Run): string | undefined {
+  const calls = countCalls(run);
+  return sumCalls(calls, 'timedOut') > sumCalls(calls, 'sent') / 2 ? 'Most calls have timed out.' : undefined;
 }
 
 type SuccessOptions = {
@@ -100,22 +111,28 @@ export function succeedAtLeast(percent: number, { isTimed, firstJobs }: SuccessO
       const jobs = listJobs(run).slice(0, firstJobs);
       const allowedMisses = Math.floor((jobs.length * (100 - percent)) / 100);
       const missTimes = jobs.map((job) => Math.min(getFailureMicros(job), isTimed ? job.lateMicros : Infinity));
-      const atMicros = missTimes.filter(Number.isFinite).sort((a, b) => a - b)[allowedMisses];
-      if (atMicros === undefined) return undefined;
+      const excessMicros = missTimes.filter(Number.isFinite).sort((a, b) => a - b)[allowedMisses];
+      if (excessMicros === undefined) return undefined;
+      const atMicros = addLinkDelay(run, excessMicros);
+      const past = truncateRun(run, atMicros);
       const { late, rejected, timedOut } = countMisses(jobs, atMicros);
       const misses = Object.entries({ late: isTimed ? late : 0, rejected, 'timed out': timedOut })
         .filter(([, count]) => count > 0)
         .map(([name, count]) => `${count} ${name}`);
       const missed = jobs.filter((_, index) => missTimes[index]! <= atMicros);
-      const sentence = `With ${formatList(misses)} so far, fewer than ${percent}% of the ${scope ?? formatCounted(jobs.length, 'job')} can ${succeed}.${describeStoredMisses(truncateRun(run, atMicros), missed)}`;
-      return { atMicros, sentence, table: createTable(run, atMicros) };
+      const sentences = [
+        describeTimeouts(past),
+        `With ${formatList(misses)} so far, fewer than ${percent}% of the ${scope ?? formatCounted(jobs.length, 'job')} can ${succeed}.`,
+        describeStoredMisses(past, missed, jobs.length - allowedMisses),
+      ];
+      return { atMicros, sentence: sentences.filter(Boolean).join(' '), table: createTable(run, atMicros) };
     },
   };
 }
 
 /** Under a light load, the other workers would hide one that the program has stopped using. */
 export const allWorkersShareRush = (minJobs: number, fromMs: number, toMs: number): Check<Distribution> => ({
-  title: `Each worker gets ${minJobs} jobs of the last rush`,
+  title: `Each worker gets at least ${minJobs} jobs of the last rush`,
   findHarm(run) {
     const atMicros = msToMicros(toMs);
     const sends = listEntries(truncateRun(run, atMicros), 'jobDispatched').filter(

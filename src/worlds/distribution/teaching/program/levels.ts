@@ -104,7 +104,7 @@ const crashedWorker: Level<Distribution> = {
   brief:
     'A worker is killed, and never answers. A healthy one takes 1 s for each job that it holds. A client times out after 10 s.',
   idea: 'Only a timeout turns silence into an error. It must be long enough for a busy worker, and leave time for a retry.',
-  hint: 'Give `http.send` a timeout of a few seconds: above the time for two jobs, and short enough for two attempts in 10 s. Catch the `Timeout`, and retry on another worker.',
+  hint: 'Give `http.send` a timeout of a few seconds: long enough for three jobs, and short enough for two attempts in 10 s. Catch the `Timeout`, and retry on another worker.',
   getPattern: getTimeoutPattern,
   solution: code.TIME_OUT,
   wrongEdits: [code.TIME_OUT_EARLY, code.TIME_OUT_LATE],
@@ -176,7 +176,7 @@ const badDay: Level<Distribution> = {
   title: 'Bad day',
   brief:
     'Two workers are broken at once. Then come crashes, a pause, short rushes, and 2 s in which all workers fail. A last rush follows 30 s after all have recovered.',
-  idea: 'One request’s error can warn the next ones off a worker. But workers recover, so nothing may count against one for ever.',
+  idea: 'A worker that has just failed will probably fail the next request too. But workers recover, so avoid one only for a while.',
   hint: 'After an error, leave that worker out for 3 to 30 s, by `performance.now()`. If it never gets jobs again, check that its count of open calls goes down after every error too.',
   getPattern: getRecoveryPattern,
   solution: code.EJECT,

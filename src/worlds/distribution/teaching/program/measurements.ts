@@ -73,6 +73,9 @@ type CallCounts = {
   readonly isLeastOutstanding: boolean;
 };
 
+export const sumCalls = ({ byWorker }: CallCounts, field: keyof WorkerCalls): number =>
+  [...byWorker.values()].reduce((sum, calls) => sum + calls[field], 0);
+
 /** Counts the calls of `http.send`. A crash of the load balancer ends its open ones. */
 export function countCalls(run: Run): CallCounts {
   const none: WorkerCalls = { sent: 0, succeeded: 0, failed: 0, timedOut: 0, open: 0, maxOpen: 0 };

@@ -54,6 +54,15 @@ describe('a repeated job', () => {
     ]);
   });
 
+  test('is named beside a server where the logs have no room', async () => {
+    const { harm, scenario } = await run('exactly-once', FAILOVER.solution);
+    const [, job, ...indexes] = /^Job (\d+) .* entries (\d+) and (\d+)/.exec(harm.sentence)!;
+    const context = { ...getContext(scenario, harm.atMicros), sentence: harm.sentence, isPlaced: () => false };
+    expect(getRingGroup(context.view).getProps('server-1', context)).toMatchObject({
+      number: expect.arrayContaining([`entries ${indexes.join(', ')}: job ${job}`]),
+    });
+  });
+
   test('is drawn as a retry if it has the same key', async () => {
     const { pattern, scenario } = await run('exactly-once');
     const [, job, ...indexes] = /job (\d+) again after its restart.*entry (\d+).*entry (\d+)/.exec(pattern!.sentence)!;

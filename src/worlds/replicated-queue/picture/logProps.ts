@@ -6,7 +6,7 @@ import { findProgramId } from '../../../simulation/programs/protocol.ts';
 import { formatEntryLabel } from '../explanations/wording.ts';
 import { isPreloaded, isRetry, type LogHistory, logHistory } from '../model/metrics/logHistory.ts';
 import type { Entry } from '../model/protocol/index.ts';
-import { entriesFrom, type Log } from '../model/protocol/log.ts';
+import { entriesFrom, entryAt, type Log } from '../model/protocol/log.ts';
 import type { RaftView, ReplicatedQueue } from '../model/types.ts';
 import {
   getDisk,
@@ -35,6 +35,18 @@ export function getLogTail(process: ServerProcess, context: Moment): DiscProps['
     const term = entries[start + slot - firstIndex]?.term;
     return term === undefined ? undefined : { hue: getTermHue(term), isCommitted: start + slot <= commitIndex };
   });
+}
+
+/** Without the grid, a server's label shows the entries that a program's failure names: "entries 8, 11: job 7". */
+export function getNamedEntryLabels(process: ServerProcess, context: Moment): readonly string[] {
+  const named = /entr(?:y|ies) (\d+)(?: and (\d+))?/.exec(context.sentence ?? '');
+  if (named === null || findProgramId(context.ruleName) === undefined) return [];
+  const { log } = getDisk(process);
+  const entries = named.slice(1).flatMap((index) => (index && entryAt(log, Number(index))) || []);
+  const contents = new Set(entries.map((entry) => describeEntry(entry, context, log).label));
+  if (contents.size !== 1) return [];
+  const label = `${entries.map(({ index }) => index).join(', ')}: ${[...contents]}`;
+  return [`${entries.length > 1 ? 'entries' : 'entry'} ${label}`, label];
 }
 
 export function getLogsProps(context: Moment): LogsProps {

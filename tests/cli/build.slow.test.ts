@@ -13,12 +13,12 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const engineUrl = new URL('../../node_modules/quickjs-wasi/quickjs.wasm', import.meta.url);
 const { starter, levels } = findProgram('worker')!;
 
-async function build(file: string, content?: string | Buffer) {
+async function build(file: string, content?: string | Buffer, id = 'worker') {
   if (content !== undefined) writeFileSync(join(folder, file), content);
   const parts: string[] = [];
   const sink = { write: (text: string) => parts.push(text) > 0, once: () => {} };
   const ruleHost = { engineUrl, folder } as RuleHost;
-  const status = await main(['build', 'worker', file], {
+  const status = await main(['build', id, file], {
     stdin: Readable.from([]),
     stdout: sink,
     stderr: sink,
@@ -32,6 +32,13 @@ it('creates the starter, which fails with its calls and a link', async () => {
   expect(readFileSync(join(folder, 'new/worker.ts'), 'utf8')).toContain(starter);
   expect(status).toBe(1);
   expect(output).toMatch(/✗.*line \d+.*#\/build\/worker\?level=/s);
+});
+
+it('prints the balancer’s calls by worker', async () => {
+  const { output } = await build('balancer.ts', undefined, 'balancer');
+  expect(output).toContain('Calls to  sent  succeeded  failed  timed out  most open');
+  expect(output).toContain('Worker 2     0          0       0          0          0');
+  expect(output).toContain('at most 1 open at once');
 });
 
 it('passes a solution that was saved as UTF-16 with CRLF', async () => {

@@ -7,7 +7,7 @@ import { RESTART_MICROS } from '../../../../simulation/programs/protocol.ts';
 import { formatList } from '../../../../utils/text.ts';
 import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
-import type { Check, CountTable, Harm } from '../../../shared/programs/program.ts';
+import type { Check, CountTable } from '../../../shared/programs/program.ts';
 import type { Distribution } from '../../model/types.ts';
 import {
   countCalls,
@@ -55,29 +55,21 @@ function createTable(run: Run, atMicros: Micros): CountTable {
 const addLinkDelay = ({ end }: Run, atMicros: Micros): Micros =>
   Math.min(end.nowMicros, atMicros + msToMicros(end.parameters.submitLinkMs));
 
-const createJobHarm = (run: Run, job: JobTimes, atMicros: Micros, predicate: string): Harm => ({
-  atMicros,
-  sentence: `Job ${job.id} ${predicate}.`,
-  subject: `job ${job.id}`,
-  // A crash loses the jobs that the program holds, and those that arrive until its restart.
-  related: { names: [], fromMicros: job.createdMicros - RESTART_MICROS },
-  table: createTable(run, atMicros),
-});
-
 export const noClientTimesOut: Check<Distribution> = {
   title: 'No client times out',
   findHarm(run) {
     const job = listJobs(run).find(({ timedOutMicros }) => timedOutMicros < Infinity);
-    const predicate = `has timed out: its client got neither a result nor a rejection in ${formatMs(run.end.parameters.clientTimeoutMs)}`;
-    return job && createJobHarm(run, job, addLinkDelay(run, job.timedOutMicros), predicate);
-  },
-};
-
-export const noJobRejected: Check<Distribution> = {
-  title: 'No job is rejected',
-  findHarm(run) {
-    const job = listJobs(run).find(({ rejectedMicros }) => rejectedMicros < Infinity);
-    return job && createJobHarm(run, job, job.rejectedMicros, 'is rejected');
+    if (job === undefined) return undefined;
+    const atMicros = addLinkDelay(run, job.timedOutMicros);
+    const timeout = formatMs(run.end.parameters.clientTimeoutMs);
+    return {
+      atMicros,
+      sentence: `Job ${job.id} has timed out: its client got neither a result nor a rejection in ${timeout}.`,
+      subject: `job ${job.id}`,
+      // A crash loses the jobs that the program holds, and those that arrive until its restart.
+      related: { names: [], fromMicros: job.createdMicros - RESTART_MICROS },
+      table: createTable(run, atMicros),
+    };
   },
 };
 

@@ -4,7 +4,7 @@ import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
 import { around } from '../../../shared/programs/levelHelpers.ts';
 import { type Level, SEEDS_PER_LEVEL } from '../../../shared/programs/program.ts';
 import type { Distribution } from '../../model/types.ts';
-import { allWorkersShareRush, noClientTimesOut, noJobRejected, succeedAtLeast } from './checks.ts';
+import { allWorkersShareRush, noClientTimesOut, succeedAtLeast } from './checks.ts';
 import {
   getRecoveryPattern,
   getRetryPattern,
@@ -109,11 +109,11 @@ const crashedWorker: Level<Distribution> = {
   solution: code.TIME_OUT,
   wrongEdits: [code.TIME_OUT_EARLY, code.TIME_OUT_LATE],
   introduces: ['http.send', 'error.name'],
-  untilMs: 40_000,
-  parameters: { ...parameters, itemCount: 25 },
+  untilMs: 45_000,
+  parameters: { ...parameters, itemCount: 36 },
   getParameters: (seed) => varyRate(1.7, seed),
   getScript: (seed) => [{ atMs: around(2_000, seed), do: 'crash', target: pickTarget(seed) }],
-  checks: [noClientTimesOut, noJobRejected],
+  checks: [noClientTimesOut, succeedAtLeast(95)],
 };
 
 const overload: Level<Distribution> = {

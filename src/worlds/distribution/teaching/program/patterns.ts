@@ -42,7 +42,7 @@ export function getRetryPattern(run: Run): Pattern {
 
 export const getTimeoutPattern = (run: Run): Pattern => ({
   name: 'Timeout and retry',
-  sentence: `Your balancer sent ${formatCounted(countRepeated(run), 'job')} again, and all ${formatJobs(run)} succeeded.`,
+  sentence: `Your balancer sent ${formatCounted(countRepeated(run), 'job')} again, and no client timed out.`,
   link: getPageAddress('distribution/dead-backend'),
 });
 

@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { startRun } from '../../src/analysis/run.ts';
+import { getNodeActions } from '../../src/features/panels/NodeMenu/nodeActions.ts';
+import { getToolEffect } from '../../src/features/panels/tools.ts';
 import { formatCard, getEvidence } from '../../src/grader/programs/evidenceCards.ts';
 import { getLevelScenario, getProgramWorld, runProgram } from '../../src/grader/programs/levels.ts';
+import type { SessionState } from '../../src/playback/types.ts';
 import { placeRing } from '../../src/scene/ring.ts';
 import type { LayoutGroup } from '../../src/scene/sceneDescription.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { getWorldModule } from '../../src/state/worldModules.ts';
 import { failureTextsByWorld } from '../../src/worlds/registry/failureTexts.ts';
 import { findProgram } from '../../src/worlds/registry/programs.ts';
 import type { RaftView } from '../../src/worlds/replicated-queue/model/types.ts';
@@ -86,6 +90,14 @@ test('a stale read names its server, and both clients are drawn', async () => {
   const { guests } = placeRing(getRingGroup(view) as LayoutGroup, box, sides, { unit: 1, labelUnit: 1 });
   expect(guests.map(({ address }) => address)).toEqual(['client-1', 'client-2']);
   expect(harm.sentence).toContain(`${sides[0]![0]!.replace('server-', 'Server ')} had no quorum`);
+});
+
+test('a click kills a client, and its menu offers no job', async () => {
+  await getWorldModule(program.world).load();
+  const { view } = getContext((await run('find-leader')).scenario, 0);
+  const state = { world: getProgramWorld(program), frame: { view } } as unknown as SessionState;
+  expect(getToolEffect('kill', state, 'client-1')?.verb).toBe('Kill');
+  expect(getNodeActions(state.world, state.frame.view, 'client-1').map((action) => action.do)).not.toContain('submit');
 });
 
 test('time without a quorum is added to the limit', async () => {

@@ -1,6 +1,7 @@
 import type { SessionState } from '../../playback/types.ts';
 import { findBlockingRule } from '../../simulation/kernel/network.ts';
 import type { Address, Command, Rule } from '../../simulation/kernel/types.ts';
+import { getPendingCalls } from '../../simulation/programs/protocol.ts';
 import { getJobNoun } from '../../simulation/scenarios/names.ts';
 import { hasOutage, SLOW_FACTOR } from '../../simulation/scenarios/stageActions.ts';
 import { findPlaygroundBase } from '../../state/worldModules.ts';
@@ -33,7 +34,8 @@ export function getToolEffect(
   if (tool !== 'inspect' && state === 'outage') return { verb: 'Restart', command: { do: 'recover' } };
   if (queues?.kinds.includes(kind)) return { verb: 'Open' };
   if (tool === 'inspect') return { verb: 'Inspect' };
-  if (externalKinds?.includes(kind)) {
+  // A client that runs a learner's program takes faults, not jobs.
+  if (externalKinds?.includes(kind) && getPendingCalls(process) === undefined) {
     const command = findSubmitCommand({ world, frame }, target);
     return command && { verb: `Send a ${getJobNoun(world)}`, command };
   }

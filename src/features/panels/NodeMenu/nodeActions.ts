@@ -1,4 +1,5 @@
 import type { Address, Command, ProcessView, WorldView } from '../../../simulation/kernel/types.ts';
+import { getPendingCalls } from '../../../simulation/programs/protocol.ts';
 import { getCommands, hasEffect } from '../../../simulation/scenarios/commands.ts';
 import { hasOutage, SLOW_FACTOR } from '../../../simulation/scenarios/stageActions.ts';
 import type { CommandDescription, World } from '../../../simulation/scenarios/types.ts';
@@ -23,6 +24,7 @@ export function getNodeActions(world: World, view: WorldView, address: Address):
   if (process === undefined) return [];
   const descriptions = getCommands(world)
     .filter((item) => item.on?.includes(process.kind))
+    .filter((item) => item.do !== 'submit' || getPendingCalls(process) === undefined)
     .filter((item) => item.do !== 'crash' || !hasOutage(world, process.kind));
   const worldVerbs = new Set(world.commands.map((item) => item.do));
   // World-specific commands first, then the generic ones, then `LISTED_LAST`.

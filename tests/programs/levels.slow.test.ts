@@ -57,7 +57,7 @@ describe.each(programs)('$id', (program) => {
         });
     });
 
-    for (const [place, code] of (level.wrongEdits ?? []).entries())
+    for (const [place, code] of level.wrongEdits.entries())
       test(`fails its wrong edit ${place + 1}`, async () => {
         expect(await findFailure(program, code, levels.slice(0, index + 1).toReversed())).toBeDefined();
       });

@@ -44,9 +44,7 @@ export function CodePanel({ store }: Props) {
   const pattern = findPattern(program, state);
   const isDone = pattern !== undefined || showsEnding;
   const allCalls = [...program.api, ...GLOBALS];
-  const introduced = level.introduces
-    ? allCalls.filter((entry) => level.introduces!.includes(getName(entry)))
-    : program.api;
+  const introduced = allCalls.filter((entry) => level.introduces.includes(getName(entry)));
   const levelCalls = isDone ? [] : introduced;
   return (
     <section className={styles.panel} aria-label="Task and code">

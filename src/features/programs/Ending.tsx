@@ -7,7 +7,7 @@ import styles from './CodePanel.module.css';
 
 /** Takes the task's place once `code` passes every level. */
 export function Ending({ program, code }: { readonly program: Program; readonly code: string }) {
-  const { id, levels, limitations = [] } = program;
+  const { id, levels, limitations } = program;
   const section = useRef<HTMLElement>(null);
   // On a phone, it begins below the fold.
   useEffect(() => void section.current?.scrollIntoView?.({ block: 'nearest' }), []);
@@ -22,16 +22,14 @@ export function Ending({ program, code }: { readonly program: Program; readonly 
         </h2>
         <p>It met every check in {levels.length * SEEDS_PER_LEVEL} runs. Can you find faults that break it?</p>
       </div>
-      {limitations.length > 0 && (
-        <>
-          <h3>What it still doesn’t guarantee</h3>
-          <ul>
-            {limitations.map((sentence) => (
-              <li key={sentence}>{renderInlineCode(sentence)}</li>
-            ))}
-          </ul>
-        </>
-      )}
+
+      <h3>What it still doesn’t guarantee</h3>
+      <ul>
+        {limitations.map((sentence) => (
+          <li key={sentence}>{renderInlineCode(sentence)}</li>
+        ))}
+      </ul>
+
       <Button icon={<DownloadIcon />} onClick={() => saveFile(`${id}.ts`, code, 'application/typescript')}>
         Download {id}.ts
       </Button>

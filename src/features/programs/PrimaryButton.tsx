@@ -58,8 +58,7 @@ export function PrimaryButton({ store, showsEnding, onShowEnding }: Props) {
     if (isCurrent && results[level.id] === 'passed') return getStepAfterPassing();
     if (canType) return { label: 'Run', icon: <PlayIcon />, title: 'Run (Ctrl+Enter)', perform: store.run };
     if (isCurrent && results[level.id] === undefined) return GRADING;
-    if (level.wrongEdits !== undefined) return { label: 'Choose an edit', perform: () => setChoosing(true) };
-    return { label: 'Show the fix', perform: () => store.replaceCode(level.solution) };
+    return { label: 'Choose an edit', perform: () => setChoosing(true) };
   }
 
   if (ranCode === undefined && isCSharp(code)) return <p data-primary="">C# runs in the terminal.</p>;

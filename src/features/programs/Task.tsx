@@ -15,7 +15,7 @@ export function Brief({ level: { brief, idea } }: { readonly level: Level }) {
   return (
     <div className={styles.brief}>
       <p>{renderInlineCode(keepUnitsAttached(brief))}</p>
-      {idea && <p>{renderInlineCode(keepUnitsAttached(idea))}</p>}
+      <p>{renderInlineCode(keepUnitsAttached(idea))}</p>
     </div>
   );
 }

@@ -12,10 +12,7 @@ export function openDraft(program: Program, linkedCode?: string) {
   const linkEntry = linkedCode === undefined ? undefined : getHistoryEntryId();
   const isOfThisLink = (version: CodeVersion) => linkEntry !== undefined && version.linkEntry === linkEntry;
   /** The page offers these anyway, so they must not push the user's code out of the list. */
-  const provided = [
-    program.starter,
-    ...program.levels.flatMap((level) => [level.solution, ...(level.wrongEdits ?? [])]),
-  ];
+  const provided = [program.starter, ...program.levels.flatMap((level) => [level.solution, ...level.wrongEdits])];
   let lastSaved: string | undefined;
 
   function read(): string {

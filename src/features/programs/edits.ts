@@ -15,7 +15,7 @@ export type DiffLine = {
 /** The fix and the level's wrong edits. Their order is stable, and says nothing about which is right. */
 export function listEdits({ levels, starter }: Program, level: Level): readonly Edit[] {
   const before = levels[levels.indexOf(level) - 1]?.solution ?? starter;
-  return [level.solution, ...(level.wrongEdits ?? [])]
+  return [level.solution, ...level.wrongEdits]
     .sort((a, b) => hashText32(a) - hashText32(b))
     .map((code) => ({ level, before, code }));
 }

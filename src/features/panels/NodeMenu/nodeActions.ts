@@ -22,11 +22,14 @@ const REDRIVE_PER_SECOND = 1;
 export function getNodeActions(world: World, view: WorldView, address: Address): readonly NodeAction[] {
   const process = view.process(address);
   if (process === undefined) return [];
+  const worldVerbs = new Set(world.commands.map((item) => item.do));
+  // A world's commands ask the built-in process to act. A learner's program would never hear of them.
+  const runsProgram = getPendingCalls(process) !== undefined;
   const descriptions = getCommands(world)
     .filter((item) => item.on?.includes(process.kind))
-    .filter((item) => item.do !== 'submit' || getPendingCalls(process) === undefined)
+    .filter((item) => !runsProgram || !worldVerbs.has(item.do))
     .filter((item) => item.do !== 'crash' || !hasOutage(world, process.kind));
-  const worldVerbs = new Set(world.commands.map((item) => item.do));
+
   // World-specific commands first, then the generic ones, then `LISTED_LAST`.
   const getRank = ({ do: verb }: CommandDescription) => (LISTED_LAST.includes(verb) ? 2 : worldVerbs.has(verb) ? 0 : 1);
   const ordered = descriptions.toSorted((a, b) => getRank(a) - getRank(b));

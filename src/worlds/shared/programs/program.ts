@@ -67,20 +67,20 @@ export type Level<W extends WorldTypes = WorldTypes> = {
   /** What goes wrong here, in one or two sentences. */
   readonly brief: string;
   /** Its new idea, in a sentence that doesn't give the code away. */
-  readonly idea?: string;
+  readonly idea: string;
   readonly hint: string;
   /** Names what a run that has passed was measured to do. */
-  getPattern?(run: RecordedRun<W>): Pattern;
+  getPattern(run: RecordedRun<W>): Pattern;
   /** Two typical wrong edits of the previous level's solution. A phone offers them beside this level's. */
-  readonly wrongEdits?: readonly [string, string];
+  readonly wrongEdits: readonly [string, string];
   /** A program that passes this level and all before it. */
   readonly solution: string;
   readonly untilMs: number;
   readonly parameters: ParamOverrides<W>;
   /** For what a program must not be able to learn by heart. */
   getParameters?(seed: number): ParamOverrides<W>;
-  /** The names of the API's entries that stand below the code. By default all do. */
-  readonly introduces?: readonly string[];
+  /** The names of the API's entries that stand below the code. */
+  readonly introduces: readonly string[];
   /** Seeds count from 1. */
   getScript(seed: number): readonly ScenarioEntry<W>[];
   /** A run is reported by the first of them that it fails. */
@@ -102,7 +102,7 @@ export type Program<W extends WorldTypes = WorldTypes> = {
   isIdle?(view: WorldView<W>): boolean;
   readonly starter: string;
   /** What a program that passes every level still doesn't guarantee, in a sentence each. */
-  readonly limitations?: readonly string[];
+  readonly limitations: readonly string[];
   /** A signature with brackets, such as `queue.delete(job)`, defines a call. Any other only documents a value. */
   readonly api: readonly { readonly signature: string; readonly sentence: string }[];
   /** The calls that need no `await`. Any other gets a warning without one. */

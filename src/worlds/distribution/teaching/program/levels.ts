@@ -154,8 +154,9 @@ function getBadDayScript(seed: number): Script {
   return [
     setBroken(0, [pickWorker(seed), pickWorker(seed + 1)]),
     setBroken(23_000, [pickWorker(seed)]),
-    ...scheduleShortRush(26_000),
-    ...scheduleShortRush(37_000),
+    // Long enough to fill a program's own queue, in which a retry must not get a new deadline.
+    setRate(26_000, RUSH_PER_SECOND),
+    setRate(39_000, CALM_PER_SECOND),
     setBroken(41_000, []),
 
     ...scheduleCrash(50_000),
@@ -175,7 +176,7 @@ const badDay: Level<Distribution> = {
   id: 'bad-day',
   title: 'Bad day',
   brief:
-    'Two workers are broken at once. Then come crashes, a pause, short rushes, and 2 s in which all workers fail. A last rush follows 30 s after all have recovered.',
+    'Two workers are broken at once. Then come crashes, a pause, rushes, and 2 s in which all workers fail. A last rush follows 30 s after all have recovered.',
   idea: 'A worker that has just failed will probably fail the next request too. But workers recover, so avoid one only for a while.',
   hint: 'After an error, leave that worker out for 3 to 30 s, by `performance.now()`. If it never gets jobs again, check that its count of open calls goes down after every error too.',
   getPattern: getRecoveryPattern,

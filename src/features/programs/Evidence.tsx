@@ -18,6 +18,7 @@ import { Counts } from './Counts.tsx';
 import styles from './Evidence.module.css';
 import { listFaults } from './positions.ts';
 import type { ProgramStore } from './programStore.ts';
+import { keepUnitsAttached } from './Task.tsx';
 import { describeVerdict, findPattern, getVerdict } from './verdict.ts';
 
 const toQuery = ({ kind, id }: Selection, atMicros: Micros): EvidenceQuery =>
@@ -85,7 +86,7 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
         <p role="status" data-status={status}>
           {status === 'failed' && <WarningIcon />}
           {status === 'passed' && <CheckIcon />}
-          {sentence}
+          {keepUnitsAttached(sentence)}
         </p>
         <small>{ownFaultCount > 0 ? 'Your grade stays' : `Run ${scenario.seed} of ${SEEDS_PER_LEVEL}`}</small>
         {cards.length > 0 && <CallTableButton caption={sentence} cards={cards} />}

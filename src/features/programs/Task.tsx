@@ -9,7 +9,7 @@ import { getCheckStatus, getVerdict } from './verdict.ts';
 
 const MARKS = { passed: <CheckIcon size={14} />, failed: <CrossIcon size={14} />, open: <i /> };
 
-const keepUnitsAttached = (text: string): string => text.replace(/(\d) (ms|s|min)\b/g, '$1\u00a0$2');
+export const keepUnitsAttached = (text: string): string => text.replace(/(\d) (ms|s|min)\b/g, '$1\u00a0$2');
 
 export function Brief({ level: { brief, idea } }: { readonly level: Level }) {
   return (
@@ -36,7 +36,7 @@ export function Task({ store }: { readonly store: ProgramStore }) {
           return (
             <li key={title} data-status={status}>
               {MARKS[status]}
-              {title}
+              {keepUnitsAttached(title)}
               <VisuallyHidden>: {status}</VisuallyHidden>
             </li>
           );

@@ -12,7 +12,7 @@ import { getHarm, type ProgramState } from './programStore.ts';
 
 /** What the page says about the run in the picture. The sentence and the checks' marks both follow from it. */
 export type Verdict =
-  | { readonly kind: 'running' | 'outdated' }
+  | { readonly kind: 'running' | 'grading' | 'outdated' }
   | { readonly kind: 'open'; readonly harmMicros?: Micros }
   | { readonly kind: 'failed'; readonly harm: Harm }
   | { readonly kind: 'passed'; readonly regression: Level | undefined };
@@ -33,6 +33,7 @@ export function getVerdict(program: Program, state: ProgramState): Verdict {
   if (ranCode !== undefined && !isRunCurrent(state)) return { kind: mistake ? 'outdated' : 'running' };
   const harm = getHarm(run);
   if (harm !== undefined) return isHarmShown ? { kind: 'failed', harm } : { kind: 'open', harmMicros: harm.atMicros };
+  if (ranCode !== undefined && mistake === undefined && results[level.id] === undefined) return { kind: 'grading' };
   if (results[level.id] !== 'passed') return { kind: 'open' };
   return { kind: 'passed', regression: findRegression(program, state) };
 }
@@ -50,10 +51,12 @@ export function describeVerdict(verdict: Verdict, ownFaultCount: number): string
   switch (verdict.kind) {
     case 'running':
       return 'Running your code …';
+    case 'grading':
+      return 'This run passes. Grading the others …';
     case 'outdated':
       return 'Your code has a mistake, so this is an earlier run.';
     case 'open':
-      return `${verdict.harmMicros === undefined ? '' : `This run fails a check at ${formatPlaybackClock(verdict.harmMicros, 1)}. `}The numbers beside the code show where each process waits.`;
+      return `${verdict.harmMicros === undefined ? '' : `This run fails a check at ${formatPlaybackClock(verdict.harmMicros, 1)}. `}The marks beside the code show where each process waits.`;
     case 'failed':
       return verdict.harm.sentence;
     case 'passed':

@@ -142,7 +142,7 @@ function describeOpenCall(run: RaftRun, call: Call): string {
   if (call.name !== 'cluster.send') return `${call.name} in line ${call.line}`;
   const server = formatAddress(getTarget(call));
   const fault = findServerFault(run, call);
-  return fault === undefined ? server : `${server}, which ${fault === 'no quorum' ? 'had' : 'was'} ${fault}`;
+  return fault === undefined ? server : `${server}, which was ${fault === 'no quorum' ? 'outside the quorum' : fault}`;
 }
 
 function describeActivity(run: RaftRun, sends: readonly Call[], open: Call | undefined): string {
@@ -174,6 +174,6 @@ export function describeWait(run: RaftRun, { client, request, fromMicros, dueMic
       { atMicros: loss.fromMicros, process: client, text: 'cluster loses its quorum' },
       { atMicros: loss.toMicros, process: client, text: 'quorum is back' },
     ]);
-  const harm = createHarm(run, request, dueMicros, sentence, open ? [mark(open, 'waits here')] : []);
+  const harm = createHarm(run, request, dueMicros, sentence, open ? [mark(open, 'open at the limit')] : []);
   return { ...harm, events, related: { names: ['sleep'], fromMicros } };
 }

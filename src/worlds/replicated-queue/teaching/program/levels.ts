@@ -135,7 +135,7 @@ export const levels: readonly Level<ReplicatedQueue>[] = [
     id: 'bad-day',
     title: 'Bad day',
     brief:
-      'The leader is cut off, and steps down with `LeaderChanged`. Later, replies get lost, and two servers crash for 70 s. Time without a quorum doesn’t count towards the 25 s.',
+      'The leader is cut off, and steps down with `LeaderChanged`. Later, replies get lost, and two servers crash for 70 s. Those 70 s without any quorum don’t count towards the 25 s.',
     idea: 'Without a quorum there is no right answer. Keep asking, so that you notice when it is back.',
     hint: 'Only `response.ok` is a success. After anything else, try another server with the same options, without a limit on the tries. Wait at most 3 s between them.',
     ...BAD_DAY,

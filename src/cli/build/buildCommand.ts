@@ -1,21 +1,21 @@
 import { mkdirSync, readFileSync, watchFile } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { type EvidenceCard, formatCard, getEvidence } from '../grader/programs/evidenceCards.ts';
-import { gradeLevel, type ProgramRun, toMistake } from '../grader/programs/levels.ts';
-import { MICROS_PER_SECOND } from '../simulation/kernel/time.ts';
-import { decodeText } from '../simulation/scenarios/encoding.ts';
-import { withDisplayNamesCapitalised } from '../simulation/scenarios/names.ts';
-import type { Checked } from '../simulation/scenarios/types.ts';
-import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
-import { createProgramLinks, type LinkedRun } from '../state/programLink.ts';
-import { findProgram, programs } from '../worlds/registry/programs.ts';
-import { getWorld } from '../worlds/registry/worlds.ts';
-import { type CountTable, type Level, type Program, showsOnlyTable } from '../worlds/shared/programs/program.ts';
-import type { CliCommand, CommandContext, RuleHost } from './context.ts';
-import { DEV_SERVER_URL, WATCH_INTERVAL_MS } from './exerciseCommand.ts';
-import { writeFileIfMissing } from './learnerFile.ts';
-import { parseBaseUrl } from './linkCommands.ts';
-import { write } from './output.ts';
+import { type EvidenceCard, formatCard, getEvidence } from '../../grader/programs/evidenceCards.ts';
+import { gradeLevel, type ProgramRun, toMistake } from '../../grader/programs/levels.ts';
+import { MICROS_PER_SECOND } from '../../simulation/kernel/time.ts';
+import { decodeText } from '../../simulation/scenarios/encoding.ts';
+import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import type { Checked } from '../../simulation/scenarios/types.ts';
+import { accept, describeValue, formatAlternatives, refuse } from '../../simulation/scenarios/validation.ts';
+import { createProgramLinks, type LinkedRun } from '../../state/programLink.ts';
+import { findProgram, programs } from '../../worlds/registry/programs.ts';
+import { getWorld } from '../../worlds/registry/worlds.ts';
+import { type CountTable, type Level, type Program, showsOnlyTable } from '../../worlds/shared/programs/program.ts';
+import type { CliCommand, CommandContext, RuleHost } from '../context.ts';
+import { DEV_SERVER_URL, WATCH_INTERVAL_MS } from '../exerciseCommand.ts';
+import { writeFileIfMissing } from '../learnerFile.ts';
+import { parseBaseUrl } from '../linkCommands.ts';
+import { write } from '../output.ts';
 
 const MAX_EVIDENCE_ROWS = 20;
 
@@ -86,8 +86,8 @@ async function grade(attempt: Attempt): Promise<Checked<number>> {
   const { program, file, context, host } = attempt;
   const code = readCode(attempt);
   if (!code.ok) return code;
-  const { loadEngine } = await import('../grader/sandbox/sandbox.ts');
-  const { compileProgram } = await import('../grader/programs/runtime.ts');
+  const { loadEngine } = await import('../../grader/sandbox/sandbox.ts');
+  const { compileProgram } = await import('../../grader/programs/runtime.ts');
   try {
     const open = compileProgram(await loadEngine(readFileSync(host.engineUrl)), program, code.value);
     for (const level of program.levels) {

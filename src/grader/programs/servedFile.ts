@@ -1,0 +1,58 @@
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Harm, Level, Program } from '../../worlds/shared/programs/program.ts';
+import type { CodeError } from '../ruleCodeError.ts';
+import type { ProgramRun } from './levels.ts';
+
+/*
+ * The protocol between `lockstep build --watch` and the page that it serves, whose `data-live` is `build-<program id>`.
+ * Requests need the header `X-Lockstep`, as for `lockstep watch`.
+ */
+
+/** A long poll with `?had=<revision>`: 200 with a `ServedFile` as soon as there is another revision, or else 204. */
+export const FILE_PATH = '/build/file';
+/** Takes a `RunRequest`: 200 with a `RunResponse`, 409 if its version is outdated, or 400 with a sentence. */
+export const RUN_PATH = '/build/run';
+
+export type LanguageId = 'typescript' | 'csharp';
+
+export type LevelGuide = Pick<Level, 'brief' | 'idea' | 'hint' | 'solution' | 'introduces'>;
+
+/** A program's texts in another language. `introduces` names entries of this `api`, which includes timers and logging. */
+export type ProgramGuide = Pick<Program, 'starter' | 'api' | 'limitations'> & {
+  readonly levels: { readonly [level: string]: LevelGuide };
+};
+
+/** By level, its first failing seed. A level without an entry is not graded yet. */
+export type LevelResults = { readonly [level: string]: number | 'passed' };
+
+export type ServedFile = {
+  /** Changes with any other field. */
+  readonly revision: number;
+  /** Changes with each save. Neither number repeats after the command restarts. */
+  readonly version: number;
+  readonly program: string;
+  /** Without its folder. */
+  readonly name: string;
+  readonly language: LanguageId;
+  readonly guide?: ProgramGuide | undefined;
+  readonly code: string;
+  readonly status: 'compiling' | 'grading' | 'done';
+  /** The program can't be read, compiled or run. Its status is then `done`, and it has no results. */
+  readonly mistake?: CodeError | undefined;
+  readonly results: LevelResults;
+  /** Out of `SEEDS_PER_LEVEL` for each level. The runs after a level's failure count as graded. */
+  readonly gradedRuns: number;
+};
+
+/** `actions` replaces the level's script. A request during the compilation waits for it. */
+export type RunRequest = {
+  readonly version: number;
+  readonly level: string;
+  readonly seed: number;
+  readonly actions?: Scenario['script'];
+};
+
+/** JSON has `null` for a check without harm. */
+export type RunResponse =
+  | { readonly run: Omit<ProgramRun, 'harms'> & { readonly harms: readonly (Harm | null)[] } }
+  | { readonly mistake: CodeError };

@@ -4,6 +4,7 @@ import { Button, PopoverButton } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { capitalize } from '../../utils/text.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
+import { CSharpLink } from '../exercises/CSharpLink.tsx';
 import styles from './CodePanel.module.css';
 import { EarlierVersions, UnsavedWarning } from './EarlierVersions.tsx';
 import { Ending } from './Ending.tsx';
@@ -53,6 +54,7 @@ export function CodePanel({ store }: Props) {
       {mistake && (
         <p role="alert" className={styles.mistake}>
           {renderInlineCode(mistake.line ? `Line ${mistake.line}: ${mistake.sentence}` : capitalize(mistake.sentence))}
+          <CSharpLink mistake={mistake} />
         </p>
       )}
       {run && !showsEnding && <Output calls={run.calls} />}

@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
+import { isCSharp } from '../../grader/csharpDetection.ts';
 import { BoltIcon, Button, PlayIcon } from '../../ui/index.ts';
 import { setTool } from '../panels/toolStore.ts';
 import { EditChoice } from './EditChoice.tsx';
-import { isCSharp } from './ProgramEditor.tsx';
 import type { ProgramStore } from './programStore.ts';
 import { useCanType } from './useCanType.ts';
 

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { isCSharp } from '../../grader/csharpDetection.ts';
 import { VisuallyHidden } from '../../ui/index.ts';
 import { Editor } from '../exercises/lazyEditor.ts';
 import type { LineMark } from '../exercises/lineMarks.ts';
@@ -7,9 +8,6 @@ import styles from './CodePanel.module.css';
 import { getActiveFaults, getPositions } from './positions.ts';
 import type { ProgramStore } from './programStore.ts';
 import { usePlayhead } from './usePlayhead.ts';
-
-/** A link from the terminal can carry C#, which the page shows but can't run. */
-export const isCSharp = (code: string): boolean => /\basync Task\b/.test(code);
 
 export const GLOBALS = [
   { signature: 'console.log(...values)', sentence: 'Prints a line below the code.' },

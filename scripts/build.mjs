@@ -36,7 +36,7 @@ const PAGE_SOURCES = [
   'src',
   'public',
   'scripts',
-  'docs/csharp',
+  'csharp',
   'index.html',
   'package.json',
   'tsconfig.json',

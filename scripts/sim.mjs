@@ -6,7 +6,7 @@ await bundleAndRun('src/cli/main.ts', {
   ruleHost: {
     threadUrl: new URL('./programThread.mjs', import.meta.url),
     engineUrl: new URL(import.meta.resolve('quickjs-wasi/quickjs.wasm')),
-    csharpUrl: new URL('../docs/csharp/', import.meta.url),
+    csharpUrl: new URL('../csharp/', import.meta.url),
     // npm changes to the project's folder, and passes the original working directory in INIT_CWD.
     folder: process.env.INIT_CWD ?? process.cwd(),
   },

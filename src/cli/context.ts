@@ -23,7 +23,7 @@ import { parseSetOption } from './settingOptions.ts';
 export type RuleHost = Omit<ProgramOptions, 'onLog' | 'earlyExitMessage'> & {
   /** `quickjs.wasm` */
   readonly engineUrl: URL;
-  /** `docs/csharp/` */
+  /** `csharp/` */
   readonly csharpUrl: URL;
   /** Base URL of generated links, unless `--base` overrides it. */
   readonly pageUrl?: string;

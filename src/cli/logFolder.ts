@@ -4,7 +4,7 @@ import { hasLogName, isLog, SNIFF_BYTES } from '../log-parser/isLog.ts';
 
 /** A writer may pause, so a file only counts as complete after this long without a change. */
 export const LOG_SETTLE_MS = 3_000;
-/** The last line that `docs/csharp/Recording.cs` writes. */
+/** The last line that `csharp/Recording.cs` writes. */
 const LAST_LINE = /"event":"over"\}\s*$/;
 const TAIL_BYTES = 100;
 

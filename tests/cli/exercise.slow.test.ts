@@ -24,7 +24,7 @@ const HOUR_MS = 3_600_000;
 const ruleHost: RuleHost = {
   threadUrl: new URL('../../scripts/programThread.mjs', import.meta.url),
   engineUrl: new URL('../../node_modules/quickjs-wasi/quickjs.wasm', import.meta.url),
-  csharpUrl: new URL('../../docs/csharp/', import.meta.url),
+  csharpUrl: new URL('../../csharp/', import.meta.url),
   folder,
   timeouts: { firstAnswerMs: HOUR_MS, laterAnswerMs: HOUR_MS },
 };
@@ -116,7 +116,7 @@ it('lists all exercises, each of which has a C# program', async () => {
   expect(status).toBe(0);
   for (const { id, question } of exercises) {
     expect(stdout).toMatch(new RegExp(`^${id} .*${question.replace('?', '\\?')}$`, 'm'));
-    expect(existsSync(join(import.meta.dirname, `../../docs/csharp/${id}/Program.cs`)), id).toBe(true);
+    expect(existsSync(join(import.meta.dirname, `../../csharp/rules/${id}/Program.cs`)), id).toBe(true);
   }
 });
 
@@ -211,7 +211,7 @@ it('runs a C# file directly, and names the required SDK if it fails to start', a
   const firstRun = await exercise(line);
   expect([firstRun.status, firstRun.stderr]).toEqual([1, 'my rule.cs is new. It has the rule to begin with.\n']);
   const program = readFileSync(file, 'utf8');
-  expect(program).toBe(readFileSync('docs/csharp/after-failure/Program.cs', 'utf8'));
+  expect(program).toBe(readFileSync('csharp/rules/after-failure/Program.cs', 'utf8'));
 
   writeFileSync(file, program.replaceAll('return Decision.RetryNow', 'return Decision.GiveUp'));
   expect((await exercise(line)).stdout).toMatch(/gave up on job \d+ after 1 attempt/);

@@ -26,7 +26,7 @@ it.each(exercises.map((exercise) => [exercise.id, exercise] as const))(
     };
     gradeTestCase(exercise, testCase, decide, getGradingContext(testCase));
     expect(names.size).toBeGreaterThan(1);
-    const program = readFileSync(`docs/csharp/${id}/Program.cs`, 'utf8');
+    const program = readFileSync(`csharp/rules/${id}/Program.cs`, 'utf8');
     const missing = [...names].filter(
       (name) => !new RegExp(`\\b${name[0]!.toUpperCase()}${name.slice(1)}\\b`).test(program),
     );

@@ -52,7 +52,7 @@ export async function runCommandLine(
       ruleHost: {
         threadUrl: new URL('../../scripts/programThread.mjs', import.meta.url),
         engineUrl: new URL('../../node_modules/quickjs-wasi/quickjs.wasm', import.meta.url),
-        csharpUrl: new URL('../../docs/csharp/', import.meta.url),
+        csharpUrl: new URL('../../csharp/', import.meta.url),
         folder,
       },
     },

@@ -5,7 +5,7 @@ import { csharpInterfaces } from '../../curriculum/reference/csharp.ts';
  * bundles only these excerpts.
  */
 
-const csharpSources = import.meta.glob<string>('../../../docs/csharp/**/*.cs', {
+const csharpSources = import.meta.glob<string>(['../../../csharp/Recording.cs', '../../../csharp/rules/*/*.cs'], {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -34,7 +34,7 @@ export const csharpCode: { readonly [name: string]: { readonly csharp: string; r
       return [
         name,
         {
-          csharp: extractDeclaration(name, csharpSources[`../../../docs/csharp/${csharp}`]),
+          csharp: extractDeclaration(name, csharpSources[`../../../csharp/rules/${csharp}`]),
           typescript: declared.join('\n\n'),
         },
       ];
@@ -42,4 +42,4 @@ export const csharpCode: { readonly [name: string]: { readonly csharp: string; r
   );
 
 /** The source of the test recorder for the C# series. */
-export const recorderSource: string = csharpSources['../../../docs/csharp/Recording.cs'] ?? '';
+export const recorderSource: string = csharpSources['../../../csharp/Recording.cs'] ?? '';

@@ -10,7 +10,7 @@ export type CSharpInterface = {
   readonly is: string;
   /** How ours differs from what a C# developer would expect. */
   readonly here: string;
-  /** Its file in `docs/csharp/`. */
+  /** Its file in `csharp/rules/`. */
   readonly csharp: string;
   /** Our types, and their file in `src/`. */
   readonly types: readonly string[];

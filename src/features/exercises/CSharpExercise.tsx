@@ -8,7 +8,7 @@ import CodeEditor from './CodeEditor.tsx';
 import styles from './CodeExercise.module.css';
 import { saveCSharpResult, useSavedRule } from './savedRule.ts';
 
-const programs = import.meta.glob<string>('../../../docs/csharp/*/Program.cs', {
+const programs = import.meta.glob<string>('../../../csharp/rules/*/Program.cs', {
   query: '?raw',
   import: 'default',
   eager: true,
@@ -25,7 +25,7 @@ export type CSharpExerciseProps = {
  * `grader/README.md`).
  */
 export default function CSharpExercise({ exercise, lines }: CSharpExerciseProps) {
-  const program = programs[`../../../docs/csharp/${exercise.id}/Program.cs`] ?? '';
+  const program = programs[`../../../csharp/rules/${exercise.id}/Program.cs`] ?? '';
   const code =
     lines === undefined
       ? program

@@ -48,7 +48,7 @@ test('grades a local rule file and an external program', async () => {
 test('includes the C# starter programs', async () => {
   // Running them may fail, depending on what is installed.
   await npx('exercise after-failure my-rule.cs --runs 1').catch(() => {});
-  const program = readFileSync(join(ROOT, 'docs/csharp/after-failure/Program.cs'), 'utf8');
+  const program = readFileSync(join(ROOT, 'csharp/rules/after-failure/Program.cs'), 'utf8');
   expect(readFileSync(join(home, 'my-rule.cs'), 'utf8')).toBe(program);
 });
 

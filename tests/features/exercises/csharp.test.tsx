@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
-import program from '../../../docs/csharp/after-failure/Program.cs?raw';
+import program from '../../../csharp/rules/after-failure/Program.cs?raw';
 import { version } from '../../../package.json';
 import CSharpExercise from '../../../src/features/exercises/CSharpExercise.tsx';
 import { exercises } from '../../../src/worlds/registry/exercises.ts';

@@ -5,7 +5,7 @@ import CSharpPage from '../../../src/app/pages/CSharpPage.tsx';
 import { csharpInterfaces } from '../../../src/curriculum/reference/csharp.ts';
 import { getWorldIdOfPreset, isListed } from '../../../src/worlds/registry/worldIndex.ts';
 
-const programs = Object.keys(import.meta.glob('../../../docs/csharp/*/Program.cs'));
+const programs = Object.keys(import.meta.glob('../../../csharp/rules/*/Program.cs'));
 
 test.each(csharpInterfaces)('shows the series’ $name beside ours, with links to a scenario and an exercise', (one) => {
   render(<CSharpPage />);
@@ -17,7 +17,7 @@ test.each(csharpInterfaces)('shows the series’ $name beside ours, with links t
   for (const type of one.types) expect(part.getByText(new RegExp(`(type|interface) ${type}\\b[^]*\\}$`))).toBeTruthy();
   expect(part.getByRole('link')).toHaveAttribute('href', `#/play?s=${one.preset}`);
   expect(getWorldIdOfPreset(one.preset) !== undefined && isListed(one.preset)).toBe(true);
-  for (const exercise of one.exercises) expect(programs).toContain(`../../../docs/csharp/${exercise}/Program.cs`);
+  for (const exercise of one.exercises) expect(programs).toContain(`../../../csharp/rules/${exercise}/Program.cs`);
 });
 
 test('marks exactly the members that the series lacks', () => {
@@ -36,6 +36,6 @@ test('the test snippet matches the recorder’s documentation', () => {
   expect(codes).toHaveLength(5);
   expect(codes[2]!.match(/Recording\.Of\(/g)).toHaveLength(3);
   expect(codes[4]).toBe(codes[2]!.split('\n').at(-1)!.replace('NaiveWork', 'ImprovedWork'));
-  const recorder = readFileSync('docs/csharp/Recording.cs', 'utf8');
+  const recorder = readFileSync('csharp/Recording.cs', 'utf8');
   for (const line of codes[2]!.split('\n')) expect(recorder).toContain(`//   ${line}\n`);
 });

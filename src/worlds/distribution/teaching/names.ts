@@ -1,6 +1,6 @@
 import type { NamePair } from '../../../curriculum/lesson.ts';
 
-/** The terms of Workshop 2 and their names in our C# programs (`docs/csharp`). */
+/** The terms of Workshop 2 and their names in our C# programs (`csharp/rules`). */
 export const names: readonly NamePair[] = [
   {
     ours: 'Load balancer',

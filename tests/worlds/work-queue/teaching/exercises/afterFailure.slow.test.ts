@@ -71,7 +71,7 @@ it('the starter matches the outage scenario’s settings', () => {
   const { parameters } = catalogue.presets.find(({ preset }) => preset === 'retry-at-once')!;
   const { code, csharp } = generateRule(parameters as Params);
   expect(code).toBe(afterFailure.starter.code);
-  const program = readFileSync('docs/csharp/after-failure/Program.cs', 'utf8');
+  const program = readFileSync('csharp/rules/after-failure/Program.cs', 'utf8');
   expect(program).toContain(csharp.map((line) => `        ${line}\n`).join(''));
 });
 

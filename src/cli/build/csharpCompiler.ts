@@ -1,0 +1,124 @@
+import { randomUUID } from 'node:crypto';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
+import { ProgramError, type ProgramWarning } from '../../simulation/programs/protocol.ts';
+import { listUnawaitedCalls, SOURCE_NAME, toCompilerError, toProjectError } from './csharpDiagnostics.ts';
+import { type DotnetResult, escapeForMSBuild, runDotnet, type Sdk } from './dotnet.ts';
+
+type Assembly = { readonly path: string; readonly warnings: readonly ProgramWarning[] };
+
+/** MSBuild keeps the quotes inside an option, but drops those around a source file. */
+const quote = (argument: string) => (/\s/.test(argument) && !argument.includes('"') ? `"${argument}"` : argument);
+
+/**
+ * Compiles into a temporary folder of its own, so that several commands can share a project. MSBuild is slow, so it runs
+ * only when the project has changed, to restore packages and to list the compiler's arguments.
+ */
+export class CSharpCompiler {
+  private readonly folder = mkdtempSync(join(tmpdir(), 'lockstep-csharp-'));
+  /** A private compiler server can be stopped without disturbing the user's other builds. */
+  private readonly pipeName = `lockstep-${randomUUID()}`;
+  private readonly closing = new AbortController();
+  private readonly processes = new Set<Promise<DotnetResult>>();
+  private server: 'unstarted' | 'running' | 'exited' = 'unstarted';
+  private builtProject: string | undefined;
+  private closed: Promise<void> | undefined;
+
+  constructor(
+    private readonly sdk: Sdk,
+    private readonly projectPath: string,
+  ) {}
+
+  async compile(code: string): Promise<Assembly> {
+    this.throwIfClosed();
+    this.startServer();
+    await this.buildProjectIfChanged();
+    const sourcePath = join(this.folder, SOURCE_NAME);
+    const path = join(this.folder, 'bin', 'Lockstep.dll');
+    const responseFile = join(this.folder, 'program.rsp');
+    writeFileSync(sourcePath, code);
+    const projectArguments = readFileSync(join(this.folder, 'csc.rsp'), 'utf8').split(/\r?\n/).map(quote);
+    writeFileSync(responseFile, [...projectArguments, `/out:"${path}"`, `"${sourcePath}"`].join('\n'));
+    const options = ['/noconfig', '/nologo', '/preferreduilang:en-US', `/shared:${this.pipeName}`, `@${responseFile}`];
+    const { succeeded, output } = await this.run([this.getTool('csc'), ...options], dirname(this.projectPath));
+    this.throwIfClosed();
+    if (!succeeded) throw toCompilerError(output);
+    return { path, warnings: listUnawaitedCalls(output) };
+  }
+
+  /** Also aborts a compilation. */
+  close(): Promise<void> {
+    this.closed ??= this.stop();
+    return this.closed;
+  }
+
+  private async stop(): Promise<void> {
+    // If our server is gone, `csc` may have started one in its place.
+    const mayHaveOtherServer = this.server === 'exited';
+    this.closing.abort();
+    await Promise.all(this.processes);
+    if (mayHaveOtherServer) await runDotnet([...this.getServerCommand(), '-shutdown']);
+    // On Unix, Roslyn's pipe is a socket in /tmp, whatever TMPDIR says.
+    rmSync(join('/tmp', this.pipeName), { force: true });
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 3 });
+  }
+
+  /** The server exits by itself when it has been idle for some minutes. */
+  private startServer(): void {
+    if (this.server === 'running') return;
+    this.server = 'running';
+    void this.run(this.getServerCommand(), this.folder).then(() => {
+      this.server = 'exited';
+    });
+  }
+
+  private async buildProjectIfChanged(): Promise<void> {
+    const name = basename(this.projectPath);
+    if (!existsSync(this.projectPath))
+      throw new ProgramError(`${name} is gone: start this command again to create it.`);
+    const project = readFileSync(this.projectPath, 'utf8');
+    if (project === this.builtProject) return;
+    this.builtProject = undefined;
+    // The working directory selects the SDK, so a `global.json` near the project has no effect.
+    writeFileSync(join(this.folder, 'global.json'), JSON.stringify({ sdk: { version: this.sdk.version } }));
+    const { succeeded, output } = await this.run(
+      [
+        'msbuild',
+        this.projectPath,
+        '-restore',
+        '-target:WriteCompilerArguments',
+        '-property:LockstepCommand=true',
+        `-property:LockstepOutput=${escapeForMSBuild(this.folder)}/`,
+        '-property:UseSharedCompilation=false',
+        '-maxCpuCount:1',
+        '-noAutoResponse',
+        '-terminalLogger:off',
+        '-verbosity:quiet',
+        '-consoleLoggerParameters:ShowProjectFile=false;DisableConsoleColor',
+      ],
+      this.folder,
+    );
+    this.throwIfClosed();
+    if (!succeeded) throw toProjectError(output, name);
+    this.builtProject = project;
+  }
+
+  private run(args: readonly string[], cwd: string): Promise<DotnetResult> {
+    const result = runDotnet(args, cwd, this.closing.signal);
+    this.processes.add(result);
+    return result.finally(() => this.processes.delete(result));
+  }
+
+  private getTool(name: string): string {
+    return join(this.sdk.folder, 'Roslyn', 'bincore', `${name}.dll`);
+  }
+
+  private getServerCommand(): readonly string[] {
+    return [this.getTool('VBCSCompiler'), `-pipename:${this.pipeName}`];
+  }
+
+  private throwIfClosed(): void {
+    if (this.closing.signal.aborted) throw new ProgramError('The compilation was stopped.');
+  }
+}

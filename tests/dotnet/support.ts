@@ -1,0 +1,43 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll } from 'vitest';
+import { csharp } from '../../src/cli/build/csharp.ts';
+import type { CompiledProgram, Compiler } from '../../src/cli/build/language.ts';
+import type { RuleHost } from '../../src/cli/context.ts';
+import type { OpenHost } from '../../src/grader/programs/runtime.ts';
+import type { Program } from '../../src/worlds/shared/programs/program.ts';
+
+export const createRuleHost = (folder: string): RuleHost => ({
+  threadUrl: new URL('../../scripts/programThread.mjs', import.meta.url),
+  engineUrl: new URL('../../node_modules/quickjs-wasi/quickjs.wasm', import.meta.url),
+  csharpUrl: new URL('../../csharp/', import.meta.url),
+  folder,
+});
+
+/**
+ * Call it at the top of a file or in `describe`, whose tests then share a project and a warm compiler. `compile` closes
+ * the previous program. Before the first compilation, `prepare` creates `Lockstep.csproj` in `folder`.
+ */
+export function setUpCompiler(program: Program) {
+  const folder = mkdtempSync(join(tmpdir(), 'lockstep-test-'));
+  const name = 'Learner.cs';
+  let compiler: Compiler | undefined;
+  let compiled: CompiledProgram | undefined;
+  afterAll(async () => {
+    await compiled?.close();
+    await compiler?.close();
+    rmSync(folder, { recursive: true });
+  });
+  async function prepare(): Promise<Compiler> {
+    compiler ??= await csharp.prepare({ program, name, path: join(folder, name) }, createRuleHost(folder));
+    return compiler;
+  }
+  async function compile(code: string): Promise<OpenHost> {
+    await compiled?.close();
+    compiled = undefined;
+    compiled = await (await prepare()).compile(code);
+    return compiled.open;
+  }
+  return { folder, prepare, compile };
+}

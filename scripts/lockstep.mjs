@@ -39,6 +39,7 @@ function dispatch(args) {
       engineUrl: resolveUrl('quickjs.wasm'),
       csharpUrl: resolveUrl('csharp/'),
       folder: process.cwd(),
+      page: { folder: pageFolder, homepage },
       pageUrl: toSiteBaseUrl(homepage) ?? 'http://localhost:4321/',
     },
   });

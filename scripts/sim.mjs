@@ -1,6 +1,10 @@
 // The command line: npm run --silent sim -- worlds
+import { readFileSync } from 'node:fs';
 import process from 'node:process';
+import { buildPageIfStale, PAGE } from './build.mjs';
 import { bundleAndRun } from './bundle.mjs';
+
+const { homepage } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
 
 await bundleAndRun('src/cli/main.ts', {
   ruleHost: {
@@ -9,5 +13,6 @@ await bundleAndRun('src/cli/main.ts', {
     csharpUrl: new URL('../csharp/', import.meta.url),
     // npm changes to the project's folder, and passes the original working directory in INIT_CWD.
     folder: process.env.INIT_CWD ?? process.cwd(),
+    page: { folder: PAGE, build: buildPageIfStale, homepage },
   },
 });

@@ -27,6 +27,8 @@ export type RuleHost = Omit<ProgramOptions, 'onLog' | 'earlyExitMessage'> & {
   readonly csharpUrl: URL;
   /** Base URL of generated links, unless `--base` overrides it. */
   readonly pageUrl?: string;
+  /** The built page, for `build --watch`. `build` builds it if it is stale, and `homepage` is the published site. */
+  readonly page?: { readonly folder: string; readonly build?: () => void; readonly homepage?: string };
 };
 
 /** What a command receives: its parsed arguments, the catalogue and the standard streams. */

@@ -60,10 +60,14 @@ export function formatTimeColumn(atMicros: number): string {
 /** Maximum number of progress updates. */
 const PROGRESS_STEPS = 100;
 
+export function clearProgress(stderr: Sink): void {
+  if (stderr.isTTY === true) stderr.write('\r\u001b[K');
+}
+
 /** Shows how many runs are done, on a terminal only. Clears the line after the last run. */
 export function showProgress(stderr: Sink, done: number, total: number): void {
   if (stderr.isTTY !== true) return;
-  if (done === total) stderr.write('\r\u001b[K');
+  if (done === total) clearProgress(stderr);
   else if (done % Math.ceil(total / PROGRESS_STEPS) === 0) stderr.write(`\r${done} of ${total} runs`);
 }
 

@@ -1,141 +1,175 @@
-import { mkdirSync, readFileSync, watchFile } from 'node:fs';
-import { dirname, resolve } from 'node:path';
-import { type EvidenceCard, formatCard, getEvidence } from '../../grader/programs/evidenceCards.ts';
-import { gradeLevel, type ProgramRun, toMistake } from '../../grader/programs/levels.ts';
-import { MICROS_PER_SECOND } from '../../simulation/kernel/time.ts';
-import { decodeText } from '../../simulation/scenarios/encoding.ts';
-import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import { watchFile } from 'node:fs';
+import { constants } from 'node:os';
+import { extname, resolve } from 'node:path';
+import process from 'node:process';
+import type { ProgramGuide } from '../../grader/programs/servedFile.ts';
 import type { Checked } from '../../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../../simulation/scenarios/validation.ts';
-import { createProgramLinks, type LinkedRun } from '../../state/programLink.ts';
+import { to } from '../../state/route.ts';
+import { capitalize } from '../../utils/text.ts';
 import { findProgram, programs } from '../../worlds/registry/programs.ts';
-import { getWorld } from '../../worlds/registry/worlds.ts';
-import { type CountTable, type Level, type Program, showsOnlyTable } from '../../worlds/shared/programs/program.ts';
-import type { CliCommand, CommandContext, RuleHost } from '../context.ts';
-import { DEV_SERVER_URL, WATCH_INTERVAL_MS } from '../exerciseCommand.ts';
-import { writeFileIfMissing } from '../learnerFile.ts';
+import { SEEDS_PER_LEVEL } from '../../worlds/shared/programs/program.ts';
+import type { CliCommand, CommandContext } from '../context.ts';
 import { parseBaseUrl } from '../linkCommands.ts';
-import { write } from '../output.ts';
+import { openInBrowser } from '../live/browser.ts';
+import { listen } from '../live/http.ts';
+import { toSiteBaseUrl } from '../live/site.ts';
+import { parseIntegerOption } from '../options.ts';
+import { clearProgress, showProgress, write } from '../output.ts';
+import { createBuildServer } from './buildServer.ts';
+import { csharp } from './csharp.ts';
+import { createFileGrader, describeError, type FileGrader } from './fileGrader.ts';
+import { countGradedRuns, passesAll } from './grade.ts';
+import type { Compiler, Language, ProgramFile } from './language.ts';
+import {
+  createLink,
+  describeFirstRuns,
+  formatGrade,
+  formatMistake,
+  getCurrentLevel,
+  toJson,
+  toPlainLine,
+} from './report.ts';
+import { typescript } from './typescript.ts';
 
-const MAX_EVIDENCE_ROWS = 20;
+const LANGUAGES = [typescript, csharp];
+const DEFAULT_PORT = 4323;
+const WATCH_INTERVAL_MS = 100;
+const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+/** A shell reports a signal as this plus its number. */
+const SIGNAL_EXIT_BASE = 128;
 
-type Attempt = {
-  readonly program: Program;
-  readonly file: string;
-  readonly path: string;
-  readonly base: string;
-  readonly context: CommandContext;
-  readonly host: RuleHost;
+type Options = {
+  readonly file: ProgramFile;
+  readonly language: Language;
+  /** The page that links point to, if one is known. */
+  readonly base: string | undefined;
+  readonly port: number | undefined;
 };
 
-/** Takes a learner's whole program through its levels, up to the first that fails. */
+type Build = Options & { readonly guide: ProgramGuide | undefined; readonly grader: FileGrader };
+
+/** Grades a learner's whole program, once or on each save. */
 export const buildCommand: CliCommand = {
   name: 'build',
-  usage: 'build ID FILE.ts [--watch] [--base URL]',
-  description: 'takes your own program, such as a worker, through its levels; 1 where a level fails',
-  options: ['--watch', '--base'],
+  usage: 'build ID FILE [--watch [--port N] | --json] [--base URL]',
+  description: `grades your ${formatAlternatives(programs.map(({ id }) => id))} in a .cs or .ts file, and creates a missing one; --watch shows it in your browser; 1 where a level fails`,
+  options: ['--watch', '--port', '--json', '--base'],
   async run(context) {
-    const { operands, values, flags } = context.args;
-    const [id = '', file] = operands;
-    const program = findProgram(id);
-    const ids = formatAlternatives(programs.map((known) => known.id));
-    if (program === undefined) return refuse('ID', `there is no program ${describeValue(id)}: expected ${ids}`);
-    if (file === undefined || operands.length > 2) return refuse('FILE', `expected one file, such as ${id}.ts`);
-    if (!/\.m?[jt]s$/i.test(file))
-      return refuse('FILE', `${describeValue(file)} is not TypeScript: expected a file such as ${id}.ts`);
+    const options = parseOptions(context);
+    if (!options.ok) return options;
+    const { file, language } = options.value;
     const host = context.ruleHost!;
-    const base = parseBaseUrl(values.get('--base') ?? host.pageUrl ?? DEV_SERVER_URL);
-    if (!base.ok) return base;
-    const attempt = { program, file, path: resolve(host.folder, file), base: base.value, context, host };
-    return flags.has('--watch') ? gradeOnSave(attempt) : grade(attempt);
+    let compiler: Compiler;
+    try {
+      compiler = await language.prepare(file, host);
+    } catch (error) {
+      return refuse('FILE', formatMistake(file, describeError(error)));
+    }
+    for (const notice of compiler.notices) context.stderr.write(`${notice}\n`);
+    const grader = createFileGrader(file, compiler);
+    const build = { ...options.value, guide: language.getGuide(file.program, host), grader };
+    return withCleanup(grader.close, () =>
+      context.args.flags.has('--watch') ? watch(build, compiler.dependencies, context) : gradeOnce(build, context),
+    );
   },
 };
 
-function gradeOnSave(attempt: Attempt): Promise<never> {
-  const gradeNow = async () => {
-    const result = await grade(attempt);
-    const problem = result.ok ? '' : `${result.problem.sentence}\n`;
-    attempt.context.stderr.write(`${problem}Save ${attempt.file} to try it again. Ctrl+C ends this.\n\n`);
-  };
-  let latest = gradeNow();
-  watchFile(attempt.path, { interval: WATCH_INTERVAL_MS }, () => {
-    latest = latest.then(gradeNow);
+function parseOptions({ args: { operands, values, flags }, ruleHost }: CommandContext): Checked<Options> {
+  const [id, name] = operands;
+  const ids = formatAlternatives(programs.map((known) => known.id));
+  if (id === undefined) return refuse('ID', `ID is missing: expected ${ids}`);
+  const program = findProgram(id);
+  if (program === undefined) return refuse('ID', `there is no program ${describeValue(id)}: expected ${ids}`);
+  const expected = `expected one file, such as ${capitalize(id)}.cs or ${id}.ts`;
+  if (name === undefined) return refuse('FILE', `FILE is missing: ${expected}`);
+  if (operands.length > 2)
+    return refuse('FILE', `there is more than one FILE: ${expected}, in quotes if it has spaces`);
+  const language = LANGUAGES.find(({ extensions }) => extensions.includes(extname(name).toLowerCase()));
+  if (language === undefined) return refuse('FILE', `${describeValue(name)} is neither C# nor TypeScript: ${expected}`);
+  if (flags.has('--watch') && flags.has('--json'))
+    return refuse('--json', '--json grades once: expected it without --watch');
+  const portText = values.get('--port');
+  if (portText !== undefined && !flags.has('--watch')) return refuse('--port', '--port serves nothing without --watch');
+  const port = portText === undefined ? accept(undefined) : parseIntegerOption('--port', portText, 0, 65_535);
+  if (!port.ok) return port;
+  const baseText = values.get('--base') ?? toSiteBaseUrl(ruleHost!.page?.homepage);
+  const base = baseText === undefined ? accept(undefined) : parseBaseUrl(baseText);
+  if (!base.ok) return base;
+  const file = { program, name, path: resolve(ruleHost!.folder, name) };
+  return accept({ file, language, base: base.value, port: port.value });
+}
+
+/** Cleans up when the work ends, or before a signal ends this process. */
+async function withCleanup<T>(close: () => Promise<void>, work: () => Promise<T>): Promise<T> {
+  // npm forwards a Ctrl+C that this process also gets, so the handlers stay until the cleanup is done.
+  let onSignal!: (signal: NodeJS.Signals) => void;
+  const signalled = new Promise<NodeJS.Signals>((resolve) => {
+    onSignal = resolve;
   });
+  for (const signal of SIGNALS) process.on(signal, onSignal);
+  const outcome = await Promise.race([signalled, work().then((result) => ({ result }))]).finally(close);
+  for (const signal of SIGNALS) process.off(signal, onSignal);
+  if (typeof outcome === 'string') process.exit(SIGNAL_EXIT_BASE + constants.signals[outcome]);
+  return outcome.result;
+}
+
+/** Prints each level as soon as it and all before it are graded. */
+function printLevels({ file, guide, grader }: Build, { stdout, stderr }: CommandContext): void {
+  let printedCount = 0;
+  grader.subscribe(({ version, status, grade }, before) => {
+    if (version !== before.version) printedCount = 0;
+    const lines = formatGrade(file.program, guide, grade).slice(printedCount);
+    printedCount += lines.length;
+    if (lines.length > 0 || status !== 'grading') clearProgress(stderr);
+    for (const line of lines) stdout.write(`${toPlainLine(line)}\n`);
+    if (status === 'grading') showProgress(stderr, countGradedRuns(grade), grade.length * SEEDS_PER_LEVEL);
+  });
+}
+
+async function gradeOnce(build: Build, context: CommandContext): Promise<Checked<number>> {
+  const { file, base, grader } = build;
+  const isJson = context.args.flags.has('--json');
+  if (!isJson) printLevels(build, context);
+  await grader.grade();
+  const { status, mistake, grade } = grader.getState();
+  if (status !== 'done') return refuse('FILE', 'the grading was interrupted');
+  if (mistake !== undefined) return refuse('FILE', formatMistake(file, mistake));
+  const link = base && createLink(file.program, getCurrentLevel(grade), base);
+  const lastLine = link ? `Watch it: ${link}` : 'Add --watch to see it run, and to kill it in your browser.';
+  await write(context.stdout, `${isJson ? JSON.stringify(toJson(file, grade, base)) : lastLine}\n`);
+  return accept(passesAll(grade) ? 0 : 1);
+}
+
+/** Serves the page, and grades each save. Returns only if the server can't start. */
+async function watch(build: Build, dependencies: readonly string[], context: CommandContext): Promise<Checked<number>> {
+  const { file, language, guide, grader, base = '', port } = build;
+  const page = context.ruleHost!.page!;
+  page.build?.();
+  const server = createBuildServer(file, grader, { pageFolder: page.folder, site: base, language: language.id, guide });
+  let listening = await listen(server, port ?? DEFAULT_PORT, '127.0.0.1');
+  // Another program may be open already.
+  if (!listening.ok && port === undefined) listening = await listen(server, 0, '127.0.0.1');
+  if (!listening.ok) return listening;
+  const url = `http://localhost:${listening.value}/${to.build(file.program.id)}`;
+  const print = (line: string) => {
+    clearProgress(context.stderr);
+    context.stdout.write(`${line}\n`);
+  };
+  print(`${file.name} runs at ${url} until you press Ctrl+C.`);
+  grader.subscribe(({ version, grade }, before) => {
+    if (version !== before.version) print(`\nGrading ${file.name} …`);
+    const firstResult = describeFirstRuns(grade);
+    if (firstResult !== undefined && describeFirstRuns(before.grade) === undefined) print(firstResult);
+  });
+  printLevels(build, context);
+  grader.subscribe(({ status, mistake }) => {
+    if (mistake !== undefined) print(formatMistake(file, mistake));
+    if (status === 'done') print(`Save to try again, or see it run: ${url}`);
+  });
+  // Polling follows a file that an editor replaces, or that is deleted and comes back.
+  for (const path of [file.path, ...dependencies]) watchFile(path, { interval: WATCH_INTERVAL_MS }, grader.grade);
+  openInBrowser(url, () => {});
+  await grader.grade();
   return new Promise(() => {});
-}
-
-/** The starter, below the calls that an editor can't know. */
-const createStarterFile = ({ api, starter }: Program): string =>
-  `${api.map(({ signature, sentence }) => `// ${signature}: ${sentence}\n`).join('')}// @ts-nocheck\n\n${starter}`;
-
-function readCode({ program, file, path, context }: Attempt): Checked<string> {
-  try {
-    mkdirSync(dirname(path), { recursive: true });
-    if (writeFileIfMissing(path, createStarterFile(program)))
-      context.stderr.write(`${file} is new. It has the program to begin with.\n`);
-    return decodeText(readFileSync(path), file);
-  } catch (error) {
-    return refuse(file, `${describeValue(file)} can't be read (${(error as NodeJS.ErrnoException).code})`);
-  }
-}
-
-/** A program chooses some of the text, which must not steer the terminal. */
-const toPlainLine = (text: string): string => text.replace(/\p{Cc}/gu, ' ');
-
-async function grade(attempt: Attempt): Promise<Checked<number>> {
-  const { program, file, context, host } = attempt;
-  const code = readCode(attempt);
-  if (!code.ok) return code;
-  const { loadEngine } = await import('../../grader/sandbox/sandbox.ts');
-  const { compileProgram } = await import('../../grader/programs/runtime.ts');
-  try {
-    const open = compileProgram(await loadEngine(readFileSync(host.engineUrl)), program, code.value);
-    for (const level of program.levels) {
-      const { failed } = await gradeLevel(program, level, open);
-      const lines = failed ? describeFailure(attempt, level, failed, code.value) : [`✓ ${level.title}`];
-      await write(context.stdout, `${lines.map(toPlainLine).join('\n  ')}\n`);
-      if (failed) return accept(1);
-    }
-    return accept(0);
-  } catch (error) {
-    const { sentence, line } = toMistake(error);
-    return refuse('', toPlainLine(`${file}${line ? `, line ${line}` : ''}: ${sentence}`));
-  }
-}
-
-function describeFailure(attempt: Attempt, level: Level, run: ProgramRun, code: string): readonly string[] {
-  const harm = run.harms.find((found) => found !== undefined)!;
-  const getName = (address: string) => withDisplayNamesCapitalised(getWorld(attempt.program.world)!, address);
-  const { crash, cards } = getEvidence(run.calls, harm, getName);
-  return [
-    `✗ ${level.title}: ${level.brief}`,
-    crash === undefined ? harm.sentence : `${crash} ${harm.sentence}`,
-    ...(harm.table ? formatCounts(harm.table) : []),
-    ...(showsOnlyTable(harm) ? [] : cards.slice(-MAX_EVIDENCE_ROWS)).map((card) =>
-      formatRow(card, getName(card.process)),
-    ),
-    ...run.warnings.map(({ line, sentence }) => `Line ${line}: ${sentence}`),
-    exportRun(attempt, { level, scenario: run.scenario, code }),
-  ];
-}
-
-function formatCounts({ title, columns, rows, totals }: CountTable): readonly string[] {
-  const nameWidth = Math.max(title.length, ...rows.map(({ name }) => name.length));
-  const formatLine = (name: string, cells: readonly (string | number)[]) =>
-    [name.padEnd(nameWidth), ...cells.map((cell, index) => String(cell).padStart(columns[index]!.length))].join('  ');
-  return [
-    formatLine(title, columns),
-    ...rows.map(({ name, counts }) => formatLine(name, counts)),
-    `In all: ${totals.join(', ')}.`,
-  ];
-}
-
-function formatRow(card: EvidenceCard, name: string): string {
-  const seconds = (card.atMicros / MICROS_PER_SECOND).toFixed(1);
-  return `${seconds.padStart(6)} s  ${name}  ${card.place.padEnd(7)}  ${formatCard(card)}`;
-}
-
-function exportRun({ program, base }: Attempt, run: LinkedRun): string {
-  const links = createProgramLinks(getWorld(program.world)!, program, run);
-  return links.ok ? `Watch it: ${base}${links.value.full}` : `This run can't be shown: ${links.problem.sentence}`;
 }

@@ -1,9 +1,5 @@
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import { getRequestKey, isAllowedHost } from './guards.ts';
-import { sendError } from './http.ts';
-import { createPageHandlers, isIndexPath } from './staticFiles.ts';
-
-const LONG_POLL_TIMEOUT_MS = 25_000;
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
+import { createLocalServer, createLongPoll } from './localServer.ts';
 
 export type WatchOptions = {
   readonly pageFolder: string;
@@ -21,53 +17,32 @@ export type WatchServer = {
 
 /** Serves the page, and the latest log to same-origin requests only. */
 export function createWatchServer({ pageFolder, site, keepJobNames }: WatchOptions): WatchServer {
-  const { serveIndex, serveFile } = createPageHandlers(pageFolder, site);
-  const waiting = new Set<() => void>();
-  // Start from the clock, so that versions don't repeat for a page that stays open across a restart.
-  let version = Date.now();
+  const poll = createLongPoll();
   let latest: { readonly name: string; readonly bytes: Uint8Array } | undefined;
 
-  function handleLogRequest(request: IncomingMessage, response: ServerResponse, clientVersion: string | null): void {
-    const respond = () => {
-      clearTimeout(timer);
-      waiting.delete(respond);
-      const isNew = latest !== undefined && clientVersion !== String(version);
-      const name = encodeURIComponent(latest?.name ?? '');
-      response
-        .writeHead(isNew ? 200 : 204, {
-          'Content-Type': 'application/octet-stream',
-          'Cache-Control': 'no-store',
-          'X-Lockstep-Log': `${version} ${name}`,
-        })
-        .end(isNew ? latest!.bytes : undefined);
-    };
-    const timer = setTimeout(respond, LONG_POLL_TIMEOUT_MS);
-    request.on('close', () => {
-      clearTimeout(timer);
-      waiting.delete(respond);
-    });
-    if (clientVersion === null || (latest !== undefined && clientVersion !== String(version))) respond();
-    else waiting.add(respond);
+  async function sendLog(_: IncomingMessage, response: ServerResponse, query: URLSearchParams): Promise<void> {
+    const findNewLog = () => (query.get('had') === String(poll.getVersion()) ? undefined : latest);
+    if (query.has('had') && findNewLog() === undefined) await poll.wait(response);
+    const log = findNewLog();
+    response
+      .writeHead(log === undefined ? 204 : 200, {
+        'Content-Type': 'application/octet-stream',
+        'X-Lockstep-Log': `${poll.getVersion()} ${encodeURIComponent(latest?.name ?? '')}`,
+      })
+      .end(log?.bytes);
   }
 
-  const server = createServer((request, response) => {
-    const { headers, method, url = '/' } = request;
-    if (!isAllowedHost(headers.host, undefined))
-      return sendError(response, 421, 'This server is not known by that name.');
-    const [path = '', query] = url.split('?');
-    if (isIndexPath(path)) return serveIndex(response, keepJobNames ? 'folder-with-names' : 'folder');
-    if (path !== '/watch/log') return serveFile(path, request, response);
-    if (getRequestKey(headers, undefined) === undefined)
-      return sendError(response, 403, 'Only the page of this server may ask.');
-    if (method !== 'GET') return sendError(response, 405, 'Expected GET.');
-    handleLogRequest(request, response, new URLSearchParams(query).get('had'));
-  });
+  const name = keepJobNames ? 'folder-with-names' : 'folder';
   return {
-    server,
+    server: createLocalServer({
+      pageFolder,
+      site,
+      name,
+      routes: [{ method: 'GET', path: '/watch/log', handle: sendLog }],
+    }),
     publishLog(log) {
       latest = log;
-      version++;
-      for (const respond of [...waiting]) respond();
+      poll.notify();
     },
   };
 }

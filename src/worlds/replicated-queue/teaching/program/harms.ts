@@ -173,7 +173,8 @@ export function describeWait(run: RaftRun, { client, request, fromMicros, dueMic
     .flatMap((loss) => [
       { atMicros: loss.fromMicros, process: client, text: 'cluster loses its quorum' },
       { atMicros: loss.toMicros, process: client, text: 'quorum is back' },
-    ]);
+    ])
+    .filter(({ atMicros }) => atMicros <= dueMicros);
   const harm = createHarm(run, request, dueMicros, sentence, open ? [mark(open, 'open at the limit')] : []);
   return { ...harm, events, related: { names: ['sleep'], fromMicros } };
 }

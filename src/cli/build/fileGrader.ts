@@ -1,0 +1,137 @@
+import { readFileSync, statSync } from 'node:fs';
+import { setImmediate, setTimeout } from 'node:timers/promises';
+import { createStore } from 'zustand/vanilla';
+import { getLevelScenario, type ProgramRun, runProgram, toMistake } from '../../grader/programs/levels.ts';
+import type { ServedFile } from '../../grader/programs/servedFile.ts';
+import type { CodeError } from '../../grader/ruleCodeError.ts';
+import { EventLimitError } from '../../simulation/kernel/simulation.ts';
+import { ProgramError } from '../../simulation/programs/protocol.ts';
+import { decodeText } from '../../simulation/scenarios/encoding.ts';
+import { describeEventLimit } from '../../simulation/scenarios/eventLimit.ts';
+import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { Level } from '../../worlds/shared/programs/program.ts';
+import { addRun, createGrade, findNextRun, type Grade } from './grade.ts';
+import type { CompiledProgram, Compiler, ProgramFile } from './language.ts';
+
+const MAX_FILE_BYTES = 200_000;
+
+export type FileState = Pick<ServedFile, 'version' | 'code' | 'status' | 'mistake'> & { readonly grade: Grade };
+
+export type FileGrader = ReturnType<typeof createFileGrader>;
+
+type Recording = { readonly run: ProgramRun } | { readonly mistake: CodeError };
+
+/** Throws any error again that is neither the learner's nor the file system's. */
+export function describeError(error: unknown): CodeError {
+  if (error instanceof EventLimitError) return { sentence: describeEventLimit(error) };
+  const { code, path } = error as NodeJS.ErrnoException;
+  if (path === undefined) return toMistake(error);
+  return { sentence: code === 'ENOENT' ? `${path} doesn't exist.` : `${path} can't be read or written (${code}).` };
+}
+
+function readCode(path: string): string {
+  const stats = statSync(path);
+  if (!stats.isFile()) throw new ProgramError('This is not a file: expected a program’s source.');
+  if (stats.size > MAX_FILE_BYTES)
+    throw new ProgramError(`This file has ${stats.size} bytes. The limit is ${MAX_FILE_BYTES}.`);
+  const text = decodeText(readFileSync(path), 'it');
+  if (!text.ok) throw new ProgramError(text.problem.sentence);
+  return text.value.replace(/\r\n?/g, '\n');
+}
+
+/** Compiles and grades the file's latest version, and records other runs of it in between. */
+export function createFileGrader({ program, path }: ProgramFile, compiler: Compiler) {
+  const noGrade = createGrade(program);
+  // Start from the clock, so that versions don't repeat for a page that stays open across a restart.
+  const store = createStore<FileState>(() => ({ version: Date.now(), code: '', status: 'compiling', grade: noGrade }));
+  const { getState: get, setState: set } = store;
+  let compiled: CompiledProgram | undefined;
+  let queue: Promise<unknown> = Promise.resolve();
+  let pausedUntilMs = 0;
+  let isClosed = false;
+
+  const isCurrent = (version: number): boolean => !isClosed && get().version === version;
+
+  /** Runs one task at a time, and skips those of an outdated version. */
+  function enqueue<T>(version: number, task: () => Promise<T>): Promise<T | undefined> {
+    const result = queue.then(() => (isCurrent(version) ? task() : undefined));
+    queue = result.catch(() => {});
+    return result;
+  }
+
+  /** Applies a task's changes before the next task begins. */
+  const update = (version: number, task: () => Promise<Partial<FileState>>) =>
+    enqueue(version, async () => {
+      try {
+        const changes = await task();
+        if (isCurrent(version)) set(changes);
+      } catch (error) {
+        if (isCurrent(version)) set({ status: 'done', mistake: describeError(error), grade: noGrade });
+      }
+    });
+
+  const run = (level: Level, scenario: Scenario) =>
+    runProgram(program, level, { ...scenario, code: get().code }, compiled!.open);
+
+  async function closeProgram(): Promise<void> {
+    const previous = compiled;
+    compiled = undefined;
+    await previous?.close();
+  }
+
+  async function compile(): Promise<Partial<FileState>> {
+    await closeProgram();
+    compiled = await compiler.compile(get().code);
+    return { status: 'grading' };
+  }
+
+  async function gradeNextRun(): Promise<Partial<FileState>> {
+    const { level, seed } = findNextRun(get().grade)!;
+    const grade = addRun(get().grade, level, await run(level, getLevelScenario(program, level, seed)));
+    return { grade, status: findNextRun(grade) === undefined ? 'done' : 'grading' };
+  }
+
+  /** A run blocks the thread, so requests, saves and signals get their turn between two runs. */
+  async function yieldToEventLoop(): Promise<void> {
+    await setImmediate();
+    while (performance.now() < pausedUntilMs) await setTimeout(pausedUntilMs - performance.now());
+  }
+
+  return {
+    getState: get,
+    subscribe: store.subscribe,
+    /** Reads the file again. Resolves once it is graded, or a later call has taken over. */
+    async grade(): Promise<void> {
+      const version = get().version + 1;
+      try {
+        set({ version, grade: noGrade, code: readCode(path), status: 'compiling', mistake: undefined });
+      } catch (error) {
+        return set({ version, grade: noGrade, status: 'done', mistake: describeError(error) });
+      }
+      await update(version, compile);
+      while (isCurrent(version) && get().status === 'grading') {
+        await yieldToEventLoop();
+        await update(version, gradeNextRun);
+      }
+    },
+    /** Never changes the grade. Undefined if the version is outdated. */
+    record: (version: number, level: Level, scenario: Scenario) =>
+      enqueue(version, async (): Promise<Recording> => {
+        const { mistake } = get();
+        if (mistake !== undefined) return { mistake };
+        try {
+          return { run: await run(level, scenario) };
+        } catch (error) {
+          return { mistake: describeError(error) };
+        }
+      }),
+    pauseGrading(ms: number): void {
+      pausedUntilMs = performance.now() + ms;
+    },
+    async close(): Promise<void> {
+      isClosed = true;
+      // Closing the compiler aborts a compilation, which the queue would wait for.
+      await Promise.all([compiler.close(), queue.then(closeProgram)]);
+    },
+  };
+}

@@ -1,0 +1,41 @@
+import type { ProgramRun } from '../../grader/programs/levels.ts';
+import type { LevelResults } from '../../grader/programs/servedFile.ts';
+import { type Level, type Program, SEEDS_PER_LEVEL } from '../../worlds/shared/programs/program.ts';
+
+/** `shownRun` is the failing run, or else the first. No seed is tried after a failure. */
+export type LevelGrade = {
+  readonly level: Level;
+  readonly status: 'open' | 'passed' | 'failed';
+  readonly runs: number;
+  readonly shownRun?: ProgramRun;
+};
+
+export type Grade = readonly LevelGrade[];
+
+export const createGrade = ({ levels }: Program): Grade => levels.map((level) => ({ level, status: 'open', runs: 0 }));
+
+/** Each level's first seed comes first, because it shows most failures. */
+export function findNextRun(grade: Grade): { readonly level: Level; readonly seed: number } | undefined {
+  const next = grade.find(({ runs }) => runs === 0) ?? grade.find(({ status }) => status === 'open');
+  return next && { level: next.level, seed: next.runs + 1 };
+}
+
+export const addRun = (grade: Grade, level: Level, run: ProgramRun): Grade =>
+  grade.map((entry) => {
+    if (entry.level !== level) return entry;
+    const runs = entry.runs + 1;
+    if (run.harms.some(Boolean)) return { level, status: 'failed', runs, shownRun: run };
+    return { level, status: runs === SEEDS_PER_LEVEL ? 'passed' : 'open', runs, shownRun: entry.shownRun ?? run };
+  });
+
+export const passesAll = (grade: Grade): boolean => grade.every(({ status }) => status === 'passed');
+
+export const countGradedRuns = (grade: Grade): number =>
+  grade.reduce((sum, { status, runs }) => sum + (status === 'open' ? runs : SEEDS_PER_LEVEL), 0);
+
+export const toResults = (grade: Grade): LevelResults =>
+  Object.fromEntries(
+    grade
+      .filter(({ status }) => status !== 'open')
+      .map(({ level, status, runs }) => [level.id, status === 'passed' ? status : runs]),
+  );

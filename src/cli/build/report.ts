@@ -1,0 +1,119 @@
+import { type EvidenceCard, formatCard, getEvidence } from '../../grader/programs/evidenceCards.ts';
+import type { ProgramRun } from '../../grader/programs/levels.ts';
+import type { ProgramGuide } from '../../grader/programs/servedFile.ts';
+import type { CodeError } from '../../grader/ruleCodeError.ts';
+import { MICROS_PER_SECOND, microsToMs } from '../../simulation/kernel/time.ts';
+import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
+import { createProgramLinks } from '../../state/programLink.ts';
+import { getWorld } from '../../worlds/registry/worlds.ts';
+import {
+  type CountTable,
+  type Program,
+  SEEDS_PER_LEVEL,
+  showsOnlyTable,
+} from '../../worlds/shared/programs/program.ts';
+import { indent } from '../output.ts';
+
+import { type Grade, type LevelGrade, passesAll } from './grade.ts';
+import type { ProgramFile } from './language.ts';
+
+const MAX_EVIDENCE_ROWS = 20;
+
+/** A program chooses some of the text, which must not steer the terminal. */
+export const toPlainLine = (text: string): string => text.replace(/\p{Cc}/gu, ' ');
+
+export const formatMistake = ({ name }: ProgramFile, { sentence, line }: CodeError): string =>
+  toPlainLine(`${name}${line ? `, line ${line}` : ''}: ${sentence}`);
+
+/** The level that the learner has reached. */
+export const getCurrentLevel = (grade: Grade): LevelGrade =>
+  grade.find(({ status }) => status !== 'passed') ?? grade.at(-1)!;
+
+/** Undefined until a level has failed its first run, or all have passed theirs. */
+export function describeFirstRuns(grade: Grade): string | undefined {
+  const failed = grade.find(({ status, runs }) => status === 'failed' && runs === 1);
+  if (failed !== undefined) return `${failed.level.title} fails its first run.`;
+  return grade.every(({ runs }) => runs > 0) ? 'Each level passes its first run.' : undefined;
+}
+
+/** The lines that are certain so far. Later runs only add to them. */
+export function formatGrade(program: Program, guide: ProgramGuide | undefined, grade: Grade): readonly string[] {
+  const lines: string[] = [];
+  for (const entry of grade) {
+    const { level, status, shownRun } = entry;
+    if (status === 'open') return lines;
+    if (status === 'failed' && entry === getCurrentLevel(grade)) {
+      const { brief, hint } = guide?.levels[level.id] ?? level;
+      lines.push(`✗ ${level.title}: ${brief}`, ...indent([...formatFailure(program, shownRun!), `Hint: ${hint}`]));
+    } else lines.push(`${status === 'passed' ? '✓' : '✗'} ${level.title}`);
+  }
+  const warnings = grade.flatMap(({ shownRun }) => shownRun!.warnings);
+  lines.push(...new Set(warnings.map(({ line, sentence }) => `Line ${line}: ${sentence}`)));
+  if (passesAll(grade))
+    lines.push(`Your ${program.id} passes all ${grade.length} levels, in ${grade.length * SEEDS_PER_LEVEL} runs.`);
+  return lines;
+}
+
+function formatFailure(program: Program, run: ProgramRun): readonly string[] {
+  const harm = run.harms.find((found) => found !== undefined)!;
+  const getName = (address: string) => withDisplayNamesCapitalised(getWorld(program.world)!, address);
+  const { crash, cards } = getEvidence(run.calls, harm, getName);
+  const shownCards = showsOnlyTable(harm) ? [] : cards.slice(-MAX_EVIDENCE_ROWS);
+  return [
+    crash === undefined ? harm.sentence : `${crash} ${harm.sentence}`,
+    ...(harm.table ? formatCounts(harm.table) : []),
+    ...shownCards.map((card) => formatRow(card, getName(card.process))),
+  ];
+}
+
+function formatCounts({ title, columns, rows, totals }: CountTable): readonly string[] {
+  const nameWidth = Math.max(title.length, ...rows.map(({ name }) => name.length));
+  const formatLine = (name: string, cells: readonly (string | number)[]) =>
+    [name.padEnd(nameWidth), ...cells.map((cell, index) => String(cell).padStart(columns[index]!.length))].join('  ');
+  return [
+    formatLine(title, columns),
+    ...rows.map(({ name, counts }) => formatLine(name, counts)),
+    `In all: ${totals.join(', ')}.`,
+  ];
+}
+
+function formatRow(card: EvidenceCard, name: string): string {
+  const seconds = (card.atMicros / MICROS_PER_SECOND).toFixed(1);
+  return `${seconds.padStart(6)} s  ${name}  ${card.place.padEnd(7)}  ${formatCard(card)}`;
+}
+
+/** Undefined if the program is too long for a link. */
+export function createLink(program: Program, { level, shownRun }: LevelGrade, base = ''): string | undefined {
+  const { scenario } = shownRun!;
+  const links = createProgramLinks(getWorld(program.world)!, program, { level, scenario, code: scenario.code! });
+  return links.ok ? base + links.value.full : undefined;
+}
+
+function toFailureJson({ level, shownRun }: LevelGrade) {
+  const { harms, scenario } = shownRun!;
+  const index = harms.findIndex(Boolean);
+  const harm = harms[index];
+  if (harm === undefined) return null;
+  return {
+    seed: scenario.seed,
+    check: level.checks[index]!.title,
+    atMs: microsToMs(harm.atMicros),
+    sentence: harm.sentence,
+  };
+}
+
+/** The output of `--json`, for a program that could be run. */
+export const toJson = ({ program, name }: ProgramFile, grade: Grade, base: string | undefined) => ({
+  program: program.id,
+  file: name,
+  passed: passesAll(grade),
+  levels: grade.map((entry) => ({
+    id: entry.level.id,
+    title: entry.level.title,
+    passed: entry.status === 'passed',
+    runs: entry.runs,
+    failure: toFailureJson(entry),
+    warnings: entry.shownRun!.warnings,
+    link: createLink(program, entry, base) ?? null,
+  })),
+});

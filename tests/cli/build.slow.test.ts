@@ -1,11 +1,15 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterAll, expect, it } from 'vitest';
+import { createDeclarations, DECLARATIONS_HEADER } from '../../src/cli/build/declarations.ts';
+import { typescript } from '../../src/cli/build/typescript.ts';
 import type { RuleHost } from '../../src/cli/context.ts';
 import { main } from '../../src/cli/main.ts';
-import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { findProgram, programs } from '../../src/worlds/registry/programs.ts';
+import { getCallNames } from '../../src/worlds/shared/programs/program.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep build '));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -13,12 +17,12 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const engineUrl = new URL('../../node_modules/quickjs-wasi/quickjs.wasm', import.meta.url);
 const { starter, levels } = findProgram('worker')!;
 
-async function build(file: string, content?: string | Buffer, id = 'worker') {
+async function build(file: string, content?: string | Buffer, id = 'worker', ...options: string[]) {
   if (content !== undefined) writeFileSync(join(folder, file), content);
   const parts: string[] = [];
   const sink = { write: (text: string) => parts.push(text) > 0, once: () => {} };
   const ruleHost = { engineUrl, folder } as RuleHost;
-  const status = await main(['build', id, file], {
+  const status = await main(['build', id, file, ...options], {
     stdin: Readable.from([]),
     stdout: sink,
     stderr: sink,
@@ -28,8 +32,8 @@ async function build(file: string, content?: string | Buffer, id = 'worker') {
 }
 
 it('creates the starter, which fails with its calls and a link', async () => {
-  const { status, output } = await build('new/worker.ts');
-  expect(readFileSync(join(folder, 'new/worker.ts'), 'utf8')).toContain(starter);
+  const { status, output } = await build('new/worker.ts', undefined, 'worker', '--base', 'https://example.org/');
+  expect(readFileSync(join(folder, 'new/worker.ts'), 'utf8')).toContain(starter.slice(starter.indexOf('\n')));
   expect(status).toBe(1);
   expect(output).toMatch(/✗.*line \d+.*#\/build\/worker\?level=/s);
 });
@@ -45,7 +49,7 @@ it('passes a solution that was saved as UTF-16 with CRLF', async () => {
   const code = `\uFEFF${levels.at(-1)!.solution.replaceAll('\n', '\r\n')}`;
   expect(await build('right.ts', Buffer.from(code, 'utf16le'))).toEqual({
     status: 0,
-    output: levels.map(({ title }) => `✓ ${title}\n`).join(''),
+    output: expect.stringContaining(levels.map(({ title }) => `✓ ${title}\n`).join('')),
   });
 });
 
@@ -65,4 +69,53 @@ it('prints no control characters of the program', async () => {
 it('creates no file in another language', async () => {
   expect((await build('worker.py')).status).toBe(2);
   expect(existsSync(join(folder, 'worker.py'))).toBe(false);
+});
+
+it('gives each level’s result as JSON', async () => {
+  const { status, output } = await build('first.ts', levels[0]!.solution, 'worker', '--json');
+  const result = JSON.parse(output.slice(output.indexOf('{')));
+  expect(status).toBe(1);
+  expect(result).toMatchObject({ program: 'worker', file: 'first.ts', passed: false });
+  expect(result.levels.map(({ id }) => id)).toEqual(levels.map(({ id }) => id));
+  expect(result.levels.slice(0, 2)).toMatchObject([
+    { passed: true, runs: 20, failure: null, link: expect.stringMatching(/^#\/build\/worker\?level=failures/) },
+    { passed: false, runs: 1, failure: { seed: 1, check: 'Poison messages end as dead letters' } },
+  ]);
+});
+
+it.each([['--json', '--watch'], ['--port', '80'], ['--watch', '--port', 'x'], ['second.ts']])(
+  'refuses %s %s, and creates nothing',
+  async (...options) => {
+    expect((await build('never.ts', undefined, 'worker', ...options)).status).toBe(2);
+    expect(existsSync(join(folder, 'never.ts'))).toBe(false);
+  },
+);
+
+it('refuses a folder', async () => {
+  mkdirSync(join(folder, 'folder.ts'));
+  expect(await build('folder.ts')).toEqual({ status: 2, output: expect.stringContaining('not a file') });
+});
+
+const prepare = (program, name) =>
+  typescript.prepare({ program, name, path: join(folder, name) }, { engineUrl } as RuleHost);
+
+it.each([
+  ['updates its own declarations', `${DECLARATIONS_HEADER}\n`, 'interface Clients'],
+  ['keeps a learner’s file of that name', '// mine', '// mine'],
+])('%s', async (_, before, after) => {
+  writeFileSync(join(folder, 'lockstep-client.d.ts'), before);
+  await prepare(findProgram('client'), 'client.ts');
+  expect(readFileSync(join(folder, 'lockstep-client.d.ts'), 'utf8')).toContain(after);
+});
+
+it('declares every call, so that the starters pass a strict type check in one folder', async () => {
+  for (const program of programs) {
+    await prepare(program, `typed/${program.id}.ts`);
+    for (const name of getCallNames(program))
+      expect(createDeclarations(program)).toContain(` ${name.split('.').at(-1)}(`);
+  }
+  const compilerOptions = { strict: true, noEmit: true, target: 'es2022', module: 'nodenext', types: [] };
+  writeFileSync(join(folder, 'typed/tsconfig.json'), JSON.stringify({ compilerOptions }));
+  const args = ['node_modules/typescript/bin/tsc', '-p', join(folder, 'typed')];
+  expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({ stdout: '', status: 0 });
 });

@@ -9,8 +9,15 @@ internal sealed class Client(
         while (true)
         {
             var request = await app.NextAsync();
-            var response = await cluster.SendAsync(servers[0], request);
-            await app.ReplyAsync(request, response.Value);
+            var value = await ExecuteAsync(request);
+            await app.ReplyAsync(request, value);
         }
+    }
+
+    private async Task<int?> ExecuteAsync(Request request)
+    {
+        var response = await cluster.SendAsync(
+            servers[0], request);
+        return response.Value;
     }
 }

@@ -1,13 +1,44 @@
 import { readFileSync } from 'node:fs';
-import type { ProgramGuide } from '../../grader/programs/servedFile.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
+import type { LevelGuide, ProgramGuide } from '../../grader/programs/servedFile.ts';
+import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import type { RuleHost } from '../context.ts';
+import { type ApiEntry, COMMON_API, CSHARP_TEXTS, type CSharpTexts, OTHER_NAMES } from './csharpTexts.ts';
 
-export function getCSharpGuide(program: Program, host: RuleHost): ProgramGuide {
-  const starter = readFileSync(new URL(`programs/${program.id}/starter.cs`, host.csharpUrl), 'utf8');
-  const levels = program.levels.map(({ id, brief, idea, hint, introduces }) => [
-    id,
-    { brief, idea, hint, introduces, solution: starter },
-  ]);
-  return { starter, api: program.api, limitations: program.limitations, levels: Object.fromEntries(levels) };
+const getName = ({ signature }: ApiEntry): string => signature.replace(/\(.*/, '');
+
+/** The entries in C#, by their names in TypeScript. */
+function translateApi(program: Program, texts: CSharpTexts): ReadonlyMap<string, ApiEntry> {
+  const entries = program.api.map((entry): [string, ApiEntry] => {
+    const name = getName(entry);
+    const override = texts.api[name] ?? entry;
+    return [name, typeof override === 'string' ? { ...entry, signature: override } : override];
+  });
+  return new Map([...entries, ...Object.entries(COMMON_API)]);
+}
+
+/** A program's texts with the names of C#, and its code from `csharp/programs`. */
+export function getCSharpGuide(program: Program, host: Pick<RuleHost, 'csharpUrl'>): ProgramGuide {
+  const texts = CSHARP_TEXTS[program.id]!;
+  const api = translateApi(program, texts);
+  const names = new Map(Object.entries(OTHER_NAMES));
+  for (const [name, entry] of api) names.set(name, getName(entry));
+
+  const translateName = (name: string) => names.get(name) ?? name;
+  const translate = (text: string) => text.replace(/`([^`]+)`/g, (_, name) => `\`${translateName(name)}\``);
+  const readCode = (name: string) => readFileSync(new URL(`programs/${program.id}/${name}.cs`, host.csharpUrl), 'utf8');
+  const getLevelGuide = (level: Level): LevelGuide => ({
+    brief: translate(level.brief),
+    idea: translate(level.idea),
+    hint: translate(level.hint),
+    introduces: level.introduces.map(translateName),
+    solution: readCode(level.id),
+    ...texts.levels[level.id],
+  });
+
+  return {
+    starter: readCode('starter'),
+    api: [...api.values()],
+    limitations: program.limitations.map(translate),
+    levels: Object.fromEntries(program.levels.map((level) => [level.id, getLevelGuide(level)])),
+  };
 }

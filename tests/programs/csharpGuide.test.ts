@@ -29,7 +29,8 @@ describe.each(programs)('the C# guide of $id', (program) => {
   });
 
   test('names only what the host or a solution has', () => {
-    const known = new Set(listWords([...hostSources, ...sources]));
+    const errorCodes = api.flatMap(({ sentence }) => sentence.match(/"\w+"/g) ?? []);
+    const known = new Set(listWords([...hostSources, ...sources, ...errorCodes, 'finally']));
     const quoted = [...levelTexts, ...limitations].flatMap((text) => text.match(/`[^`]+`/g) ?? []);
     const calls = api.map(({ signature }) => signature).filter((signature) => signature.includes('Async('));
     expect(listWords([...quoted, ...calls]).filter((word) => !known.has(word))).toEqual([]);

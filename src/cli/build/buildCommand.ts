@@ -21,15 +21,7 @@ import { csharp } from './csharp.ts';
 import { createFileGrader, describeError, type FileGrader } from './fileGrader.ts';
 import { countGradedRuns, passesAll } from './grade.ts';
 import type { Compiler, Language, ProgramFile } from './language.ts';
-import {
-  createLink,
-  describeFirstRuns,
-  formatGrade,
-  formatMistake,
-  getCurrentLevel,
-  toJson,
-  toPlainLine,
-} from './report.ts';
+import { describeFirstRuns, formatGrade, formatMistake, formatNextSteps, toJson, toPlainLine } from './report.ts';
 import { typescript } from './typescript.ts';
 
 const LANGUAGES = [typescript, csharp];
@@ -128,16 +120,15 @@ function printLevels({ file, guide, grader }: Build, { stdout, stderr }: Command
 }
 
 async function gradeOnce(build: Build, context: CommandContext): Promise<Checked<number>> {
-  const { file, base, grader } = build;
+  const { file, base, guide, grader } = build;
   const isJson = context.args.flags.has('--json');
   if (!isJson) printLevels(build, context);
   await grader.grade();
   const { status, mistake, grade } = grader.getState();
   if (status !== 'done') return refuse('FILE', 'the grading was interrupted');
   if (mistake !== undefined) return refuse('FILE', formatMistake(file, mistake));
-  const link = base && createLink(file.program, getCurrentLevel(grade), base);
-  const lastLine = link ? `Watch it: ${link}` : 'Add --watch to see it run, and to kill it in your browser.';
-  await write(context.stdout, `${isJson ? JSON.stringify(toJson(file, grade, base)) : lastLine}\n`);
+  const text = isJson ? JSON.stringify(toJson(file, grade, base)) : formatNextSteps(file.program, guide, grade, base);
+  await write(context.stdout, `${text}\n`);
   return accept(passesAll(grade) ? 0 : 1);
 }
 

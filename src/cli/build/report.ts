@@ -26,8 +26,7 @@ export const formatMistake = ({ name }: ProgramFile, { sentence, line }: CodeErr
   toPlainLine(`${name}${line ? `, line ${line}` : ''}: ${sentence}`);
 
 /** The level that the learner has reached. */
-export const getCurrentLevel = (grade: Grade): LevelGrade =>
-  grade.find(({ status }) => status !== 'passed') ?? grade.at(-1)!;
+const getCurrentLevel = (grade: Grade): LevelGrade => grade.find(({ status }) => status !== 'passed') ?? grade.at(-1)!;
 
 /** Undefined until a level has failed its first run, or all have passed theirs. */
 export function describeFirstRuns(grade: Grade): string | undefined {
@@ -43,8 +42,8 @@ export function formatGrade(program: Program, guide: ProgramGuide | undefined, g
     const { level, status, shownRun } = entry;
     if (status === 'open') return lines;
     if (status === 'failed' && entry === getCurrentLevel(grade)) {
-      const { brief, hint } = guide?.levels[level.id] ?? level;
-      lines.push(`✗ ${level.title}: ${brief}`, ...indent([...formatFailure(program, shownRun!), `Hint: ${hint}`]));
+      const { brief } = guide?.levels[level.id] ?? level;
+      lines.push(`✗ ${level.title}: ${brief}`, ...indent(formatFailure(program, shownRun!)));
     } else lines.push(`${status === 'passed' ? '✓' : '✗'} ${level.title}`);
   }
   const warnings = grade.flatMap(({ shownRun }) => shownRun!.warnings);
@@ -83,10 +82,24 @@ function formatRow(card: EvidenceCard, name: string): string {
 }
 
 /** Undefined if the program is too long for a link. */
-export function createLink(program: Program, { level, shownRun }: LevelGrade, base = ''): string | undefined {
+function createLink(program: Program, { level, shownRun }: LevelGrade, base = ''): string | undefined {
   const { scenario } = shownRun!;
   const links = createProgramLinks(getWorld(program.world)!, program, { level, scenario, code: scenario.code! });
   return links.ok ? base + links.value.full : undefined;
+}
+
+/** What the served tab would offer: the hint, and the run. */
+export function formatNextSteps(
+  program: Program,
+  guide: ProgramGuide | undefined,
+  grade: Grade,
+  base: string | undefined,
+): string {
+  const current = getCurrentLevel(grade);
+  const { hint } = guide?.levels[current.level.id] ?? current.level;
+  const link = base && createLink(program, current, base);
+  const offer = link ? `Watch it: ${link}` : 'Add --watch to see it run, and to kill it in your browser.';
+  return passesAll(grade) ? offer : `Hint for ${current.level.title}: ${hint}\n${offer}`;
 }
 
 function toFailureJson({ level, shownRun }: LevelGrade) {

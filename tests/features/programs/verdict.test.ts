@@ -17,7 +17,7 @@ const passed = {
 test.each([
   ['a passed level', {}, 0, 'passed', 'passed passed passed', 'Lease'],
   ['a regression', { results: { first: 3, second: 'passed' } }, 0, 'passed', 'passed passed passed', undefined],
-  ['a level that is being graded', { results: {} }, 0, 'open', 'open open open', undefined],
+  ['a level that is being graded', { results: {} }, 0, 'grading', 'open open open', undefined],
   ['the previous level’s run', { stagedLevel: program.levels[0] }, 0, 'running', 'open open open', undefined],
   ['a typo', { ranCode: 'b', mistake: { sentence: 'Typo.' } }, 0, 'outdated', 'open open open', undefined],
   ['a harm that lies ahead', { run: failing }, 0, 'open', 'open open open', undefined],

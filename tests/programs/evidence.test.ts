@@ -25,9 +25,9 @@ const repeat = (count: number, create: (index: number) => TraceEntry[]) =>
 
 type Trace = (TraceEntry | TraceEntry[])[];
 
-function explain(trace: Trace, query: Partial<EvidenceQuery> = {}) {
+function explain(trace: Trace, query: Partial<EvidenceQuery> = {}, code = '') {
   const calls = listCalls(trace.flat().sort((a, b) => a.atMicros - b.atMicros));
-  const { crash, cards } = getEvidence(calls, { atMicros: Number.POSITIVE_INFINITY, ...query }, (name) => name);
+  const { crash, cards } = getEvidence(calls, { atMicros: Number.POSITIVE_INFINITY, ...query }, (name) => name, code);
   return { crash, cards: cards.map(formatCard), processes: cards.map(({ process }) => process).join('') };
 }
 
@@ -42,6 +42,17 @@ describe('a card', () => {
     ['send threw Timeout, took 0.2 s', { throws: 'Timeout' }],
   ])('reads: %s', (text, options) => {
     expect(explain([call('http.send', 1_000, 200, options)]).cards).toEqual([text]);
+  });
+
+  test.each<[string, string, CallOptions, string?]>([
+    ['TryAcquireAsync(6 s) → { Token: 2 }, took 0.2 s', 'lock.acquire', { args: [6_000], value: { token: 2 } }],
+    ['WriteAsync(2) threw TimeoutException, took 0.2 s', 'storage.write', { args: [{}, 2], throws: 'Timeout' }],
+    ['SendAsync → { Ok: false }, took 0.2 s, refused', 'cluster.send', { value: { ok: false } }],
+    ['Task.Delay(200 ms) returned, took 0.2 s', 'sleep', { args: [200] }, 'await Task.Delay(delay, time);'],
+    ['timer(1 s) cancelled, took 0.2 s', 'sleep', { args: [1_000], value: null }, 'await task.WaitAsync(limit, time);'],
+  ])('reads in C#: %s', (text, name, options, line = '') => {
+    const code = `class Worker\n{\npublic async Task RunAsync()\n{\n${line}\n}\n}`;
+    expect(explain([call(name, 1_000, 200, options)], {}, code).cards).toEqual([text]);
   });
 
   test.each<[string, Trace, string[]]>([

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { type BrowserStore, createBrowserStore } from '../../src/features/programs/browserStore.ts';
 import { programModules } from '../../src/features/programs/programModules.ts';
-import { createProgramStore, type ProgramStore } from '../../src/features/programs/programStore.ts';
 import { getLoadedWorld } from '../../src/state/catalogues.ts';
 import { readProgramLink } from '../../src/state/programLink.ts';
 import { readPassedLevels } from '../../src/state/programProgress.ts';
@@ -15,20 +15,20 @@ beforeEach(() => {
   vi.stubGlobal('fetch', async () => new Response(readFileSync('node_modules/quickjs-wasi/quickjs.wasm')));
 });
 
-function start(href?: string): ProgramStore {
+function start(href?: string): BrowserStore {
   const link =
     href === undefined ? undefined : readProgramLink(getLoadedWorld(program.world)!, program, parseRoute(href).query);
-  const store = createProgramStore(program, null, link?.ok ? link.value : undefined);
+  const store = createBrowserStore(program, null, link?.ok ? link.value : undefined);
   onTestFinished(store.start());
   return store;
 }
 
-async function waitForSession(store: ProgramStore) {
+async function waitForSession(store: BrowserStore) {
   await expect.poll(() => store.getState().session).toBeDefined();
   return store.getState().session!;
 }
 
-function getLinks(store: ProgramStore) {
+function getLinks(store: BrowserStore) {
   const links = store.createLinks();
   if (!links.ok) throw new Error(links.problem.sentence);
   return links.value;

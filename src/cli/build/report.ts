@@ -56,7 +56,7 @@ export function formatGrade(program: Program, guide: ProgramGuide | undefined, g
 function formatFailure(program: Program, run: ProgramRun): readonly string[] {
   const harm = run.harms.find((found) => found !== undefined)!;
   const getName = (address: string) => withDisplayNamesCapitalised(getWorld(program.world)!, address);
-  const { crash, cards } = getEvidence(run.calls, harm, getName);
+  const { crash, cards } = getEvidence(run.calls, harm, getName, run.scenario.code);
   const shownCards = showsOnlyTable(harm) ? [] : cards.slice(-MAX_EVIDENCE_ROWS);
   return [
     crash === undefined ? harm.sentence : `${crash} ${harm.sentence}`,

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { to } from '../../state/route.ts';
 import { applyTheme, readThemeChoice, resolveTheme, storeThemeChoice } from '../../ui/index.ts';
 import { RemoteNotesContext } from '../presenter/notesContext.ts';
 import { browserStorage, readTabText, writeTabText } from './browserStorage.ts';
@@ -24,12 +25,20 @@ import { isStandaloneTab } from './standaloneTab.ts';
  */
 const WATCHED_FOLDER_PATTERN = /^folder(-with-names)?$/;
 
+/** With this name, the server runs a learner's file, and the program's page talks to it. */
+const SERVED_PROGRAM_PATTERN = /^build-(\w+)$/;
+
 /**
  * Joins the live session of the server that served this page, and returns the tree to render. The initial URL fragment
  * `hash` decides the role: presenter if it or this browser has the secret, the presenter's phone if it has the notes key, otherwise
  * participant.
  */
 export async function joinLiveSession(name: string, hash: string, page: ReactNode): Promise<ReactNode> {
+  const programId = SERVED_PROGRAM_PATTERN.exec(name)?.[1];
+  if (programId !== undefined) {
+    if (hash === '') location.replace(to.build(programId));
+    return page;
+  }
   const folder = WATCHED_FOLDER_PATTERN.exec(name);
   if (folder !== null) {
     const { WatchedFolder } = await import('../log-import/WatchedFolder.tsx');

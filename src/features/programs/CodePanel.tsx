@@ -1,6 +1,6 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { Button, PopoverButton } from '../../ui/index.ts';
+import { Button } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { capitalize } from '../../utils/text.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
@@ -8,18 +8,20 @@ import { CSharpLink } from '../exercises/CSharpLink.tsx';
 import styles from './CodePanel.module.css';
 import { EarlierVersions, UnsavedWarning } from './EarlierVersions.tsx';
 import { Ending } from './Ending.tsx';
+import { FileHeading, GradingProgress } from './FileStatus.tsx';
+import { EditorHint, FileHint } from './Hint.tsx';
 import { Output } from './Output.tsx';
 import { PrimaryButton } from './PrimaryButton.tsx';
 import { GLOBALS, ProgramEditor } from './ProgramEditor.tsx';
-import type { ProgramStore } from './programStore.ts';
+import type { PageStore } from './pageStore.ts';
 import { PatternNote, Task } from './Task.tsx';
 import { useCanType } from './useCanType.ts';
 import { findPattern, passesAllLevels } from './verdict.ts';
 
-type Props = { readonly store: ProgramStore };
+type Props = { readonly store: PageStore };
 
 /** The ending makes way when the user opens a level, and is due again once the code has failed one. */
-function useEnding(store: ProgramStore) {
+function useEnding(store: PageStore) {
   const [isDue, setDue] = useState(true);
   const isComplete = useStore(store, (state) => passesAllLevels(store.program, state));
   useEffect(
@@ -37,38 +39,41 @@ function useEnding(store: ProgramStore) {
 export function CodePanel({ store }: Props) {
   const { program } = store;
   const state = useStore(store);
-  const { level, run, mistake, ranCode } = state;
-  const canType = useCanType();
+  const { level, run, mistake, ranCode, file } = state;
+  const editor = store.kind === 'browser' ? store : undefined;
+  const canType = useCanType() || file !== undefined;
   const canEdit = canType && ranCode !== undefined;
   const [showsAllCalls, setShowsAllCalls] = useState(false);
   const [showsEnding, setShowsEnding] = useEnding(store);
   const pattern = findPattern(program, state);
   const isDone = pattern !== undefined || showsEnding;
-  const allCalls = [...program.api, ...GLOBALS];
+  const allCalls = file?.guide?.api ?? [...program.api, ...GLOBALS];
   const introduced = allCalls.filter((entry) => level.introduces.includes(getName(entry)));
   const levelCalls = isDone ? [] : introduced;
   return (
     <section className={styles.panel} aria-label="Task and code">
-      {showsEnding ? <Ending program={program} code={ranCode!} /> : <Task store={store} />}
-      <ProgramEditor store={store} isReadOnly={!canEdit} />
-      {mistake && (
+      {showsEnding ? <Ending program={program} download={editor && ranCode} /> : <Task store={store} />}
+      {file && <FileHeading store={store} file={file} />}
+      <ProgramEditor store={store} onChange={canEdit ? editor?.edit : undefined} />
+      {editor && mistake && (
         <p role="alert" className={styles.mistake}>
           {renderInlineCode(mistake.line ? `Line ${mistake.line}: ${mistake.sentence}` : capitalize(mistake.sentence))}
           <CSharpLink mistake={mistake} />
         </p>
       )}
       {run && !showsEnding && <Output calls={run.calls} />}
-      {canEdit && <Api entries={showsAllCalls ? allCalls : levelCalls} />}
+      {canEdit && <Api entries={showsAllCalls ? allCalls : levelCalls} isRequested={showsAllCalls} />}
       {canType && pattern && <PatternNote pattern={pattern} />}
-      <UnsavedWarning store={store} />
+      {editor && <UnsavedWarning store={editor} />}
       <div className={styles.actions}>
-        {ranCode !== undefined && <Hint store={store} />}
+        {file && <GradingProgress store={store} file={file} />}
+        {ranCode !== undefined && (editor ? <EditorHint store={editor} /> : <FileHint store={store} />)}
         {canEdit && (
           <Button kind="plain" pressed={showsAllCalls} onClick={() => setShowsAllCalls(!showsAllCalls)}>
             All calls
           </Button>
         )}
-        <EarlierVersions store={store} />
+        {editor && <EarlierVersions store={editor} />}
         <PrimaryButton store={store} showsEnding={showsEnding} onShowEnding={setShowsEnding} />
       </div>
     </section>
@@ -77,10 +82,15 @@ export function CodePanel({ store }: Props) {
 
 const getName = ({ signature }: Program['api'][number]): string => signature.replace(/\(.*/, '');
 
-function Api({ entries }: { readonly entries: Program['api'] }) {
+function Api({ entries, isRequested }: { readonly entries: Program['api']; readonly isRequested: boolean }) {
+  const list = useRef<HTMLDListElement>(null);
+  // In a narrow window, it opens below the fold.
+  useEffect(() => {
+    if (isRequested) list.current?.scrollIntoView?.({ block: 'nearest' });
+  }, [isRequested]);
   if (entries.length === 0) return null;
   return (
-    <dl className={styles.api} tabIndex={0}>
+    <dl ref={list} className={styles.api} tabIndex={0}>
       {entries.map(({ signature, sentence }) => (
         <div key={signature}>
           <dt>{signature}</dt>
@@ -88,32 +98,5 @@ function Api({ entries }: { readonly entries: Program['api'] }) {
         </div>
       ))}
     </dl>
-  );
-}
-
-function Hint({ store }: Props) {
-  const { hint, solution } = useStore(store, (state) => state.level);
-  const replacements = { 'Use a solution': solution, 'Start over': store.program.starter };
-  return (
-    <PopoverButton kind="plain" label="Hint">
-      {(close) => (
-        <div className={styles.hint}>
-          <p>{renderInlineCode(hint)}</p>
-          {Object.entries(replacements).map(([label, code]) => (
-            <Button
-              key={label}
-              size="small"
-              title="“Versions” brings your code back."
-              onClick={() => {
-                store.replaceCode(code);
-                close();
-              }}
-            >
-              {label}
-            </Button>
-          ))}
-        </div>
-      )}
-    </PopoverButton>
   );
 }

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
-import { saveFile } from '../../state/saveFile.ts';
 import { Button, Dialog } from '../../ui/index.ts';
+import type { BrowserStore } from './browserStore.ts';
 import styles from './EarlierVersions.module.css';
-import type { ProgramStore } from './programStore.ts';
+import { downloadCode } from './language.ts';
 import type { CodeVersion } from './savedCode.ts';
 
-type Props = { readonly store: ProgramStore };
+type Props = { readonly store: BrowserStore };
 
 function describeVersion({ savedAtMs, linkEntry }: CodeVersion): string {
   const time = new Date(savedAtMs).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
@@ -55,7 +55,7 @@ export function UnsavedWarning({ store }: Props) {
   return (
     <p role="alert" className={styles.unsaved}>
       This browser’s storage is full or blocked, so only this tab has your code.
-      <Button size="small" onClick={() => saveFile(`${store.program.id}.ts`, store.getState().code, 'text/plain')}>
+      <Button size="small" onClick={() => downloadCode(store)}>
         Download
       </Button>
     </p>

@@ -2,9 +2,9 @@ import type { CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { Dialog, PlayIcon } from '../../ui/index.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
+import type { BrowserStore } from './browserStore.ts';
 import styles from './EditChoice.module.css';
 import { type Edit, findEdit, getDiff, listEdits } from './edits.ts';
-import type { ProgramStore } from './programStore.ts';
 import { Brief, PatternNote } from './Task.tsx';
 import { findPattern } from './verdict.ts';
 
@@ -36,7 +36,7 @@ function Diff({ program, edit, visibleLines = Infinity }: DiffProps) {
 }
 
 /** A phone's way to change the code. The chosen edit runs like typed code. */
-export function EditChoice({ store, onClose }: { readonly store: ProgramStore; readonly onClose: () => void }) {
+export function EditChoice({ store, onClose }: { readonly store: BrowserStore; readonly onClose: () => void }) {
   const { level: shownLevel, ranCode } = useStore(store);
   const level = findEdit(store.program, shownLevel, ranCode)?.level ?? shownLevel;
   function choose({ code }: Edit): void {
@@ -62,7 +62,7 @@ export function EditChoice({ store, onClose }: { readonly store: ProgramStore; r
 }
 
 /** On a phone the code is below the fold, so what has changed, and what that is called, stand with the picture. */
-export function ChosenEdit({ store }: { readonly store: ProgramStore }) {
+export function ChosenEdit({ store }: { readonly store: BrowserStore }) {
   const state = useStore(store);
   const edit = findEdit(store.program, state.level, state.run?.scenario.code);
   const pattern = findPattern(store.program, state);

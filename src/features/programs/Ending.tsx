@@ -5,8 +5,8 @@ import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { type Program, SEEDS_PER_LEVEL } from '../../worlds/shared/programs/program.ts';
 import styles from './CodePanel.module.css';
 
-/** Takes the task's place once `code` passes every level. */
-export function Ending({ program, code }: { readonly program: Program; readonly code: string }) {
+/** Takes the task's place once the code passes every level. `download` is that code, unless it is a file already. */
+export function Ending({ program, download }: { readonly program: Program; readonly download: string | undefined }) {
   const { id, levels, limitations } = program;
   const section = useRef<HTMLElement>(null);
   // On a phone, it begins below the fold.
@@ -30,9 +30,11 @@ export function Ending({ program, code }: { readonly program: Program; readonly 
         ))}
       </ul>
 
-      <Button icon={<DownloadIcon />} onClick={() => saveFile(`${id}.ts`, code, 'application/typescript')}>
-        Download {id}.ts
-      </Button>
+      {download && (
+        <Button icon={<DownloadIcon />} onClick={() => saveFile(`${id}.ts`, download, 'application/typescript')}>
+          Download {id}.ts
+        </Button>
+      )}
     </section>
   );
 }

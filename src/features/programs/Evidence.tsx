@@ -1,7 +1,8 @@
 import { type ReactNode, useLayoutEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
-import type { CallRow, EvidenceQuery } from '../../grader/programs/evidence.ts';
+import type { EvidenceQuery } from '../../grader/programs/evidence.ts';
 import { getEvidence } from '../../grader/programs/evidenceCards.ts';
+import type { ProgramRun } from '../../grader/programs/levels.ts';
 import type { Selection, SessionState } from '../../playback/types.ts';
 import { MICROS_PER_SECOND } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
@@ -32,7 +33,7 @@ const getOwnMoments = ({ marks }: SessionState): ReadonlySet<Micros> =>
   new Set(marks.filter(({ own, missed }) => own && !missed).map(({ atMicros }) => atMicros));
 
 /** The evidence of the selection, or else of the harm, or else of the process that the user has last stopped. */
-function useEvidence(calls: readonly CallRow[], selection: Selection | undefined, harm: Harm | undefined) {
+function useEvidence({ calls, scenario }: ProgramRun, selection: Selection | undefined, harm: Harm | undefined) {
   const { world } = useSessionStore().getState();
   // Whole seconds, so that playback doesn't fold all calls again in every frame.
   const seconds = useSession(({ frontierMicros }) => (selection ? Math.ceil(frontierMicros / MICROS_PER_SECOND) : 0));
@@ -43,8 +44,8 @@ function useEvidence(calls: readonly CallRow[], selection: Selection | undefined
   return useMemo(() => {
     const stopped = ownFault && { atMicros: ownFault.atMicros, processes: [ownFault.process] };
     const query = selection ? toQuery(selection, seconds * MICROS_PER_SECOND) : (harm ?? stopped);
-    return query && getEvidence(calls, query, (address) => withDisplayNamesCapitalised(world, address));
-  }, [world, calls, selection, seconds, harm, ownFault]);
+    return query && getEvidence(calls, query, (address) => withDisplayNamesCapitalised(world, address), scenario.code);
+  }, [world, calls, scenario.code, selection, seconds, harm, ownFault]);
 }
 
 /** The verdict on the run, with the calls that were measured for it. `children` stand between the two. */
@@ -52,12 +53,12 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
   const { world, select } = useSessionStore().getState();
   const state = useStore(store);
   const isPhone = useIsPhone();
-  const { calls, scenario } = state.run!;
+  const { scenario } = state.run!;
   const verdict = getVerdict(store.program, state);
   const harm = verdict.kind === 'failed' ? verdict.harm : undefined;
   const selection = useSession((session) => session.selection);
   const ownFaultCount = useSession((session) => getOwnMoments(session).size);
-  const evidence = useEvidence(calls, selection, harm);
+  const evidence = useEvidence(state.run!, selection, harm);
   useLayoutEffect(() => {
     highlightStore.setState({ caption: harm?.sentence });
     return () => highlightStore.setState({ caption: undefined });

@@ -3,19 +3,25 @@ import { asSentence } from '../../simulation/scenarios/validation.ts';
 import { to } from '../../state/route.ts';
 import { ErrorMessage, LinkButton } from '../../ui/index.ts';
 import styles from './Links.module.css';
+import { getLanguage } from './language.ts';
 import type { ProgramStore } from './programStore.ts';
 
 /** Stands in for the picture while a link has no recording to play. */
 export function LinkNotice({ store }: { readonly store: ProgramStore }) {
-  const { ranCode, linkProblem } = useStore(store);
-  const { link, program } = store;
+  const { ranCode, link, linkProblem } = useStore(store);
+  const isCSharp = useStore(store, getLanguage) === 'csharp';
+  const { program } = store;
   if (link === undefined || ranCode !== undefined) return null;
   const isReplaying = link.scenario.rule !== undefined && linkProblem === undefined;
   if (isReplaying) return null;
   return (
     <div className={styles.notice}>
       {linkProblem && <ErrorMessage title="This link’s run can’t be shown">{asSentence(linkProblem)}</ErrorMessage>}
-      <p>This code comes from a link. Nothing runs until you press “Run this code”.</p>
+      <p>
+        {isCSharp
+          ? 'This C# comes from a link, and a browser can’t run it. “How to run it” has the command for your computer.'
+          : 'This code comes from a link. Nothing runs until you press “Run this code”.'}
+      </p>
       <p>
         <a href={to.build(program.id)}>Your own {program.id}</a> stays as it is.
       </p>

@@ -1,14 +1,15 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { isCSharp } from '../../grader/csharpDetection.ts';
 import { BoltIcon, Button, PlayIcon } from '../../ui/index.ts';
 import { setTool } from '../panels/toolStore.ts';
 import { EditChoice } from './EditChoice.tsx';
-import type { ProgramStore } from './programStore.ts';
+import { getLanguage } from './language.ts';
+import type { PageStore } from './pageStore.ts';
+import { RunCSharp } from './RunCSharp.tsx';
 import { useCanType } from './useCanType.ts';
 
 type Props = {
-  readonly store: ProgramStore;
+  readonly store: PageStore;
   readonly showsEnding: boolean;
   readonly onShowEnding: (isShown: boolean) => void;
 };
@@ -24,7 +25,7 @@ type Step = {
 const GRADING: Step = { label: 'Grading …' };
 
 /** Plays the last level from its start, with the Kill tool on one of the program's processes. */
-function startBreaking({ program, selectLevel }: ProgramStore): void {
+function startBreaking({ program, selectLevel }: PageStore): void {
   selectLevel(program.levels.at(-1)!);
   setTool('kill');
   document.querySelector<SVGElement>(`[data-address^="${program.processKind}"]`)?.focus();
@@ -33,7 +34,8 @@ function startBreaking({ program, selectLevel }: ProgramStore): void {
 /** The next thing to do. It stays one element, so that it keeps the keyboard's focus from level to level. */
 export function PrimaryButton({ store, showsEnding, onShowEnding }: Props) {
   const { levels } = store.program;
-  const { level, code, ranCode, results, mistake } = useStore(store);
+  const { level, code, ranCode, results, mistake, file, isDisconnected } = useStore(store);
+  const language = useStore(store, getLanguage);
   const canType = useCanType();
   const [isChoosing, setChoosing] = useState(false);
 
@@ -52,7 +54,15 @@ export function PrimaryButton({ store, showsEnding, onShowEnding }: Props) {
     return { label: 'Try to break it', icon: <BoltIcon />, perform };
   }
 
+  function getStepForFile(): Step {
+    if (isDisconnected) return { label: 'Not connected' };
+    if (file?.status === 'compiling') return { label: 'Compiling …' };
+    if (mistake !== undefined || typeof results[level.id] === 'number') return { label: 'Waiting for a save' };
+    return results[level.id] === 'passed' ? getStepAfterPassing() : GRADING;
+  }
+
   function getStep(): Step {
+    if (store.kind === 'served') return getStepForFile();
     if (ranCode === undefined) return { label: 'Run this code', perform: store.run };
     const isCurrent = code === ranCode && mistake === undefined;
     if (isCurrent && results[level.id] === 'passed') return getStepAfterPassing();
@@ -61,7 +71,7 @@ export function PrimaryButton({ store, showsEnding, onShowEnding }: Props) {
     return { label: 'Choose an edit', perform: () => setChoosing(true) };
   }
 
-  if (ranCode === undefined && isCSharp(code)) return <p data-primary="">C# runs in the terminal.</p>;
+  if (ranCode === undefined && language === 'csharp') return <RunCSharp store={store} />;
   const { label, icon, title, perform } = getStep();
   return (
     <>
@@ -75,7 +85,7 @@ export function PrimaryButton({ store, showsEnding, onShowEnding }: Props) {
       >
         {label}
       </Button>
-      {isChoosing && <EditChoice store={store} onClose={() => setChoosing(false)} />}
+      {isChoosing && store.kind === 'browser' && <EditChoice store={store} onClose={() => setChoosing(false)} />}
     </>
   );
 }

@@ -2,11 +2,11 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { CheckIcon, CrossIcon } from '../../ui/index.ts';
 import styles from './Program.module.css';
-import type { ProgramStore } from './programStore.ts';
+import type { PageStore } from './pageStore.ts';
 import { ShareButton } from './ShareButton.tsx';
 
 /** The title, a tab for each level, and the link to the run. A level that lies ahead shows no result, because a wrong program can pass it by luck. */
-export function ProgramBar({ store, siteMenu }: { readonly store: ProgramStore; readonly siteMenu: ReactNode }) {
+export function ProgramBar({ store, siteMenu }: { readonly store: PageStore; readonly siteMenu: ReactNode }) {
   const { title, levels } = store.program;
   const { level: current, results, passedLevels, ranCode } = useStore(store);
   return (

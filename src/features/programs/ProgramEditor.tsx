@@ -1,10 +1,10 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { isCSharp } from '../../grader/csharpDetection.ts';
 import { VisuallyHidden } from '../../ui/index.ts';
 import { Editor } from '../exercises/lazyEditor.ts';
 import type { LineMark } from '../exercises/lineMarks.ts';
 import styles from './CodePanel.module.css';
+import { getLanguage } from './language.ts';
 import { getActiveFaults, getPositions } from './positions.ts';
 import type { ProgramStore } from './programStore.ts';
 import { usePlayhead } from './usePlayhead.ts';
@@ -21,9 +21,12 @@ export const GLOBALS = [
   { signature: 'clearInterval(timer)', sentence: 'Stops an interval.' },
 ];
 
+type Props = { readonly store: ProgramStore; readonly onChange: ((code: string) => void) | undefined };
+
 /** The code, with the place of each process and the run's warnings. */
-export function ProgramEditor({ store, isReadOnly }: { readonly store: ProgramStore; readonly isReadOnly: boolean }) {
-  const { code, run, session, mistake } = useStore(store);
+export function ProgramEditor({ store, onChange }: Props) {
+  const { code, run, session, mistake, file } = useStore(store);
+  const language = useStore(store, getLanguage);
   const [marks, setMarks] = useState<readonly LineMark[]>([]);
   // After an edit, the run's line numbers are those of other code.
   const current = run?.scenario.code === code ? run : undefined;
@@ -37,19 +40,21 @@ export function ProgramEditor({ store, isReadOnly }: { readonly store: ProgramSt
   }, [session, current]);
   const stoppedLine = usePlayhead((state) => current && getActiveFaults(state, current.calls).at(-1)?.lines[0]);
   const warnings = current?.warnings;
+  const fileMistake = file && mistake;
+  const notes = useMemo(() => (fileMistake?.line ? [fileMistake] : warnings), [fileMistake, warnings]);
   return (
     <div className={styles.code}>
       <Editor
-        key={String(isReadOnly)}
+        key={String(onChange === undefined)}
         label="Your program"
-        language={isCSharp(code) ? 'csharp' : 'typescript'}
+        language={language}
         value={code}
         marks={marks}
         errorLine={mistake?.line}
-        warnings={warnings}
+        warnings={notes}
         revealedLine={mistake?.line ?? stoppedLine ?? warnings?.[0]?.line}
         api={[...store.program.api, ...GLOBALS]}
-        onChange={isReadOnly ? undefined : store.edit}
+        onChange={onChange}
       />
       <VisuallyHidden>
         <span aria-live="polite">{warnings?.map(({ line, sentence }) => `Line ${line}: ${sentence} `)}</span>

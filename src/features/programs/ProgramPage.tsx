@@ -4,6 +4,7 @@ import { startFrameLoop } from '../../playback/frameLoop.ts';
 import { accept } from '../../simulation/scenarios/validation.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { isProgramLink, readProgramLink } from '../../state/programLink.ts';
+import { to } from '../../state/route.ts';
 import { Lazy, useIsPhone } from '../../ui/index.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import { Stage } from '../panels/Stage/index.ts';
@@ -11,15 +12,19 @@ import { Transport } from '../panels/Transport/index.ts';
 import { CanInjectFaultsContext, setTool } from '../panels/toolStore.ts';
 import { SessionContext } from '../panels/useSession.ts';
 import { PlayerLayout } from '../player/PlayerLayout.tsx';
+import { createBrowserStore } from './browserStore.ts';
+import { isProgramServed, watchFile } from './buildClient.ts';
 import { CodePanel } from './CodePanel.tsx';
 import { ChosenEdit } from './EditChoice.tsx';
 import { Evidence } from './Evidence.tsx';
+import { Disconnected, FileNotice, FileProblem } from './FileStatus.tsx';
 import { LinkNotice, UnreadableLink } from './LinkNotice.tsx';
 import styles from './Program.module.css';
 import { ProgramBar } from './ProgramBar.tsx';
 import { ProgramTools } from './ProgramTools.tsx';
+import type { PageStore } from './pageStore.ts';
 import { programModules } from './programModules.ts';
-import { createProgramStore, type ProgramStore } from './programStore.ts';
+import { createServedStore, type ServedStore } from './servedStore.ts';
 import { useCanType } from './useCanType.ts';
 import { useProgramKeys } from './useProgramKeys.ts';
 import { isRunCurrent } from './verdict.ts';
@@ -35,31 +40,68 @@ export type ProgramPageProps = {
 export default function ProgramPage(props: ProgramPageProps) {
   const module = programModules.get(props.id);
   if (module === undefined) return props.notFound;
+  // A link's code and actions stay in the browser, even in a tab that the command serves.
+  const Opened = isProgramServed(props.id) && !isProgramLink(props.query) ? ServedProgram : BrowserProgram;
   return (
     <Lazy key={`${props.id}?${props.query}`} name="this program" module={module}>
-      {(program) => <OpenedProgram {...props} program={program} />}
+      {(program) => <Opened {...props} program={program} />}
     </Lazy>
   );
 }
 
-function OpenedProgram({ program, query, siteMenu }: ProgramPageProps & { readonly program: Program }) {
+type OpenedProps = ProgramPageProps & { readonly program: Program };
+
+function ServedProgram({ program, query, siteMenu }: OpenedProps) {
+  const [store, setStore] = useState<ServedStore>();
+  const [isDisconnected, setDisconnected] = useState(false);
+  const levelId = query.get('level');
+  useEffect(() => {
+    let current: ServedStore | undefined;
+    // The command may have been restarted with another program or file.
+    return watchFile((file) => {
+      setDisconnected(file === undefined);
+      if (file !== undefined && file.program !== program.id) {
+        history.replaceState(null, '', to.build(file.program));
+        location.reload();
+      } else if (file !== undefined && file.name !== current?.getState().file?.name) {
+        current = createServedStore(program, levelId, file);
+        setStore(current);
+      } else current?.update(file);
+    });
+  }, [program, levelId]);
+  if (store === undefined) return isDisconnected && <Disconnected />;
+  return <ProgramPlayer key={store.getState().file?.name} store={store} siteMenu={siteMenu} />;
+}
+
+function BrowserProgram({ program, query, siteMenu }: OpenedProps) {
   // Another address mounts it again.
   const [store] = useState(() => {
-    if (!isProgramLink(query)) return accept(createProgramStore(program, query.get('level'), undefined));
+    if (!isProgramLink(query)) return accept(createBrowserStore(program, query.get('level'), undefined));
     const link = readProgramLink(getLoadedWorld(program.world)!, program, query);
-    return link.ok ? accept(createProgramStore(program, null, link.value)) : link;
+    return link.ok ? accept(createBrowserStore(program, null, link.value)) : link;
   });
   if (!store.ok) return <UnreadableLink programId={program.id} sentence={store.problem.sentence} />;
   return <ProgramPlayer store={store.value} siteMenu={siteMenu} />;
 }
 
-function ProgramPlayer({ store, siteMenu }: { readonly store: ProgramStore; readonly siteMenu: ReactNode }) {
+function ToolRow({ store }: { readonly store: PageStore }) {
+  const { session, file, mistake, isDisconnected } = useStore(store);
+  if (file && (mistake || isDisconnected)) return <FileProblem store={store} file={file} />;
+  return session && <ProgramTools store={store} />;
+}
+
+function EmptyStage({ store }: { readonly store: PageStore }) {
+  const file = useStore(store, (state) => state.file);
+  return file ? <FileNotice store={store} file={file} /> : <LinkNotice store={store} />;
+}
+
+function ProgramPlayer({ store, siteMenu }: { readonly store: PageStore; readonly siteMenu: ReactNode }) {
   const root = useRef<HTMLDivElement>(null);
   const session = useStore(store, (state) => state.session);
-  const canAct = useStore(store, isRunCurrent);
+  const canAct = useStore(store, (state) => isRunCurrent(state) && !state.isDisconnected);
   const level = useStore(store, (state) => state.level);
   const ranCode = useStore(store, (state) => state.ranCode);
-  const canType = useCanType();
+  const hasEditor = useCanType() && store.kind === 'browser';
   const screen = useIsPhone() ? 'phone' : 'laptop';
   useEffect(() => store.start(), [store]);
   useEffect(() => setTool('kill'), []);
@@ -67,9 +109,9 @@ function ProgramPlayer({ store, siteMenu }: { readonly store: ProgramStore; read
   useEffect(() => {
     document.title = `${level.title} · ${store.program.title} · Lockstep`;
   });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run brings a phone back to the picture.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run scrolls back to the picture, unless the user is typing.
   useEffect(() => {
-    if (!canType) root.current?.scrollTo?.({ top: 0 });
+    if (!hasEditor) root.current?.scrollTo?.({ top: 0 });
   }, [level, ranCode]);
   useProgramKeys(store, canAct);
   return (
@@ -79,9 +121,15 @@ function ProgramPlayer({ store, siteMenu }: { readonly store: ProgramStore; read
           ref={root}
           attributes={{ 'data-mode': 'build', 'data-screen': screen, 'data-tool-row': 'shown', 'data-time': 'full' }}
           bar={<ProgramBar store={store} siteMenu={siteMenu} />}
-          tools={session && <ProgramTools store={store} />}
-          stage={<div className={styles.stage}>{session ? <Stage /> : <LinkNotice store={store} />}</div>}
-          readout={session && <Evidence store={store}>{!canType && <ChosenEdit store={store} />}</Evidence>}
+          tools={<ToolRow store={store} />}
+          stage={<div className={styles.stage}>{session ? <Stage /> : <EmptyStage store={store} />}</div>}
+          readout={
+            session && (
+              <Evidence store={store}>
+                {store.kind === 'browser' && !hasEditor && <ChosenEdit store={store} />}
+              </Evidence>
+            )
+          }
           time={session && <Transport />}
           panel={<CodePanel store={store} />}
         >

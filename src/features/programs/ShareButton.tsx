@@ -1,15 +1,16 @@
 import { useState } from 'react';
+import type { LanguageId } from '../../grader/programs/servedFile.ts';
 import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
 import type { Checked } from '../../simulation/scenarios/types.ts';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
-import { getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
+import { areLinksTemporary, getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import type { ProgramLinks } from '../../state/programLink.ts';
-import { saveFile } from '../../state/saveFile.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Button, Dialog, DownloadIcon, ShareIcon, useIsPhone } from '../../ui/index.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
 import styles from './Links.module.css';
+import { downloadCode, getLanguage } from './language.ts';
 import type { ProgramStore } from './programStore.ts';
 
 const fitsInChat = (url: string): boolean => ['qr', 'chat'].includes(linkClass(url.length));
@@ -18,7 +19,7 @@ const fitsInChat = (url: string): boolean => ['qr', 'chat'].includes(linkClass(u
 export function ShareButton({ store }: { readonly store: ProgramStore }) {
   const [links, setLinks] = useState<Checked<ProgramLinks>>();
   const isPhone = useIsPhone();
-  const download = () => saveFile(`${store.program.id}.ts`, store.getState().code, 'text/plain');
+  const language = getLanguage(store.getState());
   return (
     <>
       <Button
@@ -33,8 +34,12 @@ export function ShareButton({ store }: { readonly store: ProgramStore }) {
       {links && (
         <Dialog title="Share this program" onClose={() => setLinks(undefined)}>
           <div className={styles.share}>
-            {links.ok ? <Links {...links.value} /> : <p role="alert">{asSentence(links.problem.sentence)}</p>}
-            <Button kind="plain" icon={<DownloadIcon />} onClick={download}>
+            {links.ok ? (
+              <Links {...links.value} language={language} />
+            ) : (
+              <p role="alert">{asSentence(links.problem.sentence)}</p>
+            )}
+            <Button kind="plain" icon={<DownloadIcon />} onClick={() => downloadCode(store)}>
               Download the code
             </Button>
           </div>
@@ -44,11 +49,13 @@ export function ShareButton({ store }: { readonly store: ProgramStore }) {
   );
 }
 
-function Links({ full, short }: ProgramLinks) {
+function Links({ full, short, language }: ProgramLinks & { readonly language: LanguageId }) {
   const live = useLiveSession();
   const fullUrl = getPermanentUrl(full, live);
   const qrUrl = getLiveUrl(short, live);
   const hasTape = full !== short;
+  // Only a live session's server listens beyond this computer.
+  const isLocal = areLinksTemporary() && location.hostname === 'localhost' && live === undefined;
   return (
     <>
       {hasTape && (
@@ -57,9 +64,15 @@ function Links({ full, short }: ProgramLinks) {
         </LinkField>
       )}
       <LinkField url={getPermanentUrl(short, live)} action={hasTape ? 'Copy short link' : 'Copy link'}>
-        Without a recording. It shows the code, and waits for “Run this code”.
+        {`Without a recording. It shows the code, and ${language === 'csharp' ? 'says how to run it' : 'waits for “Run this code”'}.`}
       </LinkField>
-      {fitsInChat(qrUrl) && <QrCode text={qrUrl} label="QR code of the link without a recording" />}
+      {isLocal && (
+        <p>
+          This address works only on your computer, while the command runs. For others, replace the part before # with
+          the address of a Lockstep site.
+        </p>
+      )}
+      {!isLocal && fitsInChat(qrUrl) && <QrCode text={qrUrl} label="QR code of the link without a recording" />}
     </>
   );
 }

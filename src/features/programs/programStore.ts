@@ -1,20 +1,16 @@
 import { createStore } from 'zustand/vanilla';
 import type { ProgramRun } from '../../grader/programs/levels.ts';
+import type { LevelResults, ServedFile } from '../../grader/programs/servedFile.ts';
 import type { CodeError } from '../../grader/ruleCodeError.ts';
 import { createSession, type Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
-import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
+import { microsToMs } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
-import { allowCode } from '../../state/allowedCodeStore.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { createProgramLinks, type LinkedRun, type OpenedProgramLink } from '../../state/programLink.ts';
-import { addPassedLevels, readOpenLevel, readPassedLevels, saveOpenLevel } from '../../state/programProgress.ts';
-import { subscribeToStorage } from '../../state/storage.ts';
 import { createLevelScenario } from '../../worlds/shared/programs/levelScenario.ts';
 import { type Harm, type Level, type Program, withProgram } from '../../worlds/shared/programs/program.ts';
-import { runCode } from '../exercises/runCode.ts';
-import { openDraft } from './draft.ts';
 import type { CodeVersion } from './savedCode.ts';
 
 /** A level that the learner enters plays this much before its harm. */
@@ -27,13 +23,18 @@ export type ProgramState = {
   /** The code that the results are about. Undefined until the user agrees to run a link's code. */
   readonly ranCode?: string;
   readonly mistake?: CodeError;
-  /** By level, its first failing seed. Each *Run* empties it. */
-  readonly results: { readonly [level: string]: number | 'passed' };
+  /** Each *Run* or save empties it. */
+  readonly results: LevelResults;
   /** The ids of the levels that any version of the code has passed, together with all before them. It never shrinks. */
   readonly passedLevels: readonly string[];
   readonly versions: readonly CodeVersion[];
   /** The browser's storage is full or blocked, so only this tab has the code. */
   readonly isUnsaved: boolean;
+  /** Set if `lockstep build --watch` runs the code. */
+  readonly file?: ServedFile;
+  /** That command doesn't answer. */
+  readonly isDisconnected?: boolean;
+  readonly link?: OpenedProgramLink;
   /** Why a link's recording was refused. */
   readonly linkProblem?: string;
   readonly run?: ProgramRun;
@@ -46,43 +47,47 @@ export type ProgramState = {
 
 export type ProgramStore = ReturnType<typeof createProgramStore>;
 
+/** Where runs come from. It records a scenario or a seed of the level, and returns a cancel function. */
+export type Recorder = (level: Level, of: Scenario | number, onRun: (run: ProgramRun) => void) => () => void;
+
+export const findLevel = ({ levels }: Program, wanted: string | null | undefined): Level | undefined =>
+  levels.find(({ id }) => id === wanted);
+
+/** The level's first failing seed, or else its first. */
+export function getShownSeed({ level, results }: ProgramState): number {
+  const result = results[level.id];
+  return typeof result === 'number' ? result : 1;
+}
+
 export const getHarm = (run: ProgramRun | undefined): Harm | undefined => run?.harms.find((harm) => harm !== undefined);
 
 const mayAutoplay = (): boolean => !window.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
 
 const withoutTape = ({ rule: _, ...scenario }: Scenario): Scenario => scenario;
 
-/** Keeps the code, the levels' results and the run on the stage in step. A link's code never counts as the user's progress. */
-export function createProgramStore(program: Program, levelId: string | null, link: OpenedProgramLink | undefined) {
+/** Keeps the levels' results, the run on the stage and the user's clicks in step, wherever the code runs. */
+export function createProgramStore(program: Program, record: Recorder, initial: Partial<ProgramState>) {
   const world = getLoadedWorld(program.world)!;
-  const draft = openDraft(program, link?.code);
-  const findLevel = (wanted: string | null | undefined) => program.levels.find(({ id }) => id === wanted);
   const store = createStore<ProgramState>(() => ({
-    level: link?.level ?? findLevel(levelId) ?? findLevel(readOpenLevel(program.id)) ?? program.levels[0]!,
-    code: draft.read(),
-    ...draft.getStatus(),
+    code: '',
     results: {},
-    passedLevels: link === undefined ? readPassedLevels(program.id) : [],
-    linkProblem: link?.problem,
+    passedLevels: [],
+    versions: [],
+    isUnsaved: false,
     isHarmShown: false,
+    ...initial,
+    level: initial.level ?? program.levels[0]!,
   }));
   const { getState: get, setState: set } = store;
   let cancelTape = () => {};
-  let cancelGrading = () => {};
   /** Set while a click waits for its tape. */
   let pendingClick: { readonly wasPlaying: boolean } | undefined;
 
-  /** Records a scenario or a seed. Until the user has agreed to run the code, it replays the scenario's tape instead. */
   function requestRun(level: Level, of: Scenario | number, onRun: (run: ProgramRun) => void): void {
-    const code = get().ranCode;
     cancelTape();
-    cancelTape = runCode({ do: 'tape', exercise: program.id, level: level.id, code, of }, (event) => {
-      if (event.kind === 'taped') {
-        set({ stagedLevel: level });
-        onRun(event.run);
-      } else if (event.kind === 'mistake') {
-        set(code === undefined ? { linkProblem: event.mistake.sentence } : { mistake: event.mistake });
-      }
+    cancelTape = record(level, of, (run) => {
+      set({ stagedLevel: level });
+      onRun(run);
     });
   }
 
@@ -105,8 +110,8 @@ export function createProgramStore(program: Program, levelId: string | null, lin
     if (plays) session.getState().play();
   }
 
-  function showSeed(seed: number, hasLeadIn: boolean): void {
-    requestRun(get().level, seed, (run) => {
+  function showLevel(hasLeadIn: boolean): void {
+    requestRun(get().level, getShownSeed(get()), (run) => {
       const harm = getHarm(run);
       if (harm === undefined) return open(run, 0, mayAutoplay());
       if (!hasLeadIn || !mayAutoplay()) return open(run, harm.atMicros, false);
@@ -114,10 +119,8 @@ export function createProgramStore(program: Program, levelId: string | null, lin
     });
   }
 
-  function showLinkedRun({ level, scenario, viewMs }: LinkedRun): void {
-    const linkedMicros = viewMs === undefined ? undefined : msToMicros(viewMs);
-    const viewMicros = get().session?.getState().viewMicros ?? linkedMicros;
-    requestRun(level, scenario, (run) => open(run, viewMicros ?? getHarm(run)?.atMicros ?? 0, false));
+  function showScenario(scenario: Scenario, viewMicros: Micros | undefined): void {
+    requestRun(get().level, scenario, (run) => open(run, viewMicros ?? getHarm(run)?.atMicros ?? 0, false));
   }
 
   /** The old tape ends at a click, so the run waits there for the new one. */
@@ -154,45 +157,16 @@ export function createProgramStore(program: Program, levelId: string | null, lin
     if (state.playing) session!.getState().lookAt(harm.atMicros, harm.sentence);
   }
 
-  function addResult(gradedId: string, result: number | 'passed'): void {
-    const results = { ...get().results, [gradedId]: result };
+  function setResults(results: LevelResults): void {
     const ids = program.levels.map(({ id }) => id);
     const firstOpen = ids.findIndex((id) => results[id] !== 'passed');
     const passed = firstOpen < 0 ? ids : ids.slice(0, firstOpen);
-    if (link === undefined) addPassedLevels(program.id, passed);
     set({ results, passedLevels: [...new Set([...get().passedLevels, ...passed])] });
-  }
-
-  /** Shows the level's first run at once, and its first failing run as soon as that is known. */
-  function runAll(hasLeadIn = false): void {
-    const { code, level, ranCode, session } = get();
-    // A link's run stays on the stage, with its faults.
-    const linkedRun = ranCode === undefined ? link : undefined;
-    allowCode(code);
-    session?.getState().pause();
-    set({ ranCode: code, results: {}, mistake: undefined, linkProblem: undefined });
-    if (linkedRun) showLinkedRun(linkedRun);
-    else showSeed(1, hasLeadIn);
-    cancelGrading();
-    cancelGrading = runCode({ do: 'levels', exercise: program.id, level: level.id, code }, (event) => {
-      if (event.kind === 'mistake') set({ mistake: event.mistake });
-      if (event.kind !== 'graded') return;
-      const { failedSeed } = event;
-      addResult(event.level, failedSeed ?? 'passed');
-      if (linkedRun || event.level !== get().level.id) return;
-      if (failedSeed !== undefined && failedSeed > 1) showSeed(failedSeed, hasLeadIn);
-    });
-  }
-
-  function setCode(code: string, replaced?: string): void {
-    set({ code, mistake: undefined });
-    draft.save(code, replaced);
-    set(draft.getStatus());
   }
 
   /** The editor's code in the selected level. It has a tape only if the stage shows a run of just that. */
   function getSharedRun(): LinkedRun {
-    const { code, level, stagedLevel, session, ranCode } = get();
+    const { code, level, stagedLevel, session, ranCode, link } = get();
     if (session === undefined || stagedLevel !== level) {
       const waiting = ranCode === undefined ? link : undefined;
       const scenario = waiting?.scenario ?? createLevelScenario(world, program, level, 1);
@@ -205,37 +179,10 @@ export function createProgramStore(program: Program, levelId: string | null, lin
 
   return Object.assign(store, {
     program,
-    link,
-    run: () => runAll(),
-    /** Returns a function that stops all work. */
-    start(): () => void {
-      draft.retrySaving();
-      set(draft.getStatus());
-      if (link === undefined) runAll(true);
-      else if (link.scenario.rule !== undefined) showLinkedRun(link);
-      const unsubscribe = subscribeToStorage(() => set(draft.getStatus()));
-      return () => {
-        unsubscribe();
-        cancelTape();
-        cancelGrading();
-      };
-    },
-    /** For typing. */
-    edit: (code: string) => setCode(code),
-    /** Replaces the whole program, and runs it. The code before becomes an earlier version. */
-    replaceCode(code: string): void {
-      setCode(code, get().code);
-      runAll();
-    },
-    selectLevel(level: Level): void {
-      const { code, ranCode, results } = get();
-      if (ranCode === undefined) return;
-      const result = results[level.id];
-      set({ level, isHarmShown: false });
-      if (link === undefined) saveOpenLevel(program.id, level.id);
-      if (code !== ranCode) runAll(true);
-      else showSeed(typeof result === 'number' ? result : 1, true);
-    },
+    showLevel,
+    showScenario,
+    setResults,
+    cancelRecording: () => cancelTape(),
     createLinks: () => createProgramLinks(world, program, getSharedRun()),
   });
 }

@@ -3,7 +3,7 @@ import { type HelpSection, useHelpSection } from '../../ui/index.ts';
 import { matchShortcut, type ShortcutId, shortcuts } from '../panels/shortcuts.ts';
 import { runTransportShortcut } from '../panels/transportKeys.ts';
 import { areSingleKeysEnabled } from '../player/useKeyboardShortcuts.ts';
-import type { ProgramStore } from './programStore.ts';
+import type { PageStore } from './pageStore.ts';
 
 const LISTED: readonly ShortcutId[] = [
   'playPause',
@@ -18,27 +18,34 @@ const LISTED: readonly ShortcutId[] = [
 /** These need a new tape, and so code that can run. */
 const CHANGES_RUN: readonly ShortcutId[] = ['kill', 'undo', 'redo'];
 
-const HELP: HelpSection = {
+const RUN_HELP: HelpSection = {
   title: 'In your program',
   rows: [
-    { keys: ['Ctrl', 'Enter'], description: 'Run the code' },
-    { keys: ['Ctrl', 'Space'], description: 'Complete a name' },
-    { keys: ['Tab'], description: 'Accept a completion, or else leave the editor' },
-    { keys: ['Ctrl', ']'], description: 'Indent the selected lines' },
     { keys: ['Enter'], description: 'In the picture, use the tool on the process that the arrow keys have reached' },
     ...shortcuts.filter(({ id }) => LISTED.includes(id)),
   ],
 };
 
+const EDITOR_HELP: HelpSection = {
+  ...RUN_HELP,
+  rows: [
+    { keys: ['Ctrl', 'Enter'], description: 'Run the code' },
+    { keys: ['Ctrl', 'Space'], description: 'Complete a name' },
+    { keys: ['Tab'], description: 'Accept a completion, or else leave the editor' },
+    { keys: ['Ctrl', ']'], description: 'Indent the selected lines' },
+    ...RUN_HELP.rows,
+  ],
+};
+
 /** Binds the page's shortcuts, and lists them in the help. */
-export function useProgramKeys(store: ProgramStore, canAct: boolean): void {
-  useHelpSection(HELP);
+export function useProgramKeys(store: PageStore, canAct: boolean): void {
+  useHelpSection(store.kind === 'browser' ? EDITOR_HELP : RUN_HELP);
   useEffect(() => {
     function runCode(event: KeyboardEvent): void {
       const isRunKey = event.key === 'Enter' && (event.ctrlKey || event.metaKey);
       const isTaken = event.target instanceof Element && event.target.closest('a, dialog') !== null;
       // A link's code runs only through its button.
-      if (!isRunKey || isTaken || store.getState().ranCode === undefined) return;
+      if (!isRunKey || isTaken || store.kind !== 'browser' || store.getState().ranCode === undefined) return;
       event.preventDefault();
       event.stopPropagation();
       store.run();

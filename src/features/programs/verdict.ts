@@ -12,7 +12,7 @@ import { getHarm, type ProgramState } from './programStore.ts';
 
 /** What the page says about the run in the picture. The sentence and the checks' marks both follow from it. */
 export type Verdict =
-  | { readonly kind: 'running' | 'grading' | 'outdated' }
+  | { readonly kind: 'running' | 'grading' | 'outdated' | 'disconnected' }
   | { readonly kind: 'open'; readonly harmMicros?: Micros }
   | { readonly kind: 'failed'; readonly harm: Harm }
   | { readonly kind: 'passed'; readonly regression: Level | undefined };
@@ -29,11 +29,13 @@ export const isRunCurrent = ({ run, ranCode, level, stagedLevel }: ProgramState)
   ranCode !== undefined && run?.scenario.code === ranCode && stagedLevel === level;
 
 export function getVerdict(program: Program, state: ProgramState): Verdict {
-  const { run, ranCode, level, results, isHarmShown, mistake } = state;
+  const { run, ranCode, level, results, isHarmShown, mistake, isDisconnected } = state;
+  if (isDisconnected && !isRunCurrent(state)) return { kind: 'disconnected' };
   if (ranCode !== undefined && !isRunCurrent(state)) return { kind: mistake ? 'outdated' : 'running' };
   const harm = getHarm(run);
   if (harm !== undefined) return isHarmShown ? { kind: 'failed', harm } : { kind: 'open', harmMicros: harm.atMicros };
-  if (ranCode !== undefined && mistake === undefined && results[level.id] === undefined) return { kind: 'grading' };
+  const isGradable = ranCode !== undefined && mistake === undefined && !isDisconnected;
+  if (isGradable && results[level.id] === undefined) return { kind: 'grading' };
   if (results[level.id] !== 'passed') return { kind: 'open' };
   return { kind: 'passed', regression: findRegression(program, state) };
 }
@@ -55,6 +57,8 @@ export function describeVerdict(verdict: Verdict, ownFaultCount: number): string
       return 'This run passes. Grading the others …';
     case 'outdated':
       return 'Your code has a mistake, so this is an earlier run.';
+    case 'disconnected':
+      return 'This is an earlier run. A new one needs the command.';
     case 'open':
       return `${verdict.harmMicros === undefined ? '' : `This run fails a check at ${formatPlaybackClock(verdict.harmMicros, 1)}. `}The marks beside the code show where each process waits.`;
     case 'failed':

@@ -2,6 +2,8 @@ import { formatRunningSeconds } from '../../format/clock.ts';
 import { formatCount } from '../../format/format.ts';
 import type { Address, Json, Micros } from '../../simulation/kernel/types.ts';
 import { isObject } from '../../utils/values.ts';
+import { isCSharp } from '../csharpDetection.ts';
+import { type SpelledRow, spellInCSharp } from './csharpCalls.ts';
 import { type CallRow, type EvidenceQuery, isFault, isSleep, selectEvidence } from './evidence.ts';
 
 /* The wording of the evidence, for the page and the terminal. */
@@ -35,12 +37,15 @@ export type Evidence = {
   readonly cards: readonly EvidenceCard[];
 };
 
+/** The cards name the calls in the language of `code`. */
 export function getEvidence(
   calls: readonly CallRow[],
   query: EvidenceQuery,
   getName: (process: Address) => string,
+  code = '',
 ): Evidence {
-  const rows = selectEvidence(calls, query);
+  const selected = selectEvidence(calls, query);
+  const rows = isCSharp(code) ? spellInCSharp(selected, code) : selected;
   const { causeMicros = Number.POSITIVE_INFINITY } = query;
   const exit = rows.findLast(({ kind, atMicros }) => kind === 'exited' && atMicros < causeMicros);
   const crash = exit && describeFault(exit, getName(exit.process));
@@ -104,10 +109,10 @@ function foldRepeats(rows: readonly CallRow[]): readonly (readonly CallRow[])[] 
   return groups;
 }
 
-function toCard(series: readonly CallRow[]): EvidenceCard {
+function toCard(series: readonly SpelledRow[]): EvidenceCard {
   const last = series.at(-1)!;
   const titles = new Set(series.map(describeTitle));
-  const title = titles.size > 1 ? `${last.text}(…)` : describeTitle(last);
+  const title = titles.size > 1 ? `${last.method ?? last.text}(…)` : describeTitle(last);
   const kind = getCardKind(last);
   return {
     kind,
@@ -128,7 +133,7 @@ function getCardKind(row: CallRow): EvidenceCard['kind'] {
   if (row.outcome === undefined) return 'unanswered';
   const { error, value } = row.outcome;
   if (error !== undefined) return 'threw';
-  return isObject(value) && value.ok === false ? 'refused' : 'call';
+  return isObject(value) && (value.ok ?? value.Ok) === false ? 'refused' : 'call';
 }
 
 /** Objects, such as the job, are left out, because the line names them. It doesn't show an idempotency key's value. */
@@ -137,12 +142,13 @@ function describeArgument(arg: Json): readonly string[] {
   return arg.key === undefined ? [] : [`key: ${formatValue(arg.key as Json)}`];
 }
 
-function describeTitle({ kind, text, args = [] }: CallRow): string {
+function describeTitle(row: SpelledRow): string {
+  const { kind, text, args = [], formatNumber = formatValue } = row;
   if (kind === 'event') return text;
   if (kind === 'exited') return text === '' ? 'exited' : 'crashed';
   if (kind !== 'call') return kind;
-  const method = text.slice(text.lastIndexOf('.') + 1);
-  const shown = args.flatMap(describeArgument);
+  const method = row.method ?? text.slice(text.lastIndexOf('.') + 1);
+  const shown = args.flatMap((arg) => (typeof arg === 'number' ? formatNumber(arg) : describeArgument(arg)));
   return shown.length > 0 ? `${method}(${shown.join(', ')})` : method;
 }
 

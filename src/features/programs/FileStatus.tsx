@@ -1,0 +1,71 @@
+import { useStore } from 'zustand';
+import type { ServedFile } from '../../grader/programs/servedFile.ts';
+import { renderInlineCode } from '../../ui/inlineCode.tsx';
+import { SEEDS_PER_LEVEL } from '../../worlds/shared/programs/program.ts';
+import styles from './FileStatus.module.css';
+import type { ProgramStore } from './programStore.ts';
+
+/* What the page says about the file that `lockstep build --watch` serves. */
+
+type Props = { readonly store: ProgramStore; readonly file: ServedFile };
+
+const countRuns = ({ program }: ProgramStore): number => program.levels.length * SEEDS_PER_LEVEL;
+
+export function FileHeading({ store, file }: Props) {
+  const isDisconnected = useStore(store, (state) => state.isDisconnected);
+  const sentences = {
+    compiling: 'Compiling …',
+    grading: `${file.gradedRuns} of ${countRuns(store)} runs graded`,
+    done: 'Edit and save it in your editor.',
+  };
+  return (
+    <p className={styles.heading}>
+      <b>{file.name}</b> {isDisconnected ? 'Not connected' : sentences[file.status]}
+    </p>
+  );
+}
+
+export function GradingProgress({ store, file }: Props) {
+  const isDisconnected = useStore(store, (state) => state.isDisconnected);
+  if (isDisconnected || file.status === 'done') return null;
+  return (
+    <progress className={styles.progress} aria-label="Runs graded" value={file.gradedRuns} max={countRuns(store)} />
+  );
+}
+
+export function Disconnected() {
+  return (
+    <p role="alert" className={styles.disconnected}>
+      <b>The command has stopped.</b> Start <code>lockstep build</code> with <code>--watch</code> again, and this tab
+      reconnects.
+    </p>
+  );
+}
+
+/** It stands above the picture, because a narrow window has the code below the fold. */
+export function FileProblem({ store, file }: Props) {
+  const { mistake, isDisconnected } = useStore(store);
+  if (isDisconnected) return <Disconnected />;
+  if (mistake === undefined) return null;
+  const { line, sentence } = mistake;
+  return (
+    <p role="alert" className={styles.mistake}>
+      <b>{line ? `${file.name}, line ${line}` : file.name}:</b> {renderInlineCode(sentence)}
+      {line ? <samp>{file.code.split('\n')[line - 1]?.trim()}</samp> : undefined}
+    </p>
+  );
+}
+
+/** Stands in for the picture until the file has run once. */
+export function FileNotice({ store, file }: Props) {
+  const { mistake, isDisconnected } = useStore(store);
+  if (isDisconnected) return null;
+  const activity = file.status === 'compiling' ? 'Compiling' : 'Running';
+  return (
+    <p role="status" className={styles.notice}>
+      {mistake
+        ? `Fix ${file.name} in your editor, and save it. Its run then appears here.`
+        : `${activity} ${file.name} …`}
+    </p>
+  );
+}

@@ -1,0 +1,75 @@
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { CopyButton } from '../../ui/CopyButton.tsx';
+import { Button, Dialog, PopoverButton } from '../../ui/index.ts';
+import { renderInlineCode } from '../../ui/inlineCode.tsx';
+import { Editor } from '../exercises/lazyEditor.ts';
+import type { BrowserStore } from './browserStore.ts';
+import styles from './CodePanel.module.css';
+import { getFileName, getLanguage } from './language.ts';
+import type { ProgramStore } from './programStore.ts';
+
+type HintButtonProps = {
+  readonly hint: string;
+  readonly actions: { readonly [label: string]: () => void };
+  readonly actionTitle?: string;
+};
+
+function HintButton({ hint, actions, actionTitle }: HintButtonProps) {
+  return (
+    <PopoverButton kind="plain" label="Hint">
+      {(close) => (
+        <div className={styles.hint}>
+          <p>{renderInlineCode(hint)}</p>
+          {Object.entries(actions).map(([label, perform]) => (
+            <Button
+              key={label}
+              size="small"
+              title={actionTitle}
+              onClick={() => {
+                perform();
+                close();
+              }}
+            >
+              {label}
+            </Button>
+          ))}
+        </div>
+      )}
+    </PopoverButton>
+  );
+}
+
+export function EditorHint({ store }: { readonly store: BrowserStore }) {
+  const { hint, solution } = useStore(store, (state) => state.level);
+  const actions = {
+    'Use a solution': () => store.replaceCode(solution),
+    'Start over': () => store.replaceCode(store.program.starter),
+  };
+  return <HintButton hint={hint} actions={actions} actionTitle="“Versions” brings your code back." />;
+}
+
+/** The page never writes to the learner's file, so it offers code to copy. */
+export function FileHint({ store }: { readonly store: ProgramStore }) {
+  const { title, hint, solution } = useStore(store, (state) => state.level);
+  const language = useStore(store, getLanguage);
+  const [shown, setShown] = useState<{ readonly title: string; readonly code: string }>();
+  const actions = {
+    'Show a solution': () => setShown({ title: `A solution for “${title}”`, code: solution }),
+    'Show the starter': () => setShown({ title: 'The starter', code: store.program.starter }),
+  };
+  return (
+    <>
+      <HintButton hint={hint} actions={actions} />
+      {shown && (
+        <Dialog title={shown.title} size="wide" onClose={() => setShown(undefined)}>
+          <div className={styles.solution}>
+            <p>To use it, paste it into {getFileName(store)}.</p>
+            <CopyButton text={shown.code}>Copy the code</CopyButton>
+            <Editor label={shown.title} language={language} value={shown.code} />
+          </div>
+        </Dialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,103 @@
+import { msToMicros } from '../../simulation/kernel/time.ts';
+import { allowCode } from '../../state/allowedCodeStore.ts';
+import type { LinkedRun, OpenedProgramLink } from '../../state/programLink.ts';
+import { addPassedLevels, readOpenLevel, readPassedLevels, saveOpenLevel } from '../../state/programProgress.ts';
+import { subscribeToStorage } from '../../state/storage.ts';
+import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import { runCode } from '../exercises/runCode.ts';
+import { openDraft } from './draft.ts';
+import { createProgramStore, findLevel, type Recorder } from './programStore.ts';
+
+export type BrowserStore = ReturnType<typeof createBrowserStore>;
+
+/** Runs the user's draft or a link's code in a Web Worker. A link's code never counts as the user's progress. */
+export function createBrowserStore(program: Program, levelId: string | null, link: OpenedProgramLink | undefined) {
+  const draft = openDraft(program, link?.code);
+  let cancelGrading = () => {};
+
+  /** Until the user has agreed to run the code, it replays the scenario's tape instead. */
+  const record: Recorder = (level, of, onRun) => {
+    const code = get().ranCode;
+    return runCode({ do: 'tape', exercise: program.id, level: level.id, code, of }, (event) => {
+      if (event.kind === 'taped') onRun(event.run);
+      if (event.kind !== 'mistake') return;
+      set(code === undefined ? { linkProblem: event.mistake.sentence } : { mistake: event.mistake });
+    });
+  };
+
+  const store = createProgramStore(program, record, {
+    level: link?.level ?? findLevel(program, levelId) ?? findLevel(program, readOpenLevel(program.id)),
+    code: draft.read(),
+    ...draft.getStatus(),
+    passedLevels: link === undefined ? readPassedLevels(program.id) : [],
+    link,
+    linkProblem: link?.problem,
+  });
+  const { getState: get, setState: set } = store;
+
+  function showLinkedRun({ scenario, viewMs }: LinkedRun): void {
+    const linkedMicros = viewMs === undefined ? undefined : msToMicros(viewMs);
+    store.showScenario(scenario, get().session?.getState().viewMicros ?? linkedMicros);
+  }
+
+  /** Shows the level's first run at once, and its first failing run as soon as that is known. */
+  function runAll(hasLeadIn = false): void {
+    const { code, level, ranCode, session } = get();
+    // A link's run stays on the stage, with its faults.
+    const linkedRun = ranCode === undefined ? link : undefined;
+    allowCode(code);
+    session?.getState().pause();
+    set({ ranCode: code, results: {}, mistake: undefined, linkProblem: undefined });
+    if (linkedRun) showLinkedRun(linkedRun);
+    else store.showLevel(hasLeadIn);
+    cancelGrading();
+    cancelGrading = runCode({ do: 'levels', exercise: program.id, level: level.id, code }, (event) => {
+      if (event.kind === 'mistake') set({ mistake: event.mistake });
+      if (event.kind !== 'graded') return;
+      const { failedSeed } = event;
+      store.setResults({ ...get().results, [event.level]: failedSeed ?? 'passed' });
+      if (link === undefined) addPassedLevels(program.id, get().passedLevels);
+      if (linkedRun || event.level !== get().level.id) return;
+      if (failedSeed !== undefined && failedSeed > 1) store.showLevel(hasLeadIn);
+    });
+  }
+
+  function setCode(code: string, replaced?: string): void {
+    set({ code, mistake: undefined });
+    draft.save(code, replaced);
+    set(draft.getStatus());
+  }
+
+  return Object.assign(store, {
+    kind: 'browser' as const,
+    run: () => runAll(),
+    /** Returns a function that stops all work. */
+    start(): () => void {
+      draft.retrySaving();
+      set(draft.getStatus());
+      if (link === undefined) runAll(true);
+      else if (link.scenario.rule !== undefined) showLinkedRun(link);
+      const unsubscribe = subscribeToStorage(() => set(draft.getStatus()));
+      return () => {
+        unsubscribe();
+        store.cancelRecording();
+        cancelGrading();
+      };
+    },
+    /** For typing. */
+    edit: (code: string) => setCode(code),
+    /** Replaces the whole program, and runs it. The code before becomes an earlier version. */
+    replaceCode(code: string): void {
+      setCode(code, get().code);
+      runAll();
+    },
+    selectLevel(level: Level): void {
+      const { code, ranCode } = get();
+      if (ranCode === undefined) return;
+      set({ level, isHarmShown: false });
+      if (link === undefined) saveOpenLevel(program.id, level.id);
+      if (code !== ranCode) runAll(true);
+      else store.showLevel(true);
+    },
+  });
+}

@@ -1,0 +1,89 @@
+import type { ProgramGuide, ServedFile } from '../../grader/programs/servedFile.ts';
+import { getProgramKey } from '../../state/programProgress.ts';
+import { isString } from '../../state/storage.ts';
+import { readTabValue, writeTabValue } from '../../state/tabStorage.ts';
+import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import { fetchRun } from './buildClient.ts';
+import { createProgramStore, findLevel, getShownSeed, type Recorder } from './programStore.ts';
+
+export type ServedStore = ReturnType<typeof createServedStore>;
+
+/** The program's `api` stays, because it defines the calls that a tape may have. */
+function withGuide(program: Program, { starter, limitations, levels }: ProgramGuide): Program {
+  return {
+    ...program,
+    starter,
+    limitations,
+    levels: program.levels.map((level) => ({ ...level, ...levels[level.id] })),
+  };
+}
+
+/** Shows the file that `lockstep build --watch` runs. It stores only the open level, and only for this tab. */
+export function createServedStore(original: Program, levelId: string | null, first: ServedFile) {
+  const program = first.guide ? withGuide(original, first.guide) : original;
+  const levelKey = `${getProgramKey(program.id, 'level')}.${first.name}`;
+  const chosenLevel = findLevel(program, levelId) ?? findLevel(program, readTabValue(levelKey, isString));
+  /** Until the user acts or the file has been graded once, the tab goes to the first level that fails. */
+  let isLevelFixed = chosenLevel !== undefined;
+
+  const record: Recorder = (level, of, onRun) => {
+    const { version, mistake } = get().file!;
+    if (mistake !== undefined) return () => {};
+    if (typeof of !== 'number') fixLevel();
+    const wanted = typeof of === 'number' ? { seed: of } : { seed: of.seed, actions: of.script };
+    const request = new AbortController();
+    void fetchRun({ version, level: level.id, ...wanted }, request.signal).then((response) => {
+      if (response === undefined || request.signal.aborted) return;
+      if ('mistake' in response) return set({ mistake: response.mistake });
+      const { run } = response;
+      // Undo takes back a mistake that only a click has led to.
+      set({ mistake: undefined });
+      onRun({ ...run, harms: run.harms.map((harm) => harm ?? undefined) });
+    });
+    return () => request.abort();
+  };
+
+  const store = createProgramStore(program, record, { level: chosenLevel });
+  const { getState: get, setState: set } = store;
+
+  function fixLevel(): void {
+    isLevelFixed = true;
+    writeTabValue(levelKey, get().level.id);
+  }
+
+  /** Returns whether the stage needs another run. */
+  function applyFile(file: ServedFile): boolean {
+    const { code, mistake, results, status, version } = file;
+    const before = get();
+    const isOutdated = version !== before.file?.version || mistake !== undefined;
+    if (isOutdated) {
+      before.session?.getState().pause();
+      set({ code, ranCode: code, mistake, stagedLevel: undefined });
+    }
+    const failing = isLevelFixed ? undefined : program.levels.find(({ id }) => typeof results[id] === 'number');
+    set({ file, isDisconnected: false, level: failing ?? before.level });
+    store.setResults(results);
+    if (status === 'done' && mistake === undefined) fixLevel();
+    return isOutdated || get().level !== before.level || getShownSeed(get()) !== getShownSeed(before);
+  }
+
+  applyFile(first);
+  return Object.assign(store, {
+    kind: 'served' as const,
+    /** Returns a function that stops all work. */
+    start(): () => void {
+      store.showLevel(true);
+      return store.cancelRecording;
+    },
+    /** Takes the file's next revision, or undefined if the server doesn't answer. */
+    update(file: ServedFile | undefined): void {
+      if (file === undefined) set({ isDisconnected: true });
+      else if (applyFile(file)) store.showLevel(get().session === undefined);
+    },
+    selectLevel(level: Level): void {
+      set({ level, isHarmShown: false });
+      fixLevel();
+      store.showLevel(true);
+    },
+  });
+}

@@ -1,19 +1,91 @@
-import { ProgramError, type ProgramHost } from '../../simulation/programs/protocol.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
+import {
+  ProgramError,
+  type ProgramHost,
+  type ProgramInput,
+  type ProgramOutput,
+  type ProgramWarning,
+} from '../../simulation/programs/protocol.ts';
+import { getCallNames, type Program } from '../../worlds/shared/programs/program.ts';
+import { COMMON_CALLS } from '../../worlds/shared/programs/tapeSchema.ts';
 import type { RuleHost } from '../context.ts';
 import { DEFAULT_TIMEOUTS, openLines } from '../program.ts';
 import type { CompiledProgram } from './language.ts';
 
-export function startCSharpHost(assemblyPath: string, { id }: Program, host: RuleHost): CompiledProgram {
-  const { send, receive, close } = openLines(['dotnet', assemblyPath, id[0]!.toUpperCase() + id.slice(1)], host);
-  const step: ProgramHost['step'] = (input) => {
-    send(JSON.stringify(input));
-    const received = receive(performance.now() + DEFAULT_TIMEOUTS.firstAnswerMs);
-    if (received === undefined) throw new ProgramError('This loop never lets time pass.');
-    if ('ended' in received) throw new ProgramError(`Your program has ended (${received.ended}).`);
-    const { mistake, ...output } = JSON.parse(received.line);
-    if (mistake !== undefined) throw new ProgramError(mistake.sentence, mistake.line || undefined);
-    return output;
+const HOST_ENV = {
+  // `Parallel.ForEachAsync` takes its default limit from this, and a grade must not depend on the machine.
+  DOTNET_PROCESSOR_COUNT: '4',
+  // A killed process would leave its diagnostic sockets in the temporary folder.
+  DOTNET_EnableDiagnostics: '0',
+  DOTNET_gcConcurrent: '0',
+};
+
+/** How .NET ends after a stack overflow, on Unix and on Windows. */
+const STACK_OVERFLOW_ENDINGS = ['SIGABRT', 'SIGSEGV', `status ${0xc00000fd}`];
+const NO_MAIN = 'Lockstep calls `RunAsync` itself, so remove any statements outside your classes.';
+
+type Question = ProgramInput | { readonly kind: 'warnings' };
+
+/** Runs an assembly that was compiled with `csharp/host`. One .NET process serves all runs, until a mistake ends it. */
+export function startCSharpHost(assemblyPath: string, program: Program, host: RuleHost): CompiledProgram {
+  const className = program.id[0]!.toUpperCase() + program.id.slice(1);
+  const callNames = new Set([...getCallNames(program), ...COMMON_CALLS]);
+  // The host has a watchdog for loops and blocked threads, so this limit is only the last resort.
+  const timeoutMs = (host.timeouts ?? DEFAULT_TIMEOUTS).firstAnswerMs;
+  const start = () => openLines(['dotnet', assemblyPath, className], host, HOST_ENV);
+  let child = start();
+  let hasFailed = false;
+  let isClosed = false;
+
+  function fail(sentence: string, line?: number): never {
+    hasFailed = true;
+    void child.close();
+    throw new ProgramError(sentence, line);
+  }
+
+  function throwIfClosed(): void {
+    if (isClosed) throw new ProgramError('Your program was stopped.');
+  }
+
+  function ask<Answer>(question: Question): Answer {
+    throwIfClosed();
+    child.send(JSON.stringify(question));
+    const received = child.receive(performance.now() + timeoutMs);
+    if (received === undefined) fail(`Your program has not answered within ${timeoutMs / 1_000} s.`);
+    if ('ended' in received) fail(describeEnding(received.ended));
+    if (!/^\{"(?:calls|warnings|mistake)":/.test(received.line))
+      fail(`Your program has printed “${received.line.slice(0, 80)}” outside the simulation. ${NO_MAIN}`);
+    const answer = JSON.parse(received.line);
+    if (answer.mistake !== undefined) fail(answer.mistake.sentence, answer.mistake.line);
+    return answer;
+  }
+
+  function step(input: ProgramInput): ProgramOutput {
+    const output = ask<ProgramOutput>(input);
+    const foreign = output.calls.find(({ name }) => !callNames.has(name));
+    if (foreign === undefined) return output;
+    throw new ProgramError(`A ${program.id} doesn’t have this client. Keep the starter’s parameters.`, foreign.line);
+  }
+
+  const listWarnings = () => ask<{ warnings: readonly ProgramWarning[] }>({ kind: 'warnings' }).warnings;
+
+  return {
+    async open(): Promise<ProgramHost> {
+      if (hasFailed) await child.close();
+      throwIfClosed();
+      if (hasFailed) child = start();
+      hasFailed = false;
+      // A reset has no answer, so the host collects its garbage while the next run is prepared.
+      return { step, listWarnings, close: () => child.send(JSON.stringify({ kind: 'reset' })) };
+    },
+    close() {
+      isClosed = true;
+      return child.close();
+    },
   };
-  return { open: async () => ({ step, listWarnings: () => [], close() {} }), close };
+}
+
+function describeEnding(ending: string): string {
+  if (ending === 'status 0') return NO_MAIN;
+  const question = STACK_OVERFLOW_ENDINGS.includes(ending) ? ' Does a method call itself without end?' : '';
+  return `.NET has ended while it ran your program (${ending}).${question}`;
 }

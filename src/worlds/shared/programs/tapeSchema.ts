@@ -4,7 +4,7 @@ import { accept, describeValue, formatAlternatives, refuse } from '../../../simu
 import { isObject } from '../../../utils/values.ts';
 import { getCallNames, type Program } from './program.ts';
 
-const COMMON_CALLS = ['sleep', 'log', 'cancel'];
+export const COMMON_CALLS = ['sleep', 'log', 'cancel'];
 const MAX_LINE = 100_000;
 const MAX_ERROR_LENGTH = 1_000;
 

@@ -1,0 +1,53 @@
+using System.Runtime.CompilerServices;
+using Lockstep.Hosting;
+
+namespace Lockstep;
+
+/// <summary>The app that uses your client. It makes one request at a time.</summary>
+public sealed class App
+{
+    /// <summary>Waits for the next request. The app repeats an unanswered one only after a restart.</summary>
+    /// <param name="ct">Ends your wait. The call still takes the next request, which you then never see.</param>
+    /// <param name="line">Set by the compiler.</param>
+    public Task<Request> NextAsync(CancellationToken ct = default, [CallerLineNumber] int line = 0) =>
+        Calls.SendAsync<Request>("app.next", [], line, ct);
+
+    /// <summary>Confirms success. Only then does the app make its next request.</summary>
+    /// <param name="request">A request from <see cref="App.NextAsync"/>.</param>
+    /// <param name="value">The value of a read.</param>
+    /// <param name="ct">Ends your wait, but not the request.</param>
+    /// <param name="line">Set by the compiler.</param>
+    public Task ReplyAsync(
+        Request request, int? value, CancellationToken ct = default, [CallerLineNumber] int line = 0) =>
+        Calls.SendAsync("app.reply", [request, value], line, ct);
+}
+
+/// <summary>The connection to a Raft cluster.</summary>
+public sealed class ClusterClient
+{
+    /// <summary>Sends a request to one server. A commit takes 0.4 s.</summary>
+    /// <param name="server">One of the names in <c>servers</c>.</param>
+    /// <param name="request">A request from <see cref="App.NextAsync"/>.</param>
+    /// <param name="timeout">How long to wait, by default 30 s.</param>
+    /// <param name="key">An idempotency key. If any client's job has had it, no job is added.</param>
+    /// <param name="consistent">
+    /// If true, only a leader that a quorum confirms answers a read. Otherwise any server answers from its own copy.
+    /// </param>
+    /// <param name="ct">Ends your wait, but not the request.</param>
+    /// <param name="line">Set by the compiler.</param>
+    /// <returns>The result, or a refusal.</returns>
+    /// <exception cref="ServiceException"><c>LeaderChanged</c>: the request may or may not take effect.</exception>
+    /// <exception cref="TimeoutException">No answer in time. The request may or may not take effect.</exception>
+    public Task<Response> SendAsync(
+        string server,
+        Request request,
+        TimeSpan? timeout = null,
+        string? key = null,
+        bool consistent = false,
+        CancellationToken ct = default,
+        [CallerLineNumber] int line = 0)
+    {
+        var options = new { timeoutMs = Calls.ToMilliseconds(timeout), key, consistent };
+        return Calls.SendAsync<Response>("cluster.send", [server, request, options], line, ct);
+    }
+}

@@ -1,0 +1,60 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Reflection;
+using System.Reflection.Metadata;
+using System.Reflection.Metadata.Ecma335;
+using System.Runtime.CompilerServices;
+
+namespace Lockstep.Hosting;
+
+/// <summary>Maps compiled code to the lines of the learner's file, through the assembly's portable PDB.</summary>
+internal sealed class Symbols
+{
+    private readonly ConcurrentDictionary<int, SequencePoint[]> _points = new();
+    private readonly MetadataReaderProvider _pdb;
+
+    public Symbols(string assemblyPath, MethodInfo entry)
+    {
+        _pdb = MetadataReaderProvider.FromPortablePdbStream(File.OpenRead(Path.ChangeExtension(assemblyPath, "pdb")));
+        LearnerFile = GetFile(GetImplementation(entry));
+    }
+
+    public DocumentHandle LearnerFile { get; }
+
+    /// <summary>Nil for a method without source code.</summary>
+    public DocumentHandle GetFile(MethodBase method) => GetPoints(method) is [var first, ..] ? first.Document : default;
+
+    public int GetLine(MethodBase method, int offset)
+    {
+        var points = GetPoints(method);
+        if (points.Length == 0)
+        {
+            return 0;
+        }
+
+        var point = points[Math.Max(0, Array.FindLastIndex(points, candidate => candidate.Offset <= offset))];
+        return point.Document == LearnerFile ? point.StartLine : 0;
+    }
+
+    public int GetCurrentLine() => GetLine(new StackTrace());
+
+    public int GetLine(Exception error) => GetLine(new StackTrace(error));
+
+    private int GetLine(StackTrace stack) => stack.GetFrames()
+        .Select(frame => frame.GetMethod() is { } method ? GetLine(method, frame.GetILOffset()) : 0)
+        .FirstOrDefault(line => line > 0);
+
+    /// <summary>The compiler moves the body of an async method into a state machine.</summary>
+    private static MethodInfo GetImplementation(MethodInfo method) =>
+        method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType
+            .GetMethod(nameof(IAsyncStateMachine.MoveNext), BindingFlags.NonPublic | BindingFlags.Instance) ?? method;
+
+    private SequencePoint[] GetPoints(MethodBase method) =>
+        method.DeclaringType?.Assembly == typeof(Symbols).Assembly ? _points.GetOrAdd(method.MetadataToken, ReadPoints) : [];
+
+    private SequencePoint[] ReadPoints(int token)
+    {
+        var method = _pdb.GetMetadataReader().GetMethodDebugInformation(MetadataTokens.MethodDefinitionHandle(token));
+        return [.. method.GetSequencePoints().Where(point => !point.IsHidden)];
+    }
+}

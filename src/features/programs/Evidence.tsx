@@ -8,7 +8,7 @@ import { MICROS_PER_SECOND } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
 import type { World } from '../../simulation/scenarios/types.ts';
-import { Button, CheckIcon, useIsPhone, WarningIcon } from '../../ui/index.ts';
+import { Button, CheckIcon, WarningIcon } from '../../ui/index.ts';
 import { type Harm, SEEDS_PER_LEVEL, showsOnlyTable } from '../../worlds/shared/programs/program.ts';
 import { highlightStore } from '../panels/highlightStore.ts';
 import { useTool } from '../panels/toolStore.ts';
@@ -20,6 +20,7 @@ import styles from './Evidence.module.css';
 import { listFaults } from './positions.ts';
 import type { ProgramStore } from './programStore.ts';
 import { keepUnitsAttached } from './Task.tsx';
+import { useIsPageScrolling } from './useIsPageScrolling.ts';
 import { describeVerdict, findPattern, getVerdict } from './verdict.ts';
 
 const toQuery = ({ kind, id }: Selection, atMicros: Micros): EvidenceQuery =>
@@ -52,7 +53,7 @@ function useEvidence({ calls, scenario }: ProgramRun, selection: Selection | und
 export function Evidence({ store, children }: { readonly store: ProgramStore; readonly children: ReactNode }) {
   const { world, select } = useSessionStore().getState();
   const state = useStore(store);
-  const isPhone = useIsPhone();
+  const isPageScrolling = useIsPageScrolling(store);
   const { scenario } = state.run!;
   const verdict = getVerdict(store.program, state);
   const harm = verdict.kind === 'failed' ? verdict.harm : undefined;
@@ -69,7 +70,7 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
   const crash = harm && evidence?.crash ? `${evidence.crash} ` : '';
   function getSummary(): string {
     const summary = describeVerdict(verdict, ownFaultCount);
-    if (!isPhone) return summary;
+    if (!isPageScrolling) return summary;
     // The task and the pattern can be below the fold.
     if (verdict.kind === 'open') return state.level.brief.replaceAll('`', '');
     const pattern = findPattern(store.program, state);

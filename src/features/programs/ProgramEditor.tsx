@@ -39,11 +39,13 @@ export function ProgramEditor({ store, onChange }: Props) {
     return session?.subscribe((state, before) => state.frame !== before.frame && update());
   }, [session, current]);
   const stoppedLine = usePlayhead((state) => current && getActiveFaults(state, current.calls).at(-1)?.lines[0]);
+  // Code that the user is editing must not scroll away.
+  const waitingLine = usePlayhead(({ playing }) => (playing || onChange ? undefined : marks[0]?.line));
   const warnings = current?.warnings;
   const fileMistake = file && mistake;
   const notes = useMemo(() => (fileMistake?.line ? [fileMistake] : warnings), [fileMistake, warnings]);
   return (
-    <div className={styles.code}>
+    <div className={styles.code} data-language={language}>
       <Editor
         key={String(onChange === undefined)}
         label="Your program"
@@ -52,7 +54,7 @@ export function ProgramEditor({ store, onChange }: Props) {
         marks={marks}
         errorLine={mistake?.line}
         warnings={notes}
-        revealedLine={mistake?.line ?? stoppedLine ?? warnings?.[0]?.line}
+        revealedLine={mistake?.line ?? stoppedLine ?? warnings?.[0]?.line ?? waitingLine}
         api={[...store.program.api, ...GLOBALS]}
         onChange={onChange}
       />

@@ -5,7 +5,7 @@ import { accept } from '../../simulation/scenarios/validation.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { isProgramLink, readProgramLink } from '../../state/programLink.ts';
 import { to } from '../../state/route.ts';
-import { Lazy, useIsPhone } from '../../ui/index.ts';
+import { Lazy } from '../../ui/index.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import { Stage } from '../panels/Stage/index.ts';
 import { Transport } from '../panels/Transport/index.ts';
@@ -26,6 +26,7 @@ import type { PageStore } from './pageStore.ts';
 import { programModules } from './programModules.ts';
 import { createServedStore, type ServedStore } from './servedStore.ts';
 import { useCanType } from './useCanType.ts';
+import { useIsPageScrolling } from './useIsPageScrolling.ts';
 import { useProgramKeys } from './useProgramKeys.ts';
 import { isRunCurrent } from './verdict.ts';
 
@@ -102,7 +103,7 @@ function ProgramPlayer({ store, siteMenu }: { readonly store: PageStore; readonl
   const level = useStore(store, (state) => state.level);
   const ranCode = useStore(store, (state) => state.ranCode);
   const hasEditor = useCanType() && store.kind === 'browser';
-  const screen = useIsPhone() ? 'phone' : 'laptop';
+  const screen = useIsPageScrolling(store) ? 'phone' : 'laptop';
   useEffect(() => store.start(), [store]);
   useEffect(() => setTool('kill'), []);
   useEffect(() => session && startFrameLoop(session).destroy, [session]);

@@ -1,4 +1,5 @@
 import type { ProgramGuide, ServedFile } from '../../grader/programs/servedFile.ts';
+import { allowCode } from '../../state/allowedCodeStore.ts';
 import { getProgramKey } from '../../state/programProgress.ts';
 import { isString } from '../../state/storage.ts';
 import { readTabValue, writeTabValue } from '../../state/tabStorage.ts';
@@ -57,6 +58,7 @@ export function createServedStore(original: Program, levelId: string | null, fir
     const before = get();
     const isOutdated = version !== before.file?.version || mistake !== undefined;
     if (isOutdated) {
+      allowCode(code);
       before.session?.getState().pause();
       set({ code, ranCode: code, mistake, stagedLevel: undefined });
     }

@@ -60,13 +60,8 @@ test('a learner saves a file, kills its worker in the tab, and shares the run', 
   writeFileSync(file, starter);
   await page.getByRole('region', { name: 'What happened' }).locator('[data-status="failed"]').waitFor();
   expect(await findAccessibilityViolations(page)).toEqual([]);
-  await page.keyboard.press('r');
-  await node(page, 'worker-1').click();
-  const killed = page.getByRole('button', { name: /^line \d+ .*killed/ });
-  await killed
-    .or(page.getByText(/Worker 1 was killed in line \d/))
-    .first()
-    .waitFor();
+  await node(page, 'worker-3').click();
+  await page.getByText(/^Worker 3 was killed in line \d/).waitFor();
   expect(Object.keys(requests.at(-1)!)).toEqual(['version', 'level', 'seed', 'actions']);
   await Promise.all([page.waitForResponse(`**${RUN_PATH}`), button(page, 'Undo').click()]);
   expect(requests.at(-1)!.actions).toHaveLength(requests.at(-2)!.actions!.length - 1);

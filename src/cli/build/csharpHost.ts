@@ -9,6 +9,7 @@ import { getCallNames, type Program } from '../../worlds/shared/programs/program
 import { COMMON_CALLS } from '../../worlds/shared/programs/tapeSchema.ts';
 import type { RuleHost } from '../context.ts';
 import { DEFAULT_TIMEOUTS, openLines } from '../program.ts';
+import { openFifoLines } from './fifoLines.ts';
 import type { CompiledProgram } from './language.ts';
 
 const HOST_ENV = {
@@ -19,10 +20,6 @@ const HOST_ENV = {
   DOTNET_gcConcurrent: '0',
 };
 
-/** How .NET ends after a stack overflow, on Unix and on Windows. */
-const STACK_OVERFLOW_ENDINGS = ['SIGABRT', 'SIGSEGV', `status ${0xc00000fd}`];
-const NO_MAIN = 'Lockstep calls `RunAsync` itself, so remove any statements outside your classes.';
-
 type Question = ProgramInput | { readonly kind: 'warnings' };
 
 /** Runs an assembly that was compiled with `csharp/host`. One .NET process serves all runs, until a mistake ends it. */
@@ -31,7 +28,8 @@ export function startCSharpHost(assemblyPath: string, program: Program, host: Ru
   const callNames = new Set([...getCallNames(program), ...COMMON_CALLS]);
   // The host has a watchdog for loops and blocked threads, so this limit is only the last resort.
   const timeoutMs = (host.timeouts ?? DEFAULT_TIMEOUTS).firstAnswerMs;
-  const start = () => openLines(['dotnet', assemblyPath, className], host, HOST_ENV);
+  const command = ['dotnet', assemblyPath, className] as const;
+  const start = () => openFifoLines(command, host.folder, HOST_ENV) ?? openLines(command, host, HOST_ENV);
   let child = start();
   let hasFailed = false;
   let isClosed = false;
@@ -51,9 +49,9 @@ export function startCSharpHost(assemblyPath: string, program: Program, host: Ru
     child.send(JSON.stringify(question));
     const received = child.receive(performance.now() + timeoutMs);
     if (received === undefined) fail(`Your program has not answered within ${timeoutMs / 1_000} s.`);
-    if ('ended' in received) fail(describeEnding(received.ended));
+    if ('ended' in received) fail('.NET has ended while it ran your program. Does a method call itself without end?');
     if (!/^\{"(?:calls|warnings|mistake)":/.test(received.line))
-      fail(`Your program has printed “${received.line.slice(0, 80)}” outside the simulation. ${NO_MAIN}`);
+      fail(`Your program has printed “${received.line.slice(0, 80)}” outside the simulation.`);
     const answer = JSON.parse(received.line);
     if (answer.mistake !== undefined) fail(answer.mistake.sentence, answer.mistake.line);
     return answer;
@@ -82,10 +80,4 @@ export function startCSharpHost(assemblyPath: string, program: Program, host: Ru
       return child.close();
     },
   };
-}
-
-function describeEnding(ending: string): string {
-  if (ending === 'status 0') return NO_MAIN;
-  const question = STACK_OVERFLOW_ENDINGS.includes(ending) ? ' Does a method call itself without end?' : '';
-  return `.NET has ended while it ran your program (${ending}).${question}`;
 }

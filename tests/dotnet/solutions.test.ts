@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { getCSharpGuide } from '../../src/cli/build/csharpGuide.ts';
-import { gradeLevel } from '../../src/grader/programs/levels.ts';
+import { getLevelScenario, runProgram } from '../../src/grader/programs/levels.ts';
 import { programs } from '../../src/worlds/registry/programs.ts';
-import { SEEDS_PER_LEVEL } from '../../src/worlds/shared/programs/program.ts';
+import { type Level, SEEDS_PER_LEVEL } from '../../src/worlds/shared/programs/program.ts';
 import { createRuleHost, setUpCompiler } from './support.ts';
 
 /** For a solution's own level, and for all levels of the last solution. */
@@ -17,18 +17,21 @@ describe.each(programs)('$id', (program) => {
     ...levels.map(({ id }, index) => ({ name: id, code: guide.levels[id]!.solution, passedCount: index + 1 })),
   ];
 
-  test.each(versions)('$name passes exactly its levels, without a warning', async ({ code, passedCount }) => {
+  test.each(versions)('$name passes its levels and fails the next, with no warning', async ({ code, passedCount }) => {
     const open = await compile(code);
+    const run = (level: Level, seed: number) =>
+      runProgram(program, level, getLevelScenario(program, level, seed), open);
     const next = levels[passedCount];
     for (const [index, level] of levels.slice(0, passedCount).entries()) {
       const seeds = next === undefined || index === passedCount - 1 ? SEEDS : 1;
-      const { failed } = await gradeLevel(program, level, open, seeds);
-      expect(failed?.harms.find(Boolean)?.sentence, `${level.id}, seed ${failed?.scenario.seed}`).toBeUndefined();
+      for (let seed = 1; seed <= seeds; seed++) {
+        const { harms, warnings } = await run(level, seed);
+        expect([...harms.filter(Boolean), ...warnings], `${level.id}, seed ${seed}`).toEqual([]);
+      }
     }
-    if (next !== undefined) expect((await gradeLevel(program, next, open, 1)).failed, next.id).toBeDefined();
-
-    const host = await open();
-    expect(host.listWarnings()).toEqual([]);
-    host.close();
+    if (next === undefined) return;
+    const { harms, warnings } = await run(next, 1);
+    expect(harms.some(Boolean), `harm in ${next.id}`).toBe(true);
+    expect(warnings).toEqual([]);
   });
 });

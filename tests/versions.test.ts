@@ -22,10 +22,14 @@ test('the docs use the tarball name that `npm pack` produces', () => {
 });
 
 test('the docs and the page name the same .NET versions', () => {
-  const named = (path: string) =>
-    read(path)
-      .match(/\.NET\s+\d+(?: or \d+)?/)?.[0]
-      .replace(/\s+/, ' ');
-  expect(named('docs/csharp/README.md')).toBeDefined();
-  expect(named('src/app/pages/CSharpPage.tsx')).toBe(named('docs/csharp/README.md'));
+  const named = (...paths: string[]) =>
+    paths
+      .map(read)
+      .join()
+      .replace(/\s+/g, ' ')
+      .match(/\.NET \d+(?: or \w+)?/g);
+  expect(named('docs/csharp/README.md')).not.toBeNull();
+  expect(named('src/app/pages/CSharpPrograms.tsx', 'src/app/pages/CSharpPage.tsx')).toEqual(
+    named('docs/csharp/README.md'),
+  );
 });

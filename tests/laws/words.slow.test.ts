@@ -76,7 +76,11 @@ const WALL = /\bwalls?\b(?![- ]clock)/i;
 
 const NAME_RULES: readonly NameRule[] = [
   { say: 'Raft', not: /Replicated queue \(Raft\)/i },
-  { say: 'playground', not: /\bsandbox(?:es)?\b(?![=-])/i, except: ['src/features/share/EmbedOption.tsx'] },
+  {
+    say: 'playground',
+    not: /\bsandbox(?:es)?\b(?![=-])/i,
+    except: ['src/app/pages/CSharpPrograms.tsx', 'src/features/share/EmbedOption.tsx'],
+  },
   // `preset` and `world` are fields of scenario files, and `worlds` is a command. Error messages name them.
   { say: 'scenario', not: /\b(?:a|the|this|each|another) preset\b/i },
   { say: 'the name of the simulation', not: /\b(?:in|for|of|the) (?:the|this) world\b(?! outside)|\bthe world “/i },

@@ -1,27 +1,29 @@
 import { Fragment } from 'react';
 import { CSHARP_SERIES_URL, type CSharpInterface, csharpInterfaces } from '../../curriculum/reference/csharp.ts';
-import { GetPackage } from '../../features/package/GetPackage.tsx';
 import { formatPackageCommand } from '../../features/package/packageCommand.ts';
 import { LinkButton, lazyComponent, PlayIcon } from '../../ui/index.ts';
 import styles from './CSharpPage.module.css';
+import { CSharpPrograms } from './CSharpPrograms.tsx';
 import { csharpCode } from './csharpCode.prepared.ts';
 import page from './page.module.css';
 import { SeriesSteps } from './SeriesSteps.tsx';
 
 const DotnetRecipes = lazyComponent('the recipes', () => import('./DotnetRecipes.tsx'));
 
-/** The recipes for .NET, rules in C#, and what participants of the C# workshop series need. */
+/** Programs and rules in C#, the recipes for .NET, and what participants of the C# workshop series need. */
 export default function CSharpPage() {
   return (
     <article className={page.page}>
       <header>
         <h1 className={page.title}>For C# developers</h1>
-        <p className={page.lead}>Every fix of the workshops as code for .NET, each with its trap.</p>
+        <p className={page.lead}>Write a process in your own editor, and kill it in the browser.</p>
       </header>
+      <CSharpPrograms />
       <section aria-labelledby="recipes">
         <h2 id="recipes" className={page.heading}>
           Recipes
         </h2>
+        <p className={page.paragraph}>Every fix of the workshops as code for .NET, each with its trap.</p>
         <DotnetRecipes />
       </section>
       <section aria-labelledby="own-rule">
@@ -29,8 +31,8 @@ export default function CSharpPage() {
           Write a rule in C#
         </h2>
         <p className={styles.prose}>
-          You write one method, and the workers on the stage follow it. You need Node and .NET 10 or 11. <GetPackage />{' '}
-          Then run this in the folder that has the file:
+          A rule is a shorter exercise: you write one method, and the workers on the stage follow it. It needs the same
+          package, and .NET 10 or 11.
         </p>
         <pre className={styles.code}>{formatExerciseCommand('after-failure')}</pre>
         <p className={styles.prose}>

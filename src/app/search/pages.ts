@@ -83,7 +83,7 @@ const PAGES: readonly Page[] = [
   {
     href: to.csharp,
     title: 'For C# developers',
-    about: 'Every fix as .NET code, and exercises in C#.',
+    about: 'Programs and exercises in C#, and every fix as .NET code.',
     names: ['c#', 'csharp'],
   },
   {

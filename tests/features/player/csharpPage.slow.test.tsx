@@ -1,11 +1,20 @@
 import { readFileSync } from 'node:fs';
-import { render, screen, within } from '@testing-library/react';
+import { fireEvent, render, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import CSharpPage from '../../../src/app/pages/CSharpPage.tsx';
 import { csharpInterfaces } from '../../../src/curriculum/reference/csharp.ts';
 import { getWorldIdOfPreset, isListed } from '../../../src/worlds/registry/worldIndex.ts';
 
 const programs = Object.keys(import.meta.glob('../../../csharp/rules/*/Program.cs'));
+
+test('begins with the command that builds the chosen program', () => {
+  render(<CSharpPage />);
+  const [first] = screen.getAllByRole('region');
+  expect(first).toHaveTextContent('build coordinator Coordinator.cs --watch');
+  fireEvent.click(screen.getByRole('radio', { name: 'Worker' }));
+  expect(first).toHaveTextContent('build worker Worker.cs --watch');
+  expect(first).not.toHaveTextContent('Coordinator.cs');
+});
 
 test.each(csharpInterfaces)('shows the series’ $name beside ours, with links to a scenario and an exercise', (one) => {
   render(<CSharpPage />);

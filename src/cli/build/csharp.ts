@@ -13,7 +13,7 @@ export const csharp: Language = {
   async prepare(file, host) {
     const sdk = await requireSdk();
     const project = prepareProject(file, getCSharpGuide(file.program, host).starter, host.csharpUrl);
-    const compiler = new CSharpCompiler(sdk, project.path);
+    const compiler = new CSharpCompiler(sdk, project);
     return {
       notices: project.notices,
       dependencies: [project.path],

@@ -1,9 +1,17 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
+import process from 'node:process';
 import { ProgramError, type ProgramWarning } from '../../simulation/programs/protocol.ts';
-import { listUnawaitedCalls, SOURCE_NAME, toCompilerError, toProjectError } from './csharpDiagnostics.ts';
+import {
+  hasOwnEntryPoint,
+  listUnawaitedCalls,
+  SOURCE_NAME,
+  toCompilerError,
+  toProjectError,
+} from './csharpDiagnostics.ts';
+import type { Project } from './csharpProject.ts';
 import { type DotnetResult, escapeForMSBuild, runDotnet, type Sdk } from './dotnet.ts';
 
 type Assembly = { readonly path: string; readonly warnings: readonly ProgramWarning[] };
@@ -21,14 +29,18 @@ export class CSharpCompiler {
   private readonly pipeName = `lockstep-${randomUUID()}`;
   private readonly closing = new AbortController();
   private readonly processes = new Set<Promise<DotnetResult>>();
-  private server: 'unstarted' | 'running' | 'exited' = 'unstarted';
+  private isServerRunning = false;
+  private hasServerExited = false;
   private builtProject: string | undefined;
   private closed: Promise<void> | undefined;
 
   constructor(
     private readonly sdk: Sdk,
-    private readonly projectPath: string,
-  ) {}
+    private readonly project: Project,
+  ) {
+    // A closed pipe or an uncaught error ends the command without `close`.
+    process.once('exit', this.onExit);
+  }
 
   async compile(code: string): Promise<Assembly> {
     this.throwIfClosed();
@@ -41,9 +53,9 @@ export class CSharpCompiler {
     const projectArguments = readFileSync(join(this.folder, 'csc.rsp'), 'utf8').split(/\r?\n/).map(quote);
     writeFileSync(responseFile, [...projectArguments, `/out:"${path}"`, `"${sourcePath}"`].join('\n'));
     const options = ['/noconfig', '/nologo', '/preferreduilang:en-US', `/shared:${this.pipeName}`, `@${responseFile}`];
-    const { succeeded, output } = await this.run([this.getTool('csc'), ...options], dirname(this.projectPath));
+    const { succeeded, output } = await this.run([this.getTool('csc'), ...options], dirname(this.project.path));
     this.throwIfClosed();
-    if (!succeeded) throw toCompilerError(output);
+    if (!succeeded || hasOwnEntryPoint(output)) throw toCompilerError(output, code, this.project.name);
     return { path, warnings: listUnawaitedCalls(output) };
   }
 
@@ -54,11 +66,21 @@ export class CSharpCompiler {
   }
 
   private async stop(): Promise<void> {
-    // If our server is gone, `csc` may have started one in its place.
-    const mayHaveOtherServer = this.server === 'exited';
+    // While our server was gone, `csc` may have started one in its place.
+    const mayHaveOtherServer = this.hasServerExited;
     this.closing.abort();
     await Promise.all(this.processes);
     if (mayHaveOtherServer) await runDotnet([...this.getServerCommand(), '-shutdown']);
+    process.off('exit', this.onExit);
+    this.removeFiles();
+  }
+
+  private readonly onExit = (): void => {
+    this.closing.abort();
+    this.removeFiles();
+  };
+
+  private removeFiles(): void {
     // On Unix, Roslyn's pipe is a socket in /tmp, whatever TMPDIR says.
     rmSync(join('/tmp', this.pipeName), { force: true });
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 3 });
@@ -66,18 +88,19 @@ export class CSharpCompiler {
 
   /** The server exits by itself when it has been idle for some minutes. */
   private startServer(): void {
-    if (this.server === 'running') return;
-    this.server = 'running';
+    if (this.isServerRunning) return;
+    this.isServerRunning = true;
     void this.run(this.getServerCommand(), this.folder).then(() => {
-      this.server = 'exited';
+      this.isServerRunning = false;
+      this.hasServerExited = true;
     });
   }
 
   private async buildProjectIfChanged(): Promise<void> {
-    const name = basename(this.projectPath);
-    if (!existsSync(this.projectPath))
+    const { name } = this.project;
+    if (!existsSync(this.project.path))
       throw new ProgramError(`${name} is gone: start this command again to create it.`);
-    const project = readFileSync(this.projectPath, 'utf8');
+    const project = readFileSync(this.project.path, 'utf8');
     if (project === this.builtProject) return;
     this.builtProject = undefined;
     // The working directory selects the SDK, so a `global.json` near the project has no effect.
@@ -85,7 +108,7 @@ export class CSharpCompiler {
     const { succeeded, output } = await this.run(
       [
         'msbuild',
-        this.projectPath,
+        this.project.path,
         '-restore',
         '-target:WriteCompilerArguments',
         '-property:LockstepCommand=true',

@@ -7,6 +7,10 @@ export const SOURCE_NAME = 'LearnerProgram.cs';
 /** MSBuild's canonical format, which the compiler shares: `origin(line,column): error CODE: text`. */
 const DIAGNOSTIC = /^(?:(.*?)(?:\((\d+)[\d,]*\))? ?: )?(error|warning) (\w*): (.*)$/gm;
 const UNAWAITED_CALL = 'CS4014';
+const UNKNOWN_NAME = 'CS0246';
+/** Two of these are only warnings, although the learner's entry point then replaces the host's. */
+const SECOND_ENTRY_POINT = ['CS0017', 'CS7022', 'CS8892'];
+const USING_DIRECTIVE = /^\s*using [\w.]+;/;
 
 type Diagnostic = {
   readonly file: string;
@@ -30,11 +34,23 @@ const describe = ({ text, code }: Diagnostic) => `${text.replace(/\.$/, '')}${co
 
 const getFirstLine = (output: string) => output.trim().split(/\r?\n/)[0] || 'it gave no reason.';
 
+export const hasOwnEntryPoint = (output: string): boolean =>
+  parseDiagnostics(output).some(({ code }) => SECOND_ENTRY_POINT.includes(code));
+
 /** The topmost error in the learner's file, or else the first in any other. */
-export function toCompilerError(output: string): ProgramError {
-  const errors = parseDiagnostics(output).filter(({ isError }) => isError);
+export function toCompilerError(output: string, source: string, projectName: string): ProgramError {
+  const errors = parseDiagnostics(output).filter(({ isError, code }) => isError && !SECOND_ENTRY_POINT.includes(code));
   const [own] = errors.filter(({ file }) => file === SOURCE_NAME).sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
-  if (own !== undefined) return new ProgramError(describe(own), own.line);
+  if (own !== undefined) {
+    const mayLackPackage =
+      own.code === UNKNOWN_NAME && USING_DIRECTIVE.test(source.split('\n')[(own.line ?? 0) - 1] ?? '');
+    const advice = mayLackPackage ? ` To add a package, run: dotnet add "${projectName}" package NAME` : '';
+    return new ProgramError(describe(own) + advice, own.line);
+  }
+  if (hasOwnEntryPoint(output))
+    return new ProgramError(
+      'Lockstep starts your class itself, so remove the Main method or the top-level statements.',
+    );
   const [other] = errors;
   if (other === undefined) return new ProgramError(`The C# compiler failed: ${getFirstLine(output)}`);
   const place = other.line === undefined ? '' : `${other.file}, line ${other.line}: `;

@@ -25,7 +25,8 @@ const GUARD = '#if LOCKSTEP';
 const PROJECT_OR_SOLUTION = /\.(\w*proj|sln[xf]?)$/i;
 const OWN_IMPORT = /<Import\s+Project="(\.lockstep[/\\])?Lockstep\.props"/;
 
-type Project = { readonly path: string; readonly notices: readonly string[] };
+/** `name` is for messages, and `path` is absolute. */
+export type Project = { readonly name: string; readonly path: string; readonly notices: readonly string[] };
 
 /** Creates what is missing beside the learner's file, and updates our own files. `csharp/README.md` has the layout. */
 export function prepareProject(file: ProgramFile, starter: string, csharpUrl: URL): Project {
@@ -37,7 +38,7 @@ export function prepareProject(file: ProgramFile, starter: string, csharpUrl: UR
   const project = existing === undefined ? createProject(file, csharpUrl) : { path: existing, notices: [] };
   if (existing !== undefined && wasUpdated)
     notices.push(`Lockstep’s own files in ${formatPath(file, ownFolder)} are updated.`);
-  return { path: project.path, notices: [...notices, ...project.notices] };
+  return { name: formatPath(file, project.path), path: project.path, notices: [...notices, ...project.notices] };
 }
 
 function createStarter(file: ProgramFile, starter: string): readonly string[] {
@@ -49,10 +50,12 @@ function createStarter(file: ProgramFile, starter: string): readonly string[] {
   if (writeFileIfMissing(file.path, `${GUARD} // Hides this file from ${name}.\n${starter.trimEnd()}\n#endif\n`))
     return [created];
   if (readFileSync(file.path, 'utf8').includes(GUARD)) return [];
-  return [`To hide ${file.name} from ${name}, put its code between the lines "${GUARD}" and "#endif".`];
+  return [
+    `${name} may compile ${file.name} too. If that file is only for Lockstep, put its code between the lines "${GUARD}" and "#endif".`,
+  ];
 }
 
-function createProject(file: ProgramFile, csharpUrl: URL): Project {
+function createProject(file: ProgramFile, csharpUrl: URL): Omit<Project, 'name'> {
   const folder = dirname(file.path);
   const template = readFileSync(new URL(`project/${PROJECT_NAME}`, csharpUrl), 'utf8');
   const isTaken = listFiles(folder).some((path) => PROJECT_OR_SOLUTION.test(path) && !isOwnProject(path));
@@ -91,7 +94,7 @@ function writeOwnFiles(file: ProgramFile, csharpUrl: URL): boolean {
 }
 
 function formatEditorItem(file: ProgramFile): string {
-  const path = `$(MSBuildThisFileDirectory)../../${escapeForMSBuild(basename(file.path))}`;
+  const path = `$(LockstepFolder)../${escapeForMSBuild(basename(file.path))}`;
   return `<!-- ${MARKER} -->
 <Project>
   <ItemGroup>

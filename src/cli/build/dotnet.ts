@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import process from 'node:process';
 import { ProgramError } from '../../simulation/programs/protocol.ts';
@@ -29,7 +29,7 @@ export type DotnetResult = { readonly succeeded: boolean; readonly output: strin
 /** Runs `dotnet` without a shell. The signal kills it. Resolves once the process is gone, or has failed to start. */
 export function runDotnet(args: readonly string[], cwd?: string, signal?: AbortSignal): Promise<DotnetResult> {
   if (signal?.aborted) return Promise.resolve({ succeeded: false, output: '' });
-  const child: ChildProcess = spawn('dotnet', args, {
+  const child = spawn('dotnet', args, {
     cwd,
     signal,
     killSignal: 'SIGKILL',
@@ -40,13 +40,13 @@ export function runDotnet(args: readonly string[], cwd?: string, signal?: AbortS
   let output = '';
   const streams = [child.stdout, child.stderr];
   for (const stream of streams)
-    stream?.setEncoding('utf8').on('data', (text) => {
+    stream.setEncoding('utf8').on('data', (text) => {
       output += text;
     });
   child.on('error', (error) => {
     output += error.message;
     // A grandchild may hold the pipes open.
-    for (const stream of streams) stream?.destroy();
+    for (const stream of streams) stream.destroy();
   });
   return new Promise((resolve) => child.on('close', (status) => resolve({ succeeded: status === 0, output })));
 }

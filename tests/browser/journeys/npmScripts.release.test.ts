@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { chmodSync, cpSync, existsSync, readFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, inject, test } from 'vitest';
 import manifest from '../../../package.json' with { type: 'json' };
@@ -122,6 +122,17 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
     expect(await project.npm(['run', 'test:release'])).toEqual({
       status: 1,
       output: expect.stringMatching(/packs\s+expected 'release' to be 'quick'.*^0 passed, 1 failed$/ms),
+    });
+  },
+
+  async 'test:dotnet'() {
+    // Like a runtime without an SDK, this `dotnet` lists nothing.
+    const project = new TempProject().write('bin/dotnet', '#!/bin/sh\n');
+    chmodSync(join(project.folder, 'bin/dotnet'), 0o755);
+    const PATH = [join(project.folder, 'bin'), process.env.PATH].join(delimiter);
+    expect(await project.npm(['run', 'test:dotnet'], { PATH })).toEqual({
+      status: 1,
+      output: 'These tests need the .NET SDK 8 or newer: get it at https://dotnet.microsoft.com/download\n',
     });
   },
 

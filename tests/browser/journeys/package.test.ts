@@ -1,6 +1,6 @@
 import { exec, execSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -50,6 +50,8 @@ test('includes the C# starter programs', async () => {
   await npx('exercise after-failure my-rule.cs --runs 1').catch(() => {});
   const program = readFileSync(join(ROOT, 'csharp/rules/after-failure/Program.cs'), 'utf8');
   expect(readFileSync(join(home, 'my-rule.cs'), 'utf8')).toBe(program);
+  for (const folder of ['csharp/host', 'csharp/project'])
+    expect(readdirSync(join(home, 'node_modules/lockstep/terminal', folder))).toEqual(readdirSync(join(ROOT, folder)));
 });
 
 test('serves the page when no command is given', async () => {

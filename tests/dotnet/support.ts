@@ -1,12 +1,15 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll } from 'vitest';
+import { afterAll, expect } from 'vitest';
 import { csharp } from '../../src/cli/build/csharp.ts';
+import { runDotnet } from '../../src/cli/build/dotnet.ts';
 import type { CompiledProgram, Compiler } from '../../src/cli/build/language.ts';
 import type { RuleHost } from '../../src/cli/context.ts';
 import type { OpenHost } from '../../src/grader/programs/runtime.ts';
 import type { Program } from '../../src/worlds/shared/programs/program.ts';
+
+export const POLLY_VERSION = '8.9.1';
 
 export const createRuleHost = (folder: string): RuleHost => ({
   threadUrl: new URL('../../scripts/programThread.mjs', import.meta.url),
@@ -40,4 +43,11 @@ export function setUpCompiler(program: Program) {
     return compiled.open;
   }
   return { folder, prepare, compile };
+}
+
+/** Runs a command that must succeed, and returns its output. */
+export async function expectDotnet(args: readonly string[], folder: string): Promise<string> {
+  const { succeeded, output } = await runDotnet(args, folder);
+  expect(succeeded, output).toBe(true);
+  return output;
 }

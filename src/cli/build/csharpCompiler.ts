@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import process from 'node:process';
 import { ProgramError, type ProgramWarning } from '../../simulation/programs/protocol.ts';
 import {
@@ -46,14 +46,18 @@ export class CSharpCompiler {
     this.throwIfClosed();
     this.startServer();
     await this.buildProjectIfChanged();
+    const cwd = dirname(this.project.path);
     const sourcePath = join(this.folder, SOURCE_NAME);
     const path = join(this.folder, 'bin', 'Lockstep.dll');
     const responseFile = join(this.folder, 'program.rsp');
     writeFileSync(sourcePath, code);
     const projectArguments = readFileSync(join(this.folder, 'csc.rsp'), 'utf8').split(/\r?\n/).map(quote);
-    writeFileSync(responseFile, [...projectArguments, `/out:"${path}"`, `"${sourcePath}"`].join('\n'));
+    const sources = [...this.project.hostPaths.map((hostPath) => relative(cwd, hostPath)), sourcePath].map(
+      (source) => `"${source}"`,
+    );
+    writeFileSync(responseFile, [...projectArguments, `/out:"${path}"`, ...sources].join('\n'));
     const options = ['/noconfig', '/nologo', '/preferreduilang:en-US', `/shared:${this.pipeName}`, `@${responseFile}`];
-    const { succeeded, output } = await this.run([this.getTool('csc'), ...options], dirname(this.project.path));
+    const { succeeded, output } = await this.run([this.getTool('csc'), ...options], cwd);
     this.throwIfClosed();
     if (!succeeded || hasOwnEntryPoint(output)) throw toCompilerError(output, code, this.project.name);
     return { path, warnings: listUnawaitedCalls(output) };

@@ -71,6 +71,6 @@ export function listUnawaitedCalls(output: string): readonly ProgramWarning[] {
     .flatMap(({ line }) => line ?? []);
   return [...new Set(lines)].map((line) => ({
     line,
-    sentence: 'Nothing awaits this call, so the code goes on at once.',
+    sentence: 'Nothing awaits this call, so the code goes on at once. If you mean that, put `_ =` before it.',
   }));
 }

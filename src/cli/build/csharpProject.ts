@@ -26,7 +26,12 @@ const PROJECT_OR_SOLUTION = /\.(\w*proj|sln[xf]?)$/i;
 const OWN_IMPORT = /<Import\s+Project="(\.lockstep[/\\])?Lockstep\.props"/;
 
 /** `name` is for messages, and `path` is absolute. */
-export type Project = { readonly name: string; readonly path: string; readonly notices: readonly string[] };
+export type Project = {
+  readonly name: string;
+  readonly path: string;
+  readonly hostPaths: readonly string[];
+  readonly notices: readonly string[];
+};
 
 /** Creates what is missing beside the learner's file, and updates our own files. `csharp/README.md` has the layout. */
 export function prepareProject(file: ProgramFile, starter: string, csharpUrl: URL): Project {
@@ -38,7 +43,12 @@ export function prepareProject(file: ProgramFile, starter: string, csharpUrl: UR
   const project = existing === undefined ? createProject(file, csharpUrl) : { path: existing, notices: [] };
   if (existing !== undefined && wasUpdated)
     notices.push(`Lockstep’s own files in ${formatPath(file, ownFolder)} are updated.`);
-  return { name: formatPath(file, project.path), path: project.path, notices: [...notices, ...project.notices] };
+  return {
+    name: formatPath(file, project.path),
+    path: project.path,
+    hostPaths: listHostFiles(csharpUrl).map((name) => join(ownFolder, 'host', name)),
+    notices: [...notices, ...project.notices],
+  };
 }
 
 function createStarter(file: ProgramFile, starter: string): readonly string[] {
@@ -55,7 +65,7 @@ function createStarter(file: ProgramFile, starter: string): readonly string[] {
   ];
 }
 
-function createProject(file: ProgramFile, csharpUrl: URL): Omit<Project, 'name'> {
+function createProject(file: ProgramFile, csharpUrl: URL): Pick<Project, 'path' | 'notices'> {
   const folder = dirname(file.path);
   const template = readFileSync(new URL(`project/${PROJECT_NAME}`, csharpUrl), 'utf8');
   const isTaken = listFiles(folder).some((path) => PROJECT_OR_SOLUTION.test(path) && !isOwnProject(path));
@@ -74,8 +84,8 @@ function writeOwnFiles(file: ProgramFile, csharpUrl: URL): boolean {
   const ownFolder = join(dirname(file.path), OWN_FOLDER);
   const read = (name: string) => readFileSync(new URL(name, csharpUrl), 'utf8');
   const texts = new Map<string, string>();
-  for (const name of readdirSync(new URL('host/', csharpUrl)))
-    if (name.endsWith('.cs')) texts.set(join(ownFolder, 'host', name), `// ${MARKER}\n${read(`host/${name}`)}`);
+  for (const name of listHostFiles(csharpUrl))
+    texts.set(join(ownFolder, 'host', name), `// ${MARKER}\n${read(`host/${name}`)}`);
   for (const name of ['Lockstep.props', 'Lockstep.targets'])
     texts.set(join(ownFolder, name), `<!-- ${MARKER} -->\n${read(`project/${name}`)}`);
   const editorItemPath = join(ownFolder, 'programs', `${file.program.id}.props`);
@@ -115,6 +125,8 @@ const createConflictError = (name: string) =>
 /** In the form in which the user typed their file's path. */
 const formatPath = (file: ProgramFile, path: string) => join(dirname(file.name), relative(dirname(file.path), path));
 
+const listHostFiles = (csharpUrl: URL) =>
+  readdirSync(new URL('host/', csharpUrl)).filter((name) => name.endsWith('.cs'));
 const listProjects = (folder: string) => listFiles(folder).filter((path) => /\.csproj$/i.test(path));
 const isOwnProject = (path: string) => OWN_IMPORT.test(findText(path) ?? '');
 const isMarked = (path: string) => findText(path)?.includes(MARKER) === true;

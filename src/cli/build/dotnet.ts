@@ -17,6 +17,10 @@ const DOTNET_ENV = {
   DOTNET_CLI_USE_MSBUILD_SERVER: '0',
   MSBUILDUSESERVER: '0',
   MSBUILDDISABLENODEREUSE: '1',
+  // For so small a program, optimising the compiler's own code costs almost as much CPU time as compiling.
+  DOTNET_TC_CallCounting: '0',
+  DOTNET_TieredPGO: '0',
+  DOTNET_gcServer: '0',
   // A killed process would leave its diagnostic sockets in the temporary folder.
   DOTNET_EnableDiagnostics: '0',
 };

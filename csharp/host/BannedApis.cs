@@ -3,20 +3,20 @@ using System.Reflection.Emit;
 
 namespace Lockstep.Hosting;
 
-/// <summary>Refuses the calls into .NET that would give a wrong or unrepeatable grade. It is not a sandbox.</summary>
+/// <summary>Finds the calls into .NET that would give a wrong or unrepeatable grade. It is not a sandbox.</summary>
 internal static class BannedApis
 {
     private const string Delay = "`await Task.Delay(TimeSpan.FromSeconds(…), time)`";
     private const string OutsideWorld = "This reaches outside the simulation. Use your constructor’s clients, and fields.";
 
-    public static void Check(LearnerCode code)
+    public static IEnumerable<Diagnostic> FindMistakes(LearnerCode code)
     {
         foreach (var use in code.Uses)
         {
             var timerAdvice = MayStartNoTimer(use) ? null : FindTimerAdvice(use);
             if ((timerAdvice ?? FindAdvice(use)) is { } sentence)
             {
-                Protocol.Refuse(sentence, use.Line);
+                yield return new Diagnostic(sentence, use.Line);
             }
         }
     }

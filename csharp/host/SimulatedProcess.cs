@@ -94,7 +94,7 @@ internal sealed class SimulatedProcess(LearnerCode code, Input start) : Synchron
 
     public void ExitNow(string? error)
     {
-        _exit ??= new Exit(error, GetCurrentLine());
+        End(new Exit(error, GetCurrentLine()));
         throw new ProcessExitedException();
     }
 
@@ -122,7 +122,7 @@ internal sealed class SimulatedProcess(LearnerCode code, Input start) : Synchron
         }
         catch (Exception error)
         {
-            _exit ??= new Exit(Protocol.Describe(error), code.Symbols.GetLine(error));
+            End(new Exit(Protocol.Describe(error), code.Symbols.GetLine(error)));
         }
         finally
         {
@@ -134,7 +134,7 @@ internal sealed class SimulatedProcess(LearnerCode code, Input start) : Synchron
     private async void Start()
     {
         await code.Entry.RunAsync(Input, code.Symbols);
-        _exit ??= new Exit();
+        End(new Exit());
     }
 
     private void Resume()
@@ -144,6 +144,12 @@ internal sealed class SimulatedProcess(LearnerCode code, Input start) : Synchron
             _resumedLine = waiter.Line;
             waiter.OnResume(Input);
         }
+    }
+
+    private void End(Exit exit)
+    {
+        Console.Out.Flush();
+        _exit ??= exit;
     }
 
     private sealed record Waiter(int Line, Action<Input> OnResume);

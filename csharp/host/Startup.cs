@@ -26,7 +26,11 @@ internal static class Startup
 
         var path = typeof(Startup).Assembly.Location;
         var code = new LearnerCode(new EntryPoint(className), path);
-        BannedApis.Check(code);
+        if (BannedApis.FindMistakes(code).FirstOrDefault() is { } mistake)
+        {
+            Protocol.Refuse(mistake.Sentence, mistake.Line);
+        }
+
         PollyRules.Check(code);
         if (Shims.Apply(code, path) is { } patched)
         {

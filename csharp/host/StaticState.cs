@@ -84,6 +84,7 @@ internal sealed class StaticState
 
     private static bool IsOpaque(object value) =>
         IsScalar(value.GetType())
+        || value == Shims.GetRandom()
         || value is Type or Uri or System.Text.Encoding or TextWriter
         || CachingNamespaces.Contains(value.GetType().Namespace);
 

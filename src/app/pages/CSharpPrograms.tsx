@@ -3,7 +3,7 @@ import { GetPackage } from '../../features/package/GetPackage.tsx';
 import { formatPackageCommand } from '../../features/package/packageCommand.ts';
 import { to } from '../../state/route.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
-import { Segmented } from '../../ui/index.ts';
+import { Select } from '../../ui/index.ts';
 import { capitalize } from '../../utils/text.ts';
 import type { ProgramId } from '../../worlds/registry/programIds.ts';
 import styles from './CSharpPage.module.css';
@@ -16,7 +16,11 @@ const TASKS: Readonly<Record<ProgramId, string>> = {
   client: 'Find a Raft cluster’s leader, and retry without duplicates.',
 };
 
-const OPTIONS = (Object.keys(TASKS) as ProgramId[]).map((id) => ({ value: id, label: capitalize(id) }));
+const OPTIONS = (Object.keys(TASKS) as ProgramId[]).map((id) => ({
+  value: id,
+  label: capitalize(id),
+  sentence: TASKS[id],
+}));
 
 /** How to start `lockstep build` with a C# file. */
 export function CSharpPrograms() {
@@ -30,8 +34,7 @@ export function CSharpPrograms() {
       </h2>
       <div className={page.split}>
         <div className={styles.start}>
-          <Segmented label="Program" hideLabel value={id} options={OPTIONS} onChange={setId} />
-          <p>{TASKS[id]}</p>
+          <Select label="Program" hideLabel value={id} options={OPTIONS} onChange={setId} />
           <p>
             You need Node, and the{' '}
             <a href="https://dotnet.microsoft.com/download" rel="noreferrer">

@@ -11,7 +11,7 @@ test('begins with the command that builds the chosen program', () => {
   render(<CSharpPage />);
   const [first] = screen.getAllByRole('region');
   expect(first).toHaveTextContent('build coordinator Coordinator.cs --watch');
-  fireEvent.click(screen.getByRole('radio', { name: 'Worker' }));
+  fireEvent.change(screen.getByRole('combobox', { name: 'Program' }), { target: { value: 'worker' } });
   expect(first).toHaveTextContent('build worker Worker.cs --watch');
   expect(first).not.toHaveTextContent('Coordinator.cs');
 });

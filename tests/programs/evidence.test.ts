@@ -55,6 +55,13 @@ describe('a card', () => {
     expect(explain([call(name, 1_000, 200, options)], {}, code).cards).toEqual([text]);
   });
 
+  test('names an exit as C# does', () => {
+    const exit = entry('programExited', 0, { error: 'exit(1)', line: 5 });
+    expect(explain([exit], {}, 'public async Task RunAsync() {}').crash).toBe(
+      'A crashed in line 5: Environment.Exit(1).',
+    );
+  });
+
   test.each<[string, Trace, string[]]>([
     [
       'ends a wait at the kill',

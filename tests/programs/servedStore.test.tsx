@@ -16,8 +16,8 @@ const FILE: ServedFile = {
   results: {},
   gradedRuns: 0,
 };
-const AT_OUTAGE = { status: 'done', results: { failures: 'passed', outage: 3, poison: 1 } } as const;
-const AT_POISON = { version: 2, results: { failures: 'passed', outage: 'passed', poison: 1 } } as const;
+const AT_POISON = { status: 'done', results: { failures: 'passed', poison: 3, outage: 1 } } as const;
+const AT_OUTAGE = { version: 2, results: { failures: 'passed', poison: 'passed', outage: 1 } } as const;
 const BROKEN = { status: 'done', mistake: { sentence: '; expected', line: 3 } } as const;
 
 let requests: RequestInit[];
@@ -39,9 +39,9 @@ function openTab([first, ...later]: readonly Partial<ServedFile>[], levelId: str
 
 test.each([
   ['the first level before any result', [{}], [{ version: 1, level: 'failures', seed: 1 }]],
-  ['the first failure', [{}, AT_OUTAGE], [{ version: 1, level: 'outage', seed: 3 }]],
-  ['the first failure once the file compiles', [BROKEN, AT_POISON], [{ version: 2, level: 'poison', seed: 1 }]],
-  ['the level that a save has passed', [AT_OUTAGE, AT_POISON], [{ version: 2, level: 'outage', seed: 1 }]],
+  ['the first failure', [{}, AT_POISON], [{ version: 1, level: 'poison', seed: 3 }]],
+  ['the first failure once the file compiles', [BROKEN, AT_OUTAGE], [{ version: 2, level: 'outage', seed: 1 }]],
+  ['the level that a save has passed', [AT_POISON, AT_OUTAGE], [{ version: 2, level: 'poison', seed: 1 }]],
   ['no run of a file with a mistake', [{}, BROKEN], []],
 ])('the tab waits for %s', (_, revisions, expected) => {
   openTab(revisions);
@@ -54,10 +54,10 @@ test('progress does not restart the run', () => {
 });
 
 test('a reload keeps the level, unless the address or the file differs', () => {
-  openTab([AT_OUTAGE]).selectLevel(program.levels[0]!);
-  expect(openTab([AT_OUTAGE]).getState().level.id).toBe('failures');
-  expect(openTab([AT_OUTAGE], 'poison').getState().level.id).toBe('poison');
-  expect(openTab([{ ...AT_OUTAGE, name: 'Other.cs' }]).getState().level.id).toBe('outage');
+  openTab([AT_POISON]).selectLevel(program.levels[0]!);
+  expect(openTab([AT_POISON]).getState().level.id).toBe('failures');
+  expect(openTab([AT_POISON], 'outage').getState().level.id).toBe('outage');
+  expect(openTab([{ ...AT_POISON, name: 'Other.cs' }]).getState().level.id).toBe('poison');
 });
 
 test('only a visible tab holds a connection', () => {

@@ -40,7 +40,7 @@ function useEvidence({ calls, scenario }: ProgramRun, selection: Selection | und
   const seconds = useSession(({ frontierMicros }) => (selection ? Math.ceil(frontierMicros / MICROS_PER_SECOND) : 0));
   const ownFault = useSession((state) => {
     const moments = getOwnMoments(state);
-    return listFaults(calls).findLast(({ atMicros }) => moments.has(atMicros));
+    return listFaults(calls, scenario.code).findLast(({ atMicros }) => moments.has(atMicros));
   });
   return useMemo(() => {
     const stopped = ownFault && { atMicros: ownFault.atMicros, processes: [ownFault.process] };

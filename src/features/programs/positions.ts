@@ -1,3 +1,4 @@
+import { spellInLanguageOf } from '../../grader/programs/csharpCalls.ts';
 import { type CallRow, isFault } from '../../grader/programs/evidence.ts';
 import { describeFault } from '../../grader/programs/evidenceCards.ts';
 import type { SessionState } from '../../playback/types.ts';
@@ -9,14 +10,17 @@ import type { LineMark } from '../exercises/lineMarks.ts';
 /** A run can have tens of thousands of rows, and its faults are read in every frame. */
 const faultsByRun = new WeakMap<readonly CallRow[], readonly CallRow[]>();
 
-export function listFaults(rows: readonly CallRow[]): readonly CallRow[] {
-  if (!faultsByRun.has(rows)) faultsByRun.set(rows, rows.filter(isFault));
+export function listFaults(rows: readonly CallRow[], code: string | undefined): readonly CallRow[] {
+  if (!faultsByRun.has(rows)) faultsByRun.set(rows, spellInLanguageOf(code ?? '', rows.filter(isFault)));
   return faultsByRun.get(rows)!;
 }
 
 /** The faults that keep a process down or frozen at the moment in view, oldest first. */
-export function getActiveFaults({ frame, viewMicros }: SessionState, rows: readonly CallRow[]): readonly CallRow[] {
-  const past = listFaults(rows).filter(({ atMicros }) => atMicros <= viewMicros);
+export function getActiveFaults(
+  { frame, viewMicros, scenario }: SessionState,
+  rows: readonly CallRow[],
+): readonly CallRow[] {
+  const past = listFaults(rows, scenario.code).filter(({ atMicros }) => atMicros <= viewMicros);
   const latest = new Map(past.map((fault) => [fault.process, fault]));
   return past.filter(
     (fault) =>

@@ -3,6 +3,7 @@ import type { Json } from '../../simulation/kernel/types.ts';
 import type { CallOutcome } from '../../simulation/programs/protocol.ts';
 import { capitalize } from '../../utils/text.ts';
 import { isObject } from '../../utils/values.ts';
+import { isCSharp } from '../csharpDetection.ts';
 import { type CallRow, isSleep } from './evidence.ts';
 
 /* A tape names its calls as TypeScript does. The evidence about a C# program uses the names of `csharp/host`. */
@@ -26,9 +27,11 @@ function spellOutcome({ value, error }: CallOutcome): CallOutcome {
   };
 }
 
-export function spellInCSharp(rows: readonly CallRow[], code: string): readonly SpelledRow[] {
+export function spellInLanguageOf(code: string, rows: readonly CallRow[]): readonly SpelledRow[] {
+  if (!isCSharp(code)) return rows;
   const sourceLines = code.split('\n');
   return rows.map((row) => {
+    if (row.kind === 'exited') return { ...row, text: row.text.replace(/^exit\(/, 'Environment.Exit(') };
     if (row.kind !== 'call') return row;
     const [line = 0] = row.lines;
     return {

@@ -2,8 +2,7 @@ import { formatRunningSeconds } from '../../format/clock.ts';
 import { formatCount } from '../../format/format.ts';
 import type { Address, Json, Micros } from '../../simulation/kernel/types.ts';
 import { isObject } from '../../utils/values.ts';
-import { isCSharp } from '../csharpDetection.ts';
-import { type SpelledRow, spellInCSharp } from './csharpCalls.ts';
+import { type SpelledRow, spellInLanguageOf } from './csharpCalls.ts';
 import { type CallRow, type EvidenceQuery, isFault, isSleep, selectEvidence } from './evidence.ts';
 
 /* The wording of the evidence, for the page and the terminal. */
@@ -44,8 +43,7 @@ export function getEvidence(
   getName: (process: Address) => string,
   code = '',
 ): Evidence {
-  const selected = selectEvidence(calls, query);
-  const rows = isCSharp(code) ? spellInCSharp(selected, code) : selected;
+  const rows = spellInLanguageOf(code, selectEvidence(calls, query));
   const { causeMicros = Number.POSITIVE_INFINITY } = query;
   const exit = rows.findLast(({ kind, atMicros }) => kind === 'exited' && atMicros < causeMicros);
   const crash = exit && describeFault(exit, getName(exit.process));
@@ -75,8 +73,10 @@ export const formatCard = ({ title, result, duration, note }: EvidenceCard): str
 /** A plain `Error` is only recognisable by its message. */
 const getErrorName = (error: string): string => (/^(?!Error:)(\w+):/.exec(error)?.[1] ?? error).replace(/\.$/, '');
 
-const describeCrash = (error: string): string =>
-  error.startsWith('exit(') ? `process.${error}` : `uncaught ${getErrorName(error)}`;
+function describeCrash(error: string): string {
+  if (error.startsWith('Environment.Exit(')) return error;
+  return error.startsWith('exit(') ? `process.${error}` : `uncaught ${getErrorName(error)}`;
+}
 
 /** Sleeps and logs repeat even if their arguments vary, as they do with jitter or a counter. */
 function getRepeatKey(row: CallRow): string {

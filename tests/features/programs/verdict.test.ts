@@ -20,6 +20,8 @@ test.each([
   ['a level that is being graded', { results: {} }, 0, 'grading', 'open open open', undefined],
   ['the previous level’s run', { stagedLevel: program.levels[0] }, 0, 'running', 'open open open', undefined],
   ['a typo', { ranCode: 'b', mistake: { sentence: 'Typo.' } }, 0, 'outdated', 'open open open', undefined],
+  ['a stopped command', { ranCode: 'b', isDisconnected: true }, 0, 'disconnected', 'open open open', undefined],
+  ['a grading that has stopped', { results: {}, isDisconnected: true }, 0, 'open', 'open open open', undefined],
   ['a harm that lies ahead', { run: failing }, 0, 'open', 'open open open', undefined],
   ['the first harm', { run: failing, isHarmShown: true }, 5, 'failed', 'failed open open', undefined],
   ['a rewound harm', { run: failing, isHarmShown: true }, 0, 'failed', 'failed open open', undefined],

@@ -1,21 +1,10 @@
 using System.Reflection;
-using System.Runtime.CompilerServices;
 
 namespace Lockstep.Hosting;
 
 /// <summary>Checks the learner's compiled code, and starts the simulation.</summary>
 internal static class Startup
 {
-    /// <summary>Top-level statements would replace <see cref="Main"/>, and run without the watchdog.</summary>
-    [ModuleInitializer]
-    internal static void RefuseTopLevelStatements()
-    {
-        if (typeof(Startup).Assembly.EntryPoint!.DeclaringType != typeof(Startup))
-        {
-            Protocol.Refuse("Lockstep calls `RunAsync` itself. Remove the statements above your class.", 0);
-        }
-    }
-
     private static int Main(string[] args)
     {
         if (args is not [var className])

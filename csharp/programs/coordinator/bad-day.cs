@@ -75,7 +75,7 @@ internal sealed class Coordinator(
             var plan = await jobs.PlanAsync(job, ct);
             if (IsPastDeadline())
             {
-                throw new TimeoutException("Renewal is late");
+                throw new TimeoutException("Late renewal");
             }
 
             await storage.WriteAsync(plan, lease.Token, ct);

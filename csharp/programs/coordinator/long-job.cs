@@ -50,7 +50,7 @@ internal sealed class Coordinator(
             }
             catch (Exception e) when (IsCallFailure(e))
             {
-                Console.WriteLine($"No renewal: {e.Message}");
+                Console.WriteLine($"Renewal: {e.Message}");
             }
         }
     }

@@ -17,7 +17,7 @@ internal sealed class Worker(
             }
             catch (Exception e)
             {
-                // The visibility timeout brings the job back.
+                // The queue will deliver the job again.
                 Console.WriteLine(e.Message);
             }
         }

@@ -22,7 +22,10 @@ export function RunCSharp({ store }: { readonly store: ProgramStore }) {
         <Dialog title="Run this C# on your computer" onClose={() => setOpen(false)}>
           <ol className={styles.steps}>
             <li>
-              <p>Read the code first: it runs without a sandbox, like any program of yours. Save it in a new folder.</p>
+              <p>
+                Read the code first: it has full access to your files, like any program of yours. Save it in a new
+                folder.
+              </p>
               <Button size="small" icon={<DownloadIcon />} onClick={() => downloadCode(store)}>
                 Download {name}
               </Button>

@@ -58,7 +58,7 @@ export function describeVerdict(verdict: Verdict, ownFaultCount: number): string
     case 'outdated':
       return 'Your code has a mistake, so this is an earlier run.';
     case 'disconnected':
-      return 'This is an earlier run. A new one needs the command.';
+      return 'This is an earlier run. Start the command to get the next.';
     case 'open':
       return `${verdict.harmMicros === undefined ? '' : `This run fails a check at ${formatPlaybackClock(verdict.harmMicros, 1)}. `}The marks beside the code show where each process waits.`;
     case 'failed':

@@ -9,10 +9,16 @@ internal sealed class EntryPoint
 
     private static readonly Type[] Clients =
     [
-        typeof(QueueClient), typeof(PhotoClient), typeof(AlbumClient),
-        typeof(LockClient), typeof(JobClient), typeof(StorageClient),
-        typeof(RequestListener), typeof(WorkerClient),
-        typeof(App), typeof(ClusterClient),
+        typeof(QueueClient),
+        typeof(PhotoClient),
+        typeof(AlbumClient),
+        typeof(LockClient),
+        typeof(JobClient),
+        typeof(StorageClient),
+        typeof(RequestListener),
+        typeof(WorkerClient),
+        typeof(App),
+        typeof(ClusterClient),
     ];
 
     private readonly ConstructorInfo _constructor;

@@ -9,7 +9,7 @@ import { typescript } from '../../src/cli/build/typescript.ts';
 import type { RuleHost } from '../../src/cli/context.ts';
 import { main } from '../../src/cli/main.ts';
 import { findProgram, programs } from '../../src/worlds/registry/programs.ts';
-import { getCallNames } from '../../src/worlds/shared/programs/program.ts';
+import { getCallNames, type Program } from '../../src/worlds/shared/programs/program.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'lockstep build '));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -76,7 +76,7 @@ it('gives each level’s result as JSON', async () => {
   const result = JSON.parse(output.slice(output.indexOf('{')));
   expect(status).toBe(1);
   expect(result).toMatchObject({ program: 'worker', file: 'first.ts', passed: false });
-  expect(result.levels.map(({ id }) => id)).toEqual(levels.map(({ id }) => id));
+  expect(result.levels.map(({ id }: { id: string }) => id)).toEqual(levels.map(({ id }) => id));
   expect(result.levels.slice(0, 2)).toMatchObject([
     { passed: true, runs: 20, failure: null, link: expect.stringMatching(/^#\/build\/worker\?level=failures/) },
     { passed: false, runs: 1, failure: { seed: 1, check: 'Poison messages end as dead letters' } },
@@ -96,7 +96,7 @@ it('refuses a folder', async () => {
   expect(await build('folder.ts')).toEqual({ status: 2, output: expect.stringContaining('not a file') });
 });
 
-const prepare = (program, name) =>
+const prepare = (program: Program, name: string) =>
   typescript.prepare({ program, name, path: join(folder, name) }, { engineUrl } as RuleHost);
 
 it.each([
@@ -104,7 +104,7 @@ it.each([
   ['keeps a learner’s file of that name', '// mine', '// mine'],
 ])('%s', async (_, before, after) => {
   writeFileSync(join(folder, 'lockstep-client.d.ts'), before);
-  await prepare(findProgram('client'), 'client.ts');
+  await prepare(findProgram('client')!, 'client.ts');
   expect(readFileSync(join(folder, 'lockstep-client.d.ts'), 'utf8')).toContain(after);
 });
 

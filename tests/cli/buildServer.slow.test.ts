@@ -1,5 +1,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -17,7 +18,8 @@ const file = { program, name: 'mine.ts', path: join(folder, 'mine.ts') };
 const engineUrl = new URL('../../node_modules/quickjs-wasi/quickjs.wasm', import.meta.url);
 const grader = createFileGrader(file, await typescript.prepare(file, { engineUrl } as RuleHost));
 const server = createBuildServer(file, grader, { pageFolder: folder, site: '', language: 'typescript' });
-const { value: port } = await listen(server, 0, '127.0.0.1');
+await listen(server, 0, '127.0.0.1');
+const { port } = server.address() as AddressInfo;
 
 beforeAll(grader.grade);
 afterAll(async () => {
@@ -54,7 +56,7 @@ function save(code: string) {
 it('records a kill, and leaves the grade as it is', async () => {
   const before = await getFile();
   const { text } = await requestRun({ actions: [{ atMs: 500, do: 'crash', target: 'coordinator-2' }] });
-  expect(JSON.parse(text).run.calls.filter(({ kind }) => kind === 'killed')).toMatchObject([
+  expect(JSON.parse(text).run.calls.filter(({ kind }: { kind: string }) => kind === 'killed')).toMatchObject([
     { process: 'coordinator-2', atMicros: 500_000 },
   ]);
   expect(await getFile()).toEqual(before);

@@ -11,7 +11,7 @@ internal sealed class EventLoop(LearnerCode code)
     /// <summary>Killed processes stay until the run ends, so that their tasks don't count as forgotten.</summary>
     private readonly List<SimulatedProcess> _processes = [];
     private readonly ExceptionMonitor _exceptions = new(code.Symbols);
-    private readonly Watchdog _watchdog = new(code.Symbols);
+    private readonly Watchdog _watchdog = new(code);
 
     /// <summary>Never returns. The calling thread becomes the watchdog.</summary>
     public static void Run(LearnerCode code)

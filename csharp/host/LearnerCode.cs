@@ -32,19 +32,21 @@ internal sealed class LearnerCode
     {
         Entry = entry;
         Symbols = new Symbols(assemblyPath, entry.Method);
-        Uses = typeof(LearnerCode).Assembly.GetTypes()
+        Instructions = typeof(LearnerCode).Assembly.GetTypes()
             .Where(type => type.Namespace != typeof(LearnerCode).Namespace)
             .SelectMany(type => type.GetMembers(Declared).OfType<MethodBase>())
             .Where(method => !Symbols.GetFile(method).IsNil)
             .SelectMany(Disassemble)
-            .Where(instruction => instruction.Member is not null)
             .OrderBy(instruction => instruction.Line)
             .ToList();
+        Uses = Instructions.Where(instruction => instruction.Member is not null).ToList();
     }
 
     public EntryPoint Entry { get; }
 
     public Symbols Symbols { get; }
+
+    public IReadOnlyList<Instruction> Instructions { get; }
 
     /// <summary>The instructions that use a method or a field, from the top of the file.</summary>
     public IReadOnlyList<Instruction> Uses { get; }

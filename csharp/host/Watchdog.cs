@@ -1,12 +1,10 @@
-using System.Reflection;
-
 namespace Lockstep.Hosting;
 
 /// <summary>
 /// Ends the host if a step loops or blocks. Between steps the host reads its input, and ends with that. So it never
 /// outlives the command for long, however the command dies.
 /// </summary>
-internal sealed class Watchdog(Symbols symbols)
+internal sealed class Watchdog(LearnerCode code)
 {
     public const string EndlessLoop = "This loop never lets time pass.";
 
@@ -49,41 +47,42 @@ internal sealed class Watchdog(Symbols symbols)
             blockedPolls = isWaiting ? blockedPolls + 1 : 0;
             if (blockedPolls >= MaxBlockedPolls || polls >= MaxPolls)
             {
-                Refuse(Blocked, step.Thread.Interrupt);
+                RefuseBlocked(step.Thread);
             }
 
             if (GetCpuTime() > deadline)
             {
-                Refuse(EndlessLoop, () => Abort(step.Thread));
+                RefuseLoop();
             }
 
             Thread.Sleep(PollInterval);
         }
     }
 
-    /// <summary>A thread can read only its own stack, so this makes it throw. If it doesn't, the line stays unknown.</summary>
-    private void Refuse(string sentence, Action interrupt)
+    private void RefuseBlocked(Thread thread)
     {
-        AppDomain.CurrentDomain.FirstChanceException += (_, _) => Protocol.Refuse(sentence, symbols.GetCurrentLine());
-        new Thread(interrupt.Invoke).Start();
+        RefuseAtNextException(Blocked);
+        thread.Interrupt();
         Thread.Sleep(InterruptTimeout);
-        Protocol.Refuse(sentence, 0);
+        Protocol.Refuse(Blocked, 0);
     }
 
-    /// <summary>
-    /// <c>ControlledExecution.Run</c> can't wrap the thread pool's work items, so this calls the private method behind it.
-    /// A runtime without that method only costs the line.
-    /// </summary>
-    private static void Abort(Thread thread)
+    /// <summary>Aborting a running thread can crash .NET. So unless the loop throws, only the code can suggest its line.</summary>
+    private void RefuseLoop()
     {
-        var getHandle = typeof(Thread).GetMethod("GetNativeHandle", BindingFlags.NonPublic | BindingFlags.Instance);
-        var abort = typeof(System.Runtime.ControlledExecution)
-            .GetMethod("AbortThread", BindingFlags.NonPublic | BindingFlags.Static);
-        if (getHandle is not null)
+        RefuseAtNextException(EndlessLoop);
+        Thread.Sleep(PollInterval);
+        if (BusyLoops.ListLines(code) is [var line])
         {
-            abort?.Invoke(null, [getHandle.Invoke(thread, null)]);
+            Protocol.Refuse("A loop never lets time pass. Is it this one, which has no `await`?", line);
         }
+
+        Protocol.Refuse("A loop never lets time pass. Each turn must `await` a call or a delay.", 0);
     }
+
+    /// <summary>A thread can read only its own stack, and runs this handler when it throws.</summary>
+    private void RefuseAtNextException(string sentence) =>
+        AppDomain.CurrentDomain.FirstChanceException += (_, _) => Protocol.Refuse(sentence, code.Symbols.GetCurrentLine());
 
     private static TimeSpan GetCpuTime()
     {

@@ -142,7 +142,7 @@ describe('during a run', () => {
   const NO_AWAIT = 'while (true) _ = queue.ReceiveAsync();';
   const RECURSION = 'Recurse(0);';
   const ORDER =
-    'var open = new ConcurrentDictionary<string, int>(); for (var n = 0; n < 9; n++) open[$"w{n}"] = n; WriteLine(string.Concat(open.Values));';
+    'var open = new ConcurrentDictionary<string, int>(); foreach (var n in Enumerable.Range(0, 9)) open[$"w{n}"] = n; WriteLine(string.Concat(open.Values));';
 
   const statements = [
     ...[...ACCEPTED, ...CRASHES, ...REFUSED, ...SHARED].map(([statement]) => statement),

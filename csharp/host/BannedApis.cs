@@ -38,7 +38,8 @@ internal static class BannedApis
             ("PeriodicTimer" or "CancellationTokenSource", ".ctor") =>
                 RealClock($"`new {method.DeclaringType.Name}(TimeSpan.FromSeconds(…), time)`"),
             ("CancellationTokenSource", "CancelAfter") =>
-                "A timer runs on the real clock. `CancelAfter` needs a source from `new CancellationTokenSource(delay, time)`.",
+                "A timer runs on the real clock. `CancelAfter` needs a source from `new CancellationTokenSource(delay, time)`. "
+                + "For a linked source, pass that one’s token to `CreateLinkedTokenSource`.",
             _ => null,
         };
     }

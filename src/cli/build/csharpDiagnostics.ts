@@ -42,10 +42,11 @@ export function toCompilerError(output: string, source: string, projectName: str
   const errors = parseDiagnostics(output).filter(({ isError, code }) => isError && !SECOND_ENTRY_POINT.includes(code));
   const [own] = errors.filter(({ file }) => file === SOURCE_NAME).sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
   if (own !== undefined) {
-    const mayLackPackage =
-      own.code === UNKNOWN_NAME && USING_DIRECTIVE.test(source.split('\n')[(own.line ?? 0) - 1] ?? '');
-    const advice = mayLackPackage ? ` To add a package, run: dotnet add "${projectName}" package NAME` : '';
-    return new ProgramError(describe(own) + advice, own.line);
+    if (own.code !== UNKNOWN_NAME) return new ProgramError(describe(own), own.line);
+    const advice = USING_DIRECTIVE.test(source.split('\n')[(own.line ?? 0) - 1] ?? '')
+      ? `To add a package, run: dotnet add "${projectName}" package NAME`
+      : 'Only this file is compiled, so your own types belong in it.';
+    return new ProgramError(`${describe(own)} ${advice}`, own.line);
   }
   if (hasOwnEntryPoint(output))
     return new ProgramError(

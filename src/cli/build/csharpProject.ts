@@ -10,6 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
+import { GUARD, withGuard } from '../../grader/programs/csharpGuard.ts';
 import { ProgramError } from '../../simulation/programs/protocol.ts';
 import { writeFileIfMissing } from '../learnerFile.ts';
 import { escapeForMSBuild } from './dotnet.ts';
@@ -20,7 +21,6 @@ const OWN_FOLDER = '.lockstep';
 const PROJECT_NAME = 'Lockstep.csproj';
 /** Marks the files that may be replaced. Later versions must recognise it, so it can't be reworded. */
 const MARKER = 'Written by lockstep build, which replaces this file.';
-const GUARD = '#if LOCKSTEP';
 /** `dotnet build` refuses a folder that has two of these. */
 const PROJECT_OR_SOLUTION = /\.(\w*proj|sln[xf]?)$/i;
 const OWN_IMPORT = /<Import\s+Project="(\.lockstep[/\\])?Lockstep\.props"/;
@@ -55,10 +55,8 @@ function createStarter(file: ProgramFile, starter: string): readonly string[] {
   const created = `${file.name} is new. It has the program to begin with.`;
   const surrounding = findSurroundingProject(realpathSync(dirname(file.path)));
   if (surrounding === undefined) return writeFileIfMissing(file.path, starter) ? [created] : [];
-  // That project compiles every C# file below it, but doesn't have the host's types.
   const name = basename(surrounding);
-  if (writeFileIfMissing(file.path, `${GUARD} // Hides this file from ${name}.\n${starter.trimEnd()}\n#endif\n`))
-    return [created];
+  if (writeFileIfMissing(file.path, withGuard(starter, `${GUARD} // Hides this file from ${name}.`))) return [created];
   if (readFileSync(file.path, 'utf8').includes(GUARD)) return [];
   return [
     `${name} may compile ${file.name} too. If that file is only for Lockstep, put its code between the lines "${GUARD}" and "#endif".`,

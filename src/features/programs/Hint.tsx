@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { keepGuard } from '../../grader/programs/csharpGuard.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Button, Dialog, PopoverButton } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
@@ -54,9 +55,11 @@ export function FileHint({ store }: { readonly store: ProgramStore }) {
   const { title, hint, solution } = useStore(store, (state) => state.level);
   const language = useStore(store, getLanguage);
   const [shown, setShown] = useState<{ readonly title: string; readonly code: string }>();
+  const show = (heading: string, code: string) =>
+    setShown({ title: heading, code: keepGuard(code, store.getState().code) });
   const actions = {
-    'Show a solution': () => setShown({ title: `A solution for “${title}”`, code: solution }),
-    'Show the starter': () => setShown({ title: 'The starter', code: store.program.starter }),
+    'Show a solution': () => show(`A solution for “${title}”`, solution),
+    'Show the starter': () => show('The starter', store.program.starter),
   };
   return (
     <>

@@ -62,6 +62,8 @@ export function createServedStore(original: Program, levelId: string | null, fir
       before.session?.getState().pause();
       set({ code, ranCode: code, mistake, stagedLevel: undefined });
     }
+    // Ticks beside a program that can't run would read as its grade.
+    if (mistake !== undefined) set({ passedLevels: [] });
     const failing = isLevelFixed ? undefined : program.levels.find(({ id }) => typeof results[id] === 'number');
     set({ file, isDisconnected: false, level: failing ?? before.level });
     store.setResults(results);

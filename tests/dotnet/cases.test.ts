@@ -3,16 +3,12 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { gradeLevel } from '../../src/grader/programs/levels.ts';
 import { programs } from '../../src/worlds/registry/programs.ts';
-import { SEEDS_PER_LEVEL } from '../../src/worlds/shared/programs/program.ts';
+
 import { setUpCompiler } from './support.ts';
 
 /* Model-written and model-labelled programs. */
 
 type Label = 'right' | { readonly fails: string } | { readonly line: number; readonly says: string };
-
-const RIGHT_SEEDS = process.env.TEST_RUNS ? SEEDS_PER_LEVEL : 4;
-/** A finalizer that wakes a killed process shows only after many runs. */
-const NEEDS_ALL_SEEDS = 'coordinator/solution.cs';
 
 const LABELS: { readonly [program: string]: { readonly [file: string]: Label } } = {
   worker: {
@@ -57,9 +53,9 @@ describe.each(programs)('$id', (program) => {
   test.each(Object.entries(labels))('%s: %j', async (file, label) => {
     const open = await compile(readFileSync(join(folder, file), 'utf8'));
     if (label === 'right') {
-      const seeds = `${program.id}/${file}` === NEEDS_ALL_SEEDS ? SEEDS_PER_LEVEL : RIGHT_SEEDS;
+      // A finalizer that wakes a killed process shows only after many runs, so this needs all seeds.
       for (const level of program.levels)
-        expect((await gradeLevel(program, level, open, seeds)).failed?.harms, level.id).toBeUndefined();
+        expect((await gradeLevel(program, level, open)).failed?.harms, level.id).toBeUndefined();
     } else if ('fails' in label) {
       const level = program.levels.find(({ id }) => id === label.fails)!;
       expect((await gradeLevel(program, level, open)).failed).toBeDefined();

@@ -121,6 +121,8 @@ test('compiles two copies at once, whatever the folder’s name and neighbours',
 test('closing aborts a compilation, and leaves no process or output', async () => {
   const folder = createFolderWith({});
   vi.stubEnv('TMPDIR', folder);
+  // Vitest restores it only before the next test, after the next file has been collected.
+  onTestFinished(() => void vi.unstubAllEnvs());
   const listProcesses = () => execFileSync('ps', ['-A', '-ww', '-o', 'ppid=,args='], { encoding: 'utf8' });
   const listOutput = () => readdirSync(folder).filter((name) => name.startsWith('lockstep-csharp-'));
   const compiler = await prepare(folder, 'Worker.cs');

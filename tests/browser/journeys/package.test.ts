@@ -51,7 +51,9 @@ test('includes the C# starter programs', async () => {
   const program = readFileSync(join(ROOT, 'csharp/rules/after-failure/Program.cs'), 'utf8');
   expect(readFileSync(join(home, 'my-rule.cs'), 'utf8')).toBe(program);
   for (const folder of ['csharp/host', 'csharp/project'])
-    expect(readdirSync(join(home, 'node_modules/lockstep/terminal', folder))).toEqual(readdirSync(join(ROOT, folder)));
+    expect(readdirSync(join(home, 'node_modules/lockstep/terminal', folder))).toEqual(
+      readdirSync(join(ROOT, folder)).filter((name) => name !== 'README.md'),
+    );
 });
 
 test('serves the page when no command is given', async () => {

@@ -115,6 +115,8 @@ function KillInstruction() {
   const verb = useClickVerb();
   if (useTool() !== 'kill') return null;
   return (
-    <p className={styles.empty}>{verb} a process in the picture to kill it, and see the line in which it stops.</p>
+    <p className={styles.empty}>
+      {verb} a process in the picture to kill it. If it runs your code, you see where it stops.
+    </p>
   );
 }

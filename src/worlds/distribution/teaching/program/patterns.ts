@@ -48,7 +48,7 @@ export const getTimeoutPattern = (run: Run): Pattern => ({
 
 export const getSheddingPattern = (run: Run): Pattern => ({
   name: 'Load shedding',
-  sentence: `Your balancer rejected ${listEntries(run, 'jobRefused').length} of ${formatJobs(run)}, and had at most ${countCalls(run).maxOpen} open at once.`,
+  sentence: `In the whole run, your balancer rejected ${listEntries(run, 'jobRefused').length} of ${formatJobs(run)}, and had at most ${countCalls(run).maxOpen} open at once.`,
   link: getPageAddress('distribution/overload'),
 });
 

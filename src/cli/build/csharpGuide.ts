@@ -1,15 +1,13 @@
 import { readFileSync } from 'node:fs';
 import type { LevelGuide, ProgramGuide } from '../../grader/programs/servedFile.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import { getApiName, type Level, type Program } from '../../worlds/shared/programs/program.ts';
 import type { RuleHost } from '../context.ts';
 import { type ApiEntry, COMMON_API, CSHARP_TEXTS, type CSharpTexts, OTHER_NAMES } from './csharpTexts.ts';
-
-const getName = ({ signature }: ApiEntry): string => signature.replace(/\(.*/, '');
 
 /** The entries in C#, by their names in TypeScript. */
 function translateApi(program: Program, texts: CSharpTexts): ReadonlyMap<string, ApiEntry> {
   const entries = program.api.map((entry): [string, ApiEntry] => {
-    const name = getName(entry);
+    const name = getApiName(entry);
     const override = texts.api[name] ?? entry;
     return [name, typeof override === 'string' ? { ...entry, signature: override } : override];
   });
@@ -21,7 +19,7 @@ export function getCSharpGuide(program: Program, host: Pick<RuleHost, 'csharpUrl
   const texts = CSHARP_TEXTS[program.id]!;
   const api = translateApi(program, texts);
   const names = new Map(Object.entries(OTHER_NAMES));
-  for (const [name, entry] of api) names.set(name, getName(entry));
+  for (const [name, entry] of api) names.set(name, getApiName(entry));
 
   const translateName = (name: string) => names.get(name) ?? name;
   const translate = (text: string) => text.replace(/`([^`]+)`/g, (_, name) => `\`${translateName(name)}\``);

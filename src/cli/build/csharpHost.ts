@@ -5,6 +5,7 @@ import {
   type ProgramOutput,
   type ProgramWarning,
 } from '../../simulation/programs/protocol.ts';
+import { capitalize } from '../../utils/text.ts';
 import { getCallNames, type Program } from '../../worlds/shared/programs/program.ts';
 import { COMMON_CALLS } from '../../worlds/shared/programs/tapeSchema.ts';
 import type { RuleHost } from '../context.ts';
@@ -24,7 +25,7 @@ type Question = ProgramInput | { readonly kind: 'warnings' };
 
 /** Runs an assembly that was compiled with `csharp/host`. One .NET process serves all runs, until a mistake ends it. */
 export function startCSharpHost(assemblyPath: string, program: Program, host: RuleHost): CompiledProgram {
-  const className = program.id[0]!.toUpperCase() + program.id.slice(1);
+  const className = capitalize(program.id);
   const callNames = new Set([...getCallNames(program), ...COMMON_CALLS]);
   // The host has a watchdog for loops and blocked threads, so this limit is only the last resort.
   const timeoutMs = (host.timeouts ?? DEFAULT_TIMEOUTS).firstAnswerMs;

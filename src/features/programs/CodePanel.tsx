@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { Button } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { capitalize } from '../../utils/text.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
+import { getApiName, type Program } from '../../worlds/shared/programs/program.ts';
 import { CSharpLink } from '../exercises/CSharpLink.tsx';
 import styles from './CodePanel.module.css';
 import { EarlierVersions, UnsavedWarning } from './EarlierVersions.tsx';
@@ -48,7 +48,7 @@ export function CodePanel({ store }: Props) {
   const pattern = findPattern(program, state);
   const isDone = pattern !== undefined || showsEnding;
   const allCalls = file?.guide?.api ?? [...program.api, ...GLOBALS];
-  const introduced = allCalls.filter((entry) => level.introduces.includes(getName(entry)));
+  const introduced = allCalls.filter((entry) => level.introduces.includes(getApiName(entry)));
   const levelCalls = isDone ? [] : introduced;
   return (
     <section className={styles.panel} aria-label="Task and code">
@@ -79,8 +79,6 @@ export function CodePanel({ store }: Props) {
     </section>
   );
 }
-
-const getName = ({ signature }: Program['api'][number]): string => signature.replace(/\(.*/, '');
 
 function Api({ entries, isRequested }: { readonly entries: Program['api']; readonly isRequested: boolean }) {
   const list = useRef<HTMLDListElement>(null);

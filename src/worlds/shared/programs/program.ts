@@ -128,5 +128,8 @@ export function withProgram(world: World, { processKind, driver, restartsAfterKi
   };
 }
 
+/** `queue.delete` for the entry `queue.delete(job)`. */
+export const getApiName = ({ signature }: Program['api'][number]): string => signature.replace(/\(.*/, '');
+
 export const getCallNames = ({ api }: Pick<Program, 'api'>): readonly string[] =>
   api.flatMap(({ signature }) => /^[a-z][\w.]*(?=\()/.exec(signature) ?? []);

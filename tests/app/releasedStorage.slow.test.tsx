@@ -14,7 +14,7 @@ import { getQuestionKey } from '../../src/features/live/questionKey.ts';
 import { openSessionLog } from '../../src/features/live/sessionLog.ts';
 import { isStandaloneTab } from '../../src/features/live/standaloneTab.ts';
 import { getRecordedPolls, getRecordedRuns, listRecords } from '../../src/features/live/workshopRecord.ts';
-import { areSingleKeysEnabled } from '../../src/features/player/useKeyboardShortcuts.ts';
+import { areSingleKeysEnabled } from '../../src/features/panels/singleKeys.ts';
 import { getLessonClock } from '../../src/features/presenter/projectorStore.ts';
 import { useTechStack } from '../../src/features/recipes/techStackStore.ts';
 import { countSolvedDares } from '../../src/live-protocol/submissions.ts';

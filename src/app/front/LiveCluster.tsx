@@ -1,10 +1,10 @@
 import { type CSSProperties, type MouseEvent, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import { useFontScale } from '../../features/panels/layout/useFontScale.ts';
 import { type SceneController, Stage } from '../../features/panels/Stage/index.ts';
 import { CanInjectFaultsContext } from '../../features/panels/toolStore.ts';
 import { SessionContext } from '../../features/panels/useSession.ts';
-import { useFontScale } from '../../features/player/useFontScale.ts';
 import { startFrameLoop } from '../../playback/frameLoop.ts';
 import { afterSeek } from '../../playback/session.ts';
 import { findToolTarget } from '../../scene/toolTargets.ts';

@@ -28,7 +28,7 @@ import { PLAYGROUND_PANEL_ID } from '../../state/panelIds.ts';
 import { openPlaygroundTab, type TabRun } from '../../state/playgroundTabs.ts';
 import type { UrlContext } from '../../state/urlSync.ts';
 import { getPlayground } from '../../state/worldModules.ts';
-import { useIsProjected } from './useIsProjected.ts';
+import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 
 export type RunToOpen = {
   readonly scenario: Scenario;

@@ -9,10 +9,10 @@ import { hasBegun } from '../../state/runProgress.ts';
 import { useIsPhone } from '../../ui/index.ts';
 import { usePanelStore } from '../lessons/panelStore.ts';
 import { setOpenDetails } from '../panels/detailsStore.ts';
+import { useIsNarrowerThan } from '../panels/layout/useFontScale.ts';
+import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import type { PlayerMode, PlayerSituation } from './playerParts.ts';
-import { useIsNarrowerThan } from './useFontScale.ts';
-import { useIsProjected } from './useIsProjected.ts';
 import type { Round } from './useRound.ts';
 
 /** The six tabs need this width, and so do the five tools beside a caption. */

@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
 import { type HelpSection, useHelpSection } from '../../ui/index.ts';
 import { matchShortcut, type ShortcutId, shortcuts } from '../panels/shortcuts.ts';
+import { areSingleKeysEnabled } from '../panels/singleKeys.ts';
 import { runTransportShortcut } from '../panels/transportKeys.ts';
-import { areSingleKeysEnabled } from '../player/useKeyboardShortcuts.ts';
 import type { PageStore } from './pageStore.ts';
 
 const LISTED: readonly ShortcutId[] = [

@@ -11,11 +11,11 @@ import {
   VisuallyHidden,
 } from '../../../ui/index.ts';
 import { useOpenDetails } from '../../panels/detailsStore.ts';
+import { useIsNarrowerThan } from '../../panels/layout/useFontScale.ts';
+import { useIsProjected } from '../../panels/layout/useIsProjected.ts';
 import { PlaygroundWall } from '../../presenter/lazyWall.ts';
 import { openDetails, useIsViolated } from '../details/useDetails.ts';
 import type { PlayerParts } from '../playerParts.ts';
-import { useIsNarrowerThan } from '../useFontScale.ts';
-import { useIsProjected } from '../useIsProjected.ts';
 import { MoreMenu, type MoreMenuProps } from './MoreMenu.tsx';
 import { useRunTitle } from './ScenarioMenu.tsx';
 import styles from './TopBar.module.css';

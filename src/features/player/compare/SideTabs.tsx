@@ -5,8 +5,8 @@ import type { SideName } from '../../../simulation/scenarios/types.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { cx } from '../../../ui/index.ts';
 import { getTabId, Tab } from '../../../ui/TabList.tsx';
+import { releasePointerFocus } from '../../panels/releasePointerFocus.ts';
 import { SessionContext, useHeadline, useSession, useSessionStore } from '../../panels/useSession.ts';
-import { releasePointerFocus } from '../releasePointerFocus.ts';
 import { SideMenu } from './SideMenu.tsx';
 import styles from './SideTabs.module.css';
 

@@ -16,10 +16,10 @@ import type { DetailsTabId, OpenDetails } from '../../panels/detailsStore.ts';
 import { type DetailsTab, EDITOR_TAB, getDetailsTabs } from '../../panels/detailsTabs.ts';
 import { PanelBoundary } from '../../panels/PanelBoundary.tsx';
 import { SideSwitch } from '../../panels/parts/SideSwitch.tsx';
+import { releasePointerFocus } from '../../panels/releasePointerFocus.ts';
 import { useSelectedSession } from '../../panels/useSecondSession.ts';
 import { SessionContext, useSession, useSessionStore } from '../../panels/useSession.ts';
 import { LessonEditor } from '../lazyLesson.ts';
-import { releasePointerFocus } from '../releasePointerFocus.ts';
 import styles from './Details.module.css';
 import { openDetails, useIsViolated } from './useDetails.ts';
 

@@ -1,8 +1,8 @@
 import { useIsPhone } from '../../../ui/index.ts';
 import { useIsPlainWall } from '../../lessons/wallContext.ts';
+import { useIsProjected } from '../../panels/layout/useIsProjected.ts';
 import { LazyRecipe } from '../../recipes/LazyRecipe.tsx';
 import type { RecipeSource } from '../../recipes/RecipeView.tsx';
-import { useIsProjected } from '../useIsProjected.ts';
 
 type PanelRecipeProps = { readonly source: RecipeSource; readonly isFolded?: boolean };
 

@@ -8,10 +8,10 @@ import { ChevronDownIcon, MenuButton, type MenuItem, useIsPhone } from '../../..
 import { clamp } from '../../../utils/math.ts';
 import { getForWorld } from '../../../worlds/registry/ids.ts';
 import { PLAYGROUNDS } from '../../../worlds/registry/playgrounds.ts';
+import { useIsProjected } from '../../panels/layout/useIsProjected.ts';
 import { WallMenu } from '../../presenter/lazyWall.ts';
 import type { Interlude } from '../../presenter/notesProtocol.ts';
 import { useTitleSlot } from '../bar/titleSlot.ts';
-import { useIsProjected } from '../useIsProjected.ts';
 import styles from './StepMenu.module.css';
 import { BACK_TO_STEP, type StepMoves } from './useStepMoves.tsx';
 

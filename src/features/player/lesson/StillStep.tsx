@@ -13,12 +13,12 @@ import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts'
 import { Guess, RecalledGuess } from '../../lessons/parts/Guess.tsx';
 import { RUN_CHECKS_LABEL, type StepTask, StepTaskContext } from '../../lessons/stepTask.ts';
 import { useDiffersFromStep } from '../../lessons/stepVersion.ts';
+import { useIsProjected } from '../../panels/layout/useIsProjected.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import { LiveNotesContext } from '../../presenter/notesContext.ts';
 import { PanelRecipe } from '../guide/PanelRecipe.tsx';
 import styles from '../guide/text.module.css';
 import { useRunKey } from '../guide/useRunKey.ts';
-import { useIsProjected } from '../useIsProjected.ts';
 import { OtherRun } from './OtherRun.tsx';
 import { StepFigure } from './StepFigure.tsx';
 import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';

@@ -3,6 +3,8 @@ import { usePresenter } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { Button, ChevronLeftIcon, useIsPhone } from '../../../ui/index.ts';
 import { useRemarkTargets } from '../../panels/remarkStore.ts';
+import { ToolPicker } from '../../panels/ToolPicker/ToolPicker.tsx';
+import { useToolInstruction } from '../../panels/ToolPicker/useToolInstruction.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { Caption } from '../caption/Caption.tsx';
 import { hasDares } from '../dares/hasDares.ts';
@@ -10,9 +12,7 @@ import { DareHost } from '../dares/lazyDares.ts';
 import type { PlayerParts } from '../playerParts.ts';
 import { setToolRowSlot } from '../previewSlots.ts';
 import type { StageViewState } from '../stage/useStageView.ts';
-import { ToolPicker } from './ToolPicker.tsx';
 import styles from './ToolRow.module.css';
-import { useToolInstruction } from './useToolInstruction.ts';
 
 const REMARK_INSTRUCTION = 'Press whoever you mean. The run will stop here and say your sentence.';
 

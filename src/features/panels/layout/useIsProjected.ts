@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { useLiveSession } from '../../state/liveSession.ts';
+import { useLiveSession } from '../../../state/liveSession.ts';
 
 function subscribe(onChange: () => void): () => void {
   const observer = new MutationObserver(onChange);

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import { useMediaQuery } from '../../ui/index.ts';
+import { useMediaQuery } from '../../../ui/index.ts';
 
 /** The root font size as a multiple of 16 px. `tokens.css` scales it with the window's height, for projectors. */
 export function useFontScale(): number {

@@ -9,10 +9,10 @@ import {
   Segmented,
   SlowIcon,
 } from '../../../ui/index.ts';
-import { setTool, useTool } from '../../panels/toolStore.ts';
-import type { Tool } from '../../panels/tools.ts';
 import { releasePointerFocus } from '../releasePointerFocus.ts';
-import styles from './ToolRow.module.css';
+import { setTool, useTool } from '../toolStore.ts';
+import type { Tool } from '../tools.ts';
+import styles from './ToolPicker.module.css';
 import { showInstruction, useClickVerb } from './useToolInstruction.ts';
 
 const TOOLS: readonly { readonly value: Tool; readonly label: string; readonly icon: ReactNode }[] = [

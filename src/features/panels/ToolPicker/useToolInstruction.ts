@@ -5,9 +5,9 @@ import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { useMediaQuery } from '../../../ui/index.ts';
 import { withArticle } from '../../../utils/text.ts';
-import { useTool } from '../../panels/toolStore.ts';
-import type { Tool } from '../../panels/tools.ts';
-import { useSession, useSessionStore } from '../../panels/useSession.ts';
+import { useTool } from '../toolStore.ts';
+import type { Tool } from '../tools.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
 
 const INSTRUCTION_MS = 4_000;
 

@@ -2,6 +2,7 @@ import type { PageId } from '../failures/failureTexts.ts';
 import type { RecipeRef } from '../recipes/index.ts';
 import type { JsonObject } from '../simulation/scenarios/json.ts';
 import type { StageView } from '../simulation/scenarios/stageView.ts';
+import type { ProgramId } from '../worlds/registry/programIds.ts';
 import type { Choice } from './choice.ts';
 import type { Goal } from './goal.ts';
 import type { Preview } from './preview.ts';
@@ -114,6 +115,18 @@ export type CodeStep = StillStep & {
   readonly sliders?: string;
 };
 
+/** A step with the workshop's program. Its `preset` is never shown: it only names the world in the step's link. */
+export type ProgramStep = StepBase & {
+  readonly kind: 'program';
+  readonly program: ProgramId;
+  /** The learner watches the starter fail, passes the levels, or tries their own faults on their own code. */
+  readonly task: 'watch' | 'build' | 'break';
+  /** The ids of consecutive levels. Only `build` has more than one. */
+  readonly levels: readonly [string, ...string[]];
+  /** With `build`, it stands above the first level's brief. Otherwise it replaces the brief. */
+  readonly say?: string;
+};
+
 type PlayedStep = StepBase & {
   /** For a run that the learner has already bet on, and sees again in another view. */
   readonly skipsBet?: true;
@@ -130,7 +143,7 @@ export type RunStep = PlayedStep & { readonly kind: 'run'; readonly say: string;
 export type FixStep = PlayedStep & { readonly kind: 'fix' };
 
 /** One idea of a lesson. All its text is markup (`markup.ts`), and placeholders refer to its run. */
-export type Step = ReadStep | AskStep | CodeStep | RunStep | FixStep;
+export type Step = ReadStep | AskStep | CodeStep | ProgramStep | RunStep | FixStep;
 
 export const isPlayed = (step: Step): step is RunStep | FixStep => step.kind === 'run' || step.kind === 'fix';
 

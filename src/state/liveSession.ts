@@ -85,7 +85,9 @@ export type FollowingStatus = {
   readonly openPollKey?: string | undefined;
 };
 
-export const FollowingContext = createContext<FollowingStatus>({ isFollowing: false, canAct: true });
+export const NOT_FOLLOWING: FollowingStatus = { isFollowing: false, canAct: true };
+
+export const FollowingContext = createContext(NOT_FOLLOWING);
 
 export const useFollowing = (): FollowingStatus => useContext(FollowingContext);
 

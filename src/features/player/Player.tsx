@@ -9,6 +9,7 @@ import { useAfterPaint } from '../../ui/afterPaint.ts';
 import { lazyComponent, useIsPhone } from '../../ui/index.ts';
 import type { GameProps } from '../game/Game.tsx';
 import { PlayerLayout } from '../panels/layout/PlayerLayout.tsx';
+import { ProgramSlot } from '../panels/layout/ProgramSlot.tsx';
 import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 import { useToolReset } from '../panels/toolStore.ts';
 import { WallHost } from '../presenter/lazyWall.ts';
@@ -65,15 +66,24 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
   });
   const parts = getPlayerParts(situation);
   const hasPainted = useAfterPaint() || parts.isInteractiveAtOnce;
+  const hasProgram = situation.mode === 'build';
   const canInjectFaults = parts.tools !== 'none';
   const view = useStageView(parts.views);
 
   useClosePanels(session);
   usePlayback(session);
-  useToolReset(session, isInLesson);
+  useToolReset(session, isInLesson, hasProgram);
   useUrlSync(session, urlContext, hasPainted);
   useAuthoredScript(session, details?.tab === 'editor');
-  const commands = useCommands({ session, round, canInjectFaults, root, shareDialog, nextView: view.selectNext });
+  const commands = useCommands({
+    session,
+    round,
+    canInjectFaults,
+    hasProgram,
+    root,
+    shareDialog,
+    nextView: view.selectNext,
+  });
   const navigate = useNavigation(session, link, lesson, urlContext, resume);
   const navigation = useMemo(
     () => ({ ...navigate, deferGame, resumeGame: resume, isGameShown: isGame }),
@@ -82,9 +92,33 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
 
   const { title, hasMenus, toolRow, tools, hasCaption, hasStatus, figure, time, panel } = parts;
   const { hasScenarioList, hasNextWorkshop, hasPlaygroundWall } = parts;
-  const barParts = { title, hasMenus, hasScenarioList, hasNextWorkshop, hasPlaygroundWall };
+  const barParts = { title, hasProgram, hasMenus, hasScenarioList, hasNextWorkshop, hasPlaygroundWall };
   const isPlainWall = situation.role === 'wall';
   const game = round && <Game onOpen={navigate.openScenario} onShare={commands.showQrCode} onClose={dismiss} />;
+  const overlay = <StageOverlay link={link} isInLesson={isInLesson} />;
+  const runParts = {
+    tools: hasPainted && !isGame && (
+      <ToolRow {...{ toolRow, tools, hasCaption, hasMenus, view }} isPanelCovered={cover !== undefined} />
+    ),
+    stage: (
+      <StageArea view={view} canSeek={time !== 'following' && time !== 'round'} hasSweep={!isGame}>
+        {hasPainted && (isGame ? game : overlay)}
+      </StageArea>
+    ),
+    readout: <Readout hasStatus={hasStatus} figure={figure} hasRoomForDare={time !== 'track'} />,
+    time: <TimeRow time={time} round={game} />,
+  };
+  const programParts = {
+    tools: <ProgramSlot name="tools" />,
+    stage: (
+      <>
+        <ProgramSlot name="stage" />
+        {overlay}
+      </>
+    ),
+    readout: <ProgramSlot name="readout" />,
+    time: <ProgramSlot name="time" />,
+  };
   return (
     <PlayerProviders navigation={navigation} isPlainWall={isPlainWall} canInjectFaults={canInjectFaults}>
       <PlayerLayout
@@ -97,28 +131,16 @@ export function Player({ session, link, lesson, siteMenu, urlContext }: PlayerPr
           'data-wall': isPlainWall ? '' : undefined,
         }}
         bar={hasPainted && <TopBar {...barParts} {...{ siteMenu, view, commands, round }} theme={link.view.theme} />}
-        tools={
-          hasPainted &&
-          !isGame && (
-            <ToolRow {...{ toolRow, tools, hasCaption, hasMenus, view }} isPanelCovered={cover !== undefined} />
-          )
-        }
-        stage={
-          <StageArea view={view} canSeek={time !== 'following' && time !== 'round'} hasSweep={!isGame}>
-            {hasPainted && (isGame ? game : <StageOverlay link={link} isInLesson={isInLesson} />)}
-          </StageArea>
-        }
-        readout={<Readout hasStatus={hasStatus} figure={figure} hasRoomForDare={time !== 'track'} />}
-        time={<TimeRow time={time} round={game} />}
+        {...(hasProgram ? programParts : runParts)}
         panel={
-          <SidePanel parts={parts} cover={cover} onToggleTools={toggleTools}>
+          <SidePanel parts={parts} cover={hasProgram ? undefined : cover} onToggleTools={toggleTools}>
             <PanelContent hasControls={panel === 'controls'} hasTitleMenu={title === 'menu'} lesson={lesson} />
           </SidePanel>
         }
       >
         {isSheetOpen && <Details opened={details} />}
         {isProjected && <WallHost />}
-        {hasPainted && <Announcer />}
+        {hasPainted && !hasProgram && <Announcer />}
         {hasPainted && <FileDropHandler />}
         <ShareDialogHost ref={shareDialog} session={session} />
       </PlayerLayout>

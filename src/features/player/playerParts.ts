@@ -1,6 +1,6 @@
 import { STAGE_VIEWS, type StageView } from '../../simulation/scenarios/stageView.ts';
 
-export type PlayerMode = 'playground' | 'scenario' | 'comparison' | 'text' | 'goal' | 'game' | 'onCall';
+export type PlayerMode = 'playground' | 'scenario' | 'comparison' | 'text' | 'goal' | 'game' | 'onCall' | 'build';
 
 /** Everything that decides which parts the player shows. */
 export type PlayerSituation = {
@@ -43,7 +43,7 @@ export type PlayerParts = {
   readonly hasStatus: boolean;
   readonly figure: 'meters' | 'headline' | 'none';
   readonly time: 'full' | 'track' | 'round' | 'following' | 'none';
-  readonly panel: 'controls' | 'guide' | 'page' | 'none';
+  readonly panel: 'controls' | 'guide' | 'page' | 'program' | 'none';
   /** The scenario's actions. The `offered` ones keep its bet. */
   readonly actions: 'all' | 'folded' | 'offered' | 'none';
 };
@@ -87,6 +87,7 @@ const MODES: { readonly [mode in PlayerMode]: Changes } = {
   goal: NO_FAULTS,
   game: { ...NO_ROWS, views: ['picture'], panel: 'none' },
   onCall: { time: 'round' },
+  build: { ...NO_FAULTS, title: 'lesson', views: [], panel: 'program' },
 };
 
 type Restriction = (parts: PlayerParts, situation: PlayerSituation) => Changes;
@@ -161,6 +162,8 @@ const byPhoneHeight: Restriction = ({ time, actions }, { screen, role, mode, has
 /** What the player shows. A mode may hide or fold a part, but never moves or renames it. */
 export function getPlayerParts(situation: PlayerSituation): PlayerParts {
   let parts: PlayerParts = { ...SCENARIO, ...MODES[situation.mode] };
+  // A program's step has the same parts for everyone.
+  if (situation.mode === 'build') return parts;
   for (const restrict of [byPhase, byLesson, byRole, byWidth, byPhoneHeight])
     parts = { ...parts, ...restrict(parts, situation) };
   return parts;

@@ -10,6 +10,7 @@ type CommandOptions = {
   readonly session: Session;
   readonly round: Round['kind'];
   readonly canInjectFaults: boolean;
+  readonly hasProgram: boolean;
   readonly root: RefObject<HTMLElement | null>;
   readonly shareDialog: RefObject<ShareDialogHandle | null>;
   readonly nextView: () => void;
@@ -18,7 +19,15 @@ type CommandOptions = {
 export type Commands = ReturnType<typeof useCommands>;
 
 /** Binds the player's keyboard shortcuts, and returns the commands that also have a button. */
-export function useCommands({ session, round, canInjectFaults, root, shareDialog, nextView }: CommandOptions) {
+export function useCommands({
+  session,
+  round,
+  canInjectFaults,
+  hasProgram,
+  root,
+  shareDialog,
+  nextView,
+}: CommandOptions) {
   const toggleDetailsFocus = useFocusManagement(root);
   const share = useCallback(() => shareDialog.current?.open('link'), [shareDialog]);
   const showQrCode = useCallback(() => shareDialog.current?.open('qr'), [shareDialog]);
@@ -38,8 +47,9 @@ export function useCommands({ session, round, canInjectFaults, root, shareDialog
       nextView,
       isTimed,
       isGame,
+      hasProgram,
     }),
-    [share, showQrCode, toggleDetailsFocus, toggleFullscreen, nextView, isTimed, isGame],
+    [share, showQrCode, toggleDetailsFocus, toggleFullscreen, nextView, isTimed, isGame, hasProgram],
   );
   useKeyboardShortcuts(session, keys, canInjectFaults);
 

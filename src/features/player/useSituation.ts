@@ -38,11 +38,12 @@ export function useSituation({ round, isInLesson, isCovered, isDetailsOpen }: Pa
   const { layout, task } = usePanelStore(useShallow(({ layout, task }) => ({ layout, task })));
   const phase = usePhase();
   const step = useStepDecision(task !== undefined);
-  const isWall = isProjected && isInLesson && !isPhone && !isPlayground;
+  const isWall = isProjected && isInLesson && !isPhone && !isPlayground && layout !== 'program';
   const wallTools = useWallTools(isDetailsOpen);
 
   function getMode(): PlayerMode {
     if (isPlayground) return 'playground';
+    if (layout === 'program') return 'build';
     if (round !== undefined) return round;
     const fillsPage = layout === 'page' || (isPhone && layout === 'full');
     if (fillsPage && !isCovered && !isDetailsOpen) return 'text';

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
@@ -7,55 +7,50 @@ import { getApiName, type Program } from '../../worlds/shared/programs/program.t
 import { CSharpLink } from '../exercises/CSharpLink.tsx';
 import styles from './CodePanel.module.css';
 import { EarlierVersions, UnsavedWarning } from './EarlierVersions.tsx';
-import { Ending } from './Ending.tsx';
 import { FileHeading, GradingProgress } from './FileStatus.tsx';
 import { EditorHint, FileHint } from './Hint.tsx';
 import { Output } from './Output.tsx';
-import { PrimaryButton } from './PrimaryButton.tsx';
 import { GLOBALS, ProgramEditor } from './ProgramEditor.tsx';
 import type { PageStore } from './pageStore.ts';
-import { PatternNote, Task } from './Task.tsx';
+import type { StarterStore } from './starterStore.ts';
+import { PatternNote } from './Task.tsx';
 import { useCanType } from './useCanType.ts';
-import { findPattern, passesAllLevels } from './verdict.ts';
+import { findPattern } from './verdict.ts';
 
-type Props = { readonly store: PageStore };
+type Props = {
+  readonly store: PageStore | StarterStore;
+  /** The task, or what takes its place. */
+  readonly header: ReactNode;
+  readonly showsEnding?: boolean;
+  /** The level's new calls and its pattern. */
+  readonly hasLevelHelp?: boolean;
+  readonly back?: ReactNode;
+  /** The primary button, and those beside it. */
+  readonly children: ReactNode;
+};
 
-/** The ending makes way when the user opens a level, and is due again once the code has failed one. */
-function useEnding(store: PageStore) {
-  const [isDue, setDue] = useState(true);
-  const isComplete = useStore(store, (state) => passesAllLevels(store.program, state));
-  useEffect(
-    () =>
-      store.subscribe((state, before) => {
-        if (Object.values(state.results).some((result) => result !== 'passed')) setDue(true);
-        else if (state.level !== before.level && passesAllLevels(store.program, state)) setDue(false);
-      }),
-    [store],
-  );
-  return [isComplete && isDue, setDue] as const;
-}
-
-/** The level's task, the editor, the API and the page's primary button. */
-export function CodePanel({ store }: Props) {
+/** The task, the editor, the API and the buttons. */
+export function CodePanel({ store, header, showsEnding = false, hasLevelHelp = true, back, children }: Props) {
   const { program } = store;
   const state = useStore(store);
   const { level, run, mistake, ranCode, file } = state;
   const editor = store.kind === 'browser' ? store : undefined;
   const canType = useCanType() || file !== undefined;
-  const canEdit = canType && ranCode !== undefined;
+  const isOwnCode = ranCode !== undefined && store.kind !== 'starter';
+  const canEdit = canType && isOwnCode;
   const [showsAllCalls, setShowsAllCalls] = useState(false);
-  const [showsEnding, setShowsEnding] = useEnding(store);
-  const pattern = findPattern(program, state);
+
+  const pattern = hasLevelHelp ? findPattern(program, state) : undefined;
   const isDone = pattern !== undefined || showsEnding;
   const allCalls = file?.guide?.api ?? [...program.api, ...GLOBALS];
   const introduced = allCalls.filter((entry) => level.introduces.includes(getApiName(entry)));
-  const levelCalls = isDone ? [] : introduced;
+  const levelCalls = isDone || !hasLevelHelp ? [] : introduced;
   return (
     <section className={styles.panel} aria-label="Task and code">
-      {showsEnding ? <Ending program={program} download={editor && ranCode} /> : <Task store={store} />}
+      {header}
       {file && <FileHeading store={store} file={file} />}
       <ProgramEditor store={store} onChange={canEdit ? editor?.edit : undefined} />
-      {editor && mistake && (
+      {!file && mistake && (
         <p role="alert" className={styles.mistake}>
           {renderInlineCode(mistake.line ? `Line ${mistake.line}: ${mistake.sentence}` : capitalize(mistake.sentence))}
           <CSharpLink mistake={mistake} />
@@ -66,15 +61,16 @@ export function CodePanel({ store }: Props) {
       {canType && pattern && <PatternNote pattern={pattern} />}
       {editor && <UnsavedWarning store={editor} />}
       <div className={styles.actions}>
+        {back}
         {file && <GradingProgress store={store} file={file} />}
-        {ranCode !== undefined && (editor ? <EditorHint store={editor} /> : <FileHint store={store} />)}
+        {isOwnCode && (editor ? <EditorHint store={editor} /> : <FileHint store={store} />)}
         {canEdit && (
           <Button kind="plain" pressed={showsAllCalls} onClick={() => setShowsAllCalls(!showsAllCalls)}>
             All calls
           </Button>
         )}
         {editor && <EarlierVersions store={editor} />}
-        <PrimaryButton store={store} showsEnding={showsEnding} onShowEnding={setShowsEnding} />
+        <div className={styles.next}>{children}</div>
       </div>
     </section>
   );

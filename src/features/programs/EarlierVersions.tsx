@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import { Button, Dialog } from '../../ui/index.ts';
 import type { BrowserStore } from './browserStore.ts';
+import { WALL_ENTRY_PREFIX } from './draft.ts';
 import styles from './EarlierVersions.module.css';
 import { downloadCode } from './language.ts';
 import type { CodeVersion } from './savedCode.ts';
@@ -10,7 +11,8 @@ type Props = { readonly store: BrowserStore };
 
 function describeVersion({ savedAtMs, linkEntry }: CodeVersion): string {
   const time = new Date(savedAtMs).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
-  return linkEntry === undefined ? `Replaced ${time}` : `Edited from a link, ${time}`;
+  if (linkEntry === undefined) return `Replaced ${time}`;
+  return `Edited ${linkEntry.startsWith(WALL_ENTRY_PREFIX) ? 'on the screen' : 'from a link'}, ${time}`;
 }
 
 /** A button that brings back replaced code. It shows only if there is some. */

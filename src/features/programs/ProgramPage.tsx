@@ -1,6 +1,5 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { startFrameLoop } from '../../playback/frameLoop.ts';
 import { accept } from '../../simulation/scenarios/validation.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { isProgramLink, readProgramLink } from '../../state/programLink.ts';
@@ -8,27 +7,19 @@ import { to } from '../../state/route.ts';
 import { Lazy } from '../../ui/index.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import { PlayerLayout } from '../panels/layout/PlayerLayout.tsx';
-import { Stage } from '../panels/Stage/index.ts';
-import { Transport } from '../panels/Transport/index.ts';
-import { CanInjectFaultsContext, setTool } from '../panels/toolStore.ts';
-import { SessionContext } from '../panels/useSession.ts';
 import { createBrowserStore } from './browserStore.ts';
 import { isProgramServed, watchFile } from './buildClient.ts';
-import { CodePanel } from './CodePanel.tsx';
-import { ChosenEdit } from './EditChoice.tsx';
-import { Evidence } from './Evidence.tsx';
-import { Disconnected, FileNotice, FileProblem } from './FileStatus.tsx';
-import { LinkNotice, UnreadableLink } from './LinkNotice.tsx';
+import { Disconnected } from './FileStatus.tsx';
+import { LevelTabs } from './LevelTabs.tsx';
+import { UnreadableLink } from './LinkNotice.tsx';
+import { PagePanel } from './PagePanel.tsx';
 import styles from './Program.module.css';
-import { ProgramBar } from './ProgramBar.tsx';
-import { ProgramTools } from './ProgramTools.tsx';
+import { ProgramRun } from './ProgramRun.tsx';
 import type { PageStore } from './pageStore.ts';
 import { programModules } from './programModules.ts';
+import { ShareButton } from './ShareButton.tsx';
 import { createServedStore, type ServedStore } from './servedStore.ts';
-import { useCanType } from './useCanType.ts';
 import { useIsPageScrolling } from './useIsPageScrolling.ts';
-import { useProgramKeys } from './useProgramKeys.ts';
-import { isRunCurrent } from './verdict.ts';
 
 export type ProgramPageProps = {
   readonly id: string;
@@ -85,58 +76,30 @@ function BrowserProgram({ program, query, siteMenu }: OpenedProps) {
   return <ProgramPlayer store={store.value} siteMenu={siteMenu} />;
 }
 
-function ToolRow({ store }: { readonly store: PageStore }) {
-  const { session, file, mistake, isDisconnected } = useStore(store);
-  if (file && (mistake || isDisconnected)) return <FileProblem store={store} file={file} />;
-  return session && <ProgramTools store={store} />;
-}
-
-function EmptyStage({ store }: { readonly store: PageStore }) {
-  const file = useStore(store, (state) => state.file);
-  return file ? <FileNotice store={store} file={file} /> : <LinkNotice store={store} />;
-}
-
 function ProgramPlayer({ store, siteMenu }: { readonly store: PageStore; readonly siteMenu: ReactNode }) {
-  const root = useRef<HTMLDivElement>(null);
-  const session = useStore(store, (state) => state.session);
-  const canAct = useStore(store, (state) => isRunCurrent(state) && !state.isDisconnected);
+  const { title, levels } = store.program;
   const level = useStore(store, (state) => state.level);
-  const ranCode = useStore(store, (state) => state.ranCode);
-  const hasEditor = useCanType() && store.kind === 'browser';
   const screen = useIsPageScrolling(store) ? 'phone' : 'laptop';
-  useEffect(() => store.start(), [store]);
-  useEffect(() => setTool('kill'), []);
-  useEffect(() => session && startFrameLoop(session).destroy, [session]);
   useEffect(() => {
-    document.title = `${level.title} · ${store.program.title} · Lockstep`;
+    document.title = `${level.title} · ${title} · Lockstep`;
   });
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run scrolls back to the picture, unless the user is typing.
-  useEffect(() => {
-    if (!hasEditor) root.current?.scrollTo?.({ top: 0 });
-  }, [level, ranCode]);
-  useProgramKeys(store, canAct);
   return (
-    <SessionContext value={session}>
-      <CanInjectFaultsContext value={canAct}>
+    <ProgramRun store={store}>
+      {(parts) => (
         <PlayerLayout
-          ref={root}
+          {...parts}
           attributes={{ 'data-mode': 'build', 'data-screen': screen, 'data-tool-row': 'shown', 'data-time': 'full' }}
-          bar={<ProgramBar store={store} siteMenu={siteMenu} />}
-          tools={<ToolRow store={store} />}
-          stage={<div className={styles.stage}>{session ? <Stage /> : <EmptyStage store={store} />}</div>}
-          readout={
-            session && (
-              <Evidence store={store}>
-                {store.kind === 'browser' && !hasEditor && <ChosenEdit store={store} />}
-              </Evidence>
-            )
+          bar={
+            <>
+              {siteMenu}
+              <h1 className={styles.title}>{title}</h1>
+              <LevelTabs store={store} levels={levels} />
+              <ShareButton store={store} />
+            </>
           }
-          time={session && <Transport />}
-          panel={<CodePanel store={store} />}
-        >
-          {undefined}
-        </PlayerLayout>
-      </CanInjectFaultsContext>
-    </SessionContext>
+          panel={<PagePanel store={store} />}
+        />
+      )}
+    </ProgramRun>
   );
 }

@@ -2,6 +2,8 @@ import { useState } from 'react';
 import { to } from '../../state/route.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Button, Dialog, DownloadIcon } from '../../ui/index.ts';
+import { capitalize } from '../../utils/text.ts';
+import type { Program } from '../../worlds/shared/programs/program.ts';
 import { GetPackage } from '../package/GetPackage.tsx';
 import { formatPackageCommand } from '../package/packageCommand.ts';
 import styles from './Links.module.css';
@@ -12,7 +14,7 @@ import type { ProgramStore } from './programStore.ts';
 export function RunCSharp({ store }: { readonly store: ProgramStore }) {
   const [isOpen, setOpen] = useState(false);
   const name = getFileName(store);
-  const command = formatPackageCommand(`build ${store.program.id} ${name} --watch`);
+
   return (
     <>
       <Button kind="primary" data-primary="" aria-haspopup="dialog" onClick={() => setOpen(true)}>
@@ -30,22 +32,53 @@ export function RunCSharp({ store }: { readonly store: ProgramStore }) {
                 Download {name}
               </Button>
             </li>
-            <li>
-              <GetPackage /> Put it in the same folder.
-            </li>
-            <li>
-              <p>
-                Run this there. It needs <a href={to.csharp}>Node and the .NET SDK</a>, and opens a tab in which you can
-                kill the program’s processes.
-              </p>
-              <pre>{command}</pre>
-              <CopyButton size="small" text={command}>
-                Copy the command
-              </CopyButton>
-            </li>
+            <CommandSteps program={store.program} fileName={name} />
           </ol>
         </Dialog>
       )}
+    </>
+  );
+}
+
+/** For a workshop's participant who would rather write C#. */
+export function WriteCSharp({ program }: { readonly program: Program }) {
+  const [isOpen, setOpen] = useState(false);
+  const name = `${capitalize(program.id)}.cs`;
+  return (
+    <>
+      <Button kind="plain" size="small" aria-haspopup="dialog" onClick={() => setOpen(true)}>
+        In C#
+      </Button>
+      {isOpen && (
+        <Dialog title={`Write your ${program.id} in C#`} onClose={() => setOpen(false)}>
+          <ol className={styles.steps}>
+            <li>Make a new folder. The command below writes the starter {name} into it.</li>
+            <CommandSteps program={program} fileName={name} />
+            <li>Edit and save {name}. That tab grades the same levels, but this page doesn’t see its results.</li>
+          </ol>
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function CommandSteps({ program, fileName }: { readonly program: Program; readonly fileName: string }) {
+  const command = formatPackageCommand(`build ${program.id} ${fileName} --watch`);
+  return (
+    <>
+      <li>
+        <GetPackage /> Put it in the same folder.
+      </li>
+      <li>
+        <p>
+          Run this there. It needs <a href={to.csharp}>Node and the .NET SDK</a>, and opens a tab in which you can kill
+          the program’s processes.
+        </p>
+        <pre>{command}</pre>
+        <CopyButton size="small" text={command}>
+          Copy the command
+        </CopyButton>
+      </li>
     </>
   );
 }

@@ -21,7 +21,7 @@ export function Brief({ level: { brief, idea } }: { readonly level: Level }) {
 }
 
 /** What goes wrong in the level, its new idea, and its checks. */
-export function Task({ store }: { readonly store: ProgramStore }) {
+export function Task({ store, hasBrief = true }: { readonly store: ProgramStore; readonly hasBrief?: boolean }) {
   const state = useStore(store);
   const { level, run } = state;
   const verdict = getVerdict(store.program, state);
@@ -29,7 +29,7 @@ export function Task({ store }: { readonly store: ProgramStore }) {
   const reachedMicros = usePlayhead(({ viewMicros }) => Math.max(0, ...harmTimes.filter((at) => at <= viewMicros)));
   return (
     <div className={styles.task}>
-      <Brief level={level} />
+      {hasBrief && <Brief level={level} />}
       <ul aria-label="Checks">
         {level.checks.map(({ title }, index) => {
           const status = getCheckStatus(verdict, run?.harms[index], reachedMicros ?? 0);

@@ -5,14 +5,23 @@ import { addPassedLevels, readOpenLevel, readPassedLevels, saveOpenLevel } from 
 import { subscribeToStorage } from '../../state/storage.ts';
 import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import { runCode } from '../exercises/runCode.ts';
-import { openDraft } from './draft.ts';
+import { openDraft, openWallDraft } from './draft.ts';
 import { createProgramStore, findLevel, type Recorder } from './programStore.ts';
 
 export type BrowserStore = ReturnType<typeof createBrowserStore>;
 
-/** Runs the user's draft or a link's code in a Web Worker. A link's code never counts as the user's progress. */
-export function createBrowserStore(program: Program, levelId: string | null, link: OpenedProgramLink | undefined) {
-  const draft = openDraft(program, link?.code);
+/**
+ * Runs the user's draft, a link's code or a wall's in a Web Worker. Only the draft counts as the user's progress.
+ * A wall has `wallCode` until the trainer edits it.
+ */
+export function createBrowserStore(
+  program: Program,
+  levelId: string | null,
+  link: OpenedProgramLink | undefined,
+  wallCode?: string,
+) {
+  const isOwn = link === undefined && wallCode === undefined;
+  const draft = wallCode === undefined ? openDraft(program, link?.code) : openWallDraft(program, wallCode);
   let cancelGrading = () => {};
 
   /** Until the user has agreed to run the code, it replays the scenario's tape instead. */
@@ -29,7 +38,7 @@ export function createBrowserStore(program: Program, levelId: string | null, lin
     level: link?.level ?? findLevel(program, levelId) ?? findLevel(program, readOpenLevel(program.id)),
     code: draft.read(),
     ...draft.getStatus(),
-    passedLevels: link === undefined ? readPassedLevels(program.id) : [],
+    passedLevels: isOwn ? readPassedLevels(program.id) : [],
     link,
     linkProblem: link?.problem,
   });
@@ -56,7 +65,7 @@ export function createBrowserStore(program: Program, levelId: string | null, lin
       if (event.kind !== 'graded') return;
       const { failedSeed } = event;
       store.setResults({ ...get().results, [event.level]: failedSeed ?? 'passed' });
-      if (link === undefined) addPassedLevels(program.id, get().passedLevels);
+      if (isOwn) addPassedLevels(program.id, get().passedLevels);
       if (linkedRun || event.level !== get().level.id) return;
       if (failedSeed !== undefined && failedSeed > 1) store.showLevel(hasLeadIn);
     });
@@ -95,7 +104,7 @@ export function createBrowserStore(program: Program, levelId: string | null, lin
       const { code, ranCode } = get();
       if (ranCode === undefined) return;
       set({ level, isHarmShown: false });
-      if (link === undefined) saveOpenLevel(program.id, level.id);
+      if (isOwn) saveOpenLevel(program.id, level.id);
       if (code !== ranCode) runAll(true);
       else store.showLevel(true);
     },

@@ -1,4 +1,6 @@
 import { getHistoryEntryId } from '../../state/historyEntries.ts';
+import { isString } from '../../state/storage.ts';
+import { readTabValue, writeTabValue } from '../../state/tabStorage.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import { type CodeVersion, hasUnsavedCode, readSavedCode, writeSavedCode } from './savedCode.ts';
 
@@ -8,8 +10,8 @@ export const MAX_VERSIONS = 50;
  * Saves one page's code. Whatever it overwrites becomes an earlier version, except for this page's last keystroke.
  * Edits to a link's code are a version of their own, and never touch the user's draft.
  */
-export function openDraft(program: Program, linkedCode?: string) {
-  const linkEntry = linkedCode === undefined ? undefined : getHistoryEntryId();
+export function openDraft(program: Program, linkedCode?: string, entry?: string) {
+  const linkEntry = linkedCode === undefined ? undefined : (entry ?? getHistoryEntryId());
   const isOfThisLink = (version: CodeVersion) => linkEntry !== undefined && version.linkEntry === linkEntry;
   /** The page offers these anyway, so they must not push the user's code out of the list. */
   const provided = [program.starter, ...program.levels.flatMap((level) => [level.solution, ...level.wrongEdits])];
@@ -46,4 +48,14 @@ export function openDraft(program: Program, linkedCode?: string) {
   }
 
   return { read, save, getStatus, retrySaving };
+}
+
+const WALL_KEY = 'lockstep.build.wall';
+export const WALL_ENTRY_PREFIX = 'wall-';
+
+/** A wall's edits are kept like a link's, but last through all steps in its tab. */
+export function openWallDraft(program: Program, code: string) {
+  const entry = readTabValue(WALL_KEY, isString) ?? `${WALL_ENTRY_PREFIX}${getHistoryEntryId()}`;
+  writeTabValue(WALL_KEY, entry);
+  return openDraft(program, code, entry);
 }

@@ -4,6 +4,7 @@ import { matchShortcut, type ShortcutId, shortcuts } from '../panels/shortcuts.t
 import { areSingleKeysEnabled } from '../panels/singleKeys.ts';
 import { runTransportShortcut } from '../panels/transportKeys.ts';
 import type { PageStore } from './pageStore.ts';
+import type { StarterStore } from './starterStore.ts';
 
 const LISTED: readonly ShortcutId[] = [
   'playPause',
@@ -38,7 +39,7 @@ const EDITOR_HELP: HelpSection = {
 };
 
 /** Binds the page's shortcuts, and lists them in the help. */
-export function useProgramKeys(store: PageStore, canAct: boolean): void {
+export function useProgramKeys(store: PageStore | StarterStore, canAct: boolean): void {
   useHelpSection(store.kind === 'browser' ? EDITOR_HELP : RUN_HELP);
   useEffect(() => {
     function runCode(event: KeyboardEvent): void {

@@ -64,6 +64,7 @@ function toCards(step: Step): readonly CustomCard[] | undefined {
         ...(step.answer ? [text('say', step.answer)] : []),
       ];
     case 'code':
+    case 'program':
       return undefined;
   }
 }

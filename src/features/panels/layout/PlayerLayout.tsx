@@ -5,11 +5,11 @@ import { useFontScale } from './useFontScale.ts';
 type Slot = 'bar' | 'tools' | 'stage' | 'readout' | 'time' | 'panel';
 
 type PlayerLayoutProps = { readonly [slot in Slot]: ReactNode } & {
-  readonly ref: Ref<HTMLDivElement>;
+  readonly ref?: Ref<HTMLDivElement>;
   /** The style sheets size the slots by these. */
   readonly attributes: { readonly [name: `data-${string}`]: string | undefined };
   /** Dialogs and sheets, which must be inside the element that goes full screen. */
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 };
 
 /** The one frame of every run. The slots never unmount, so the stage keeps its state when the mode changes. */

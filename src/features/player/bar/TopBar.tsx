@@ -33,14 +33,18 @@ type TopBarProps = Pick<
 > &
   Omit<MoreMenuProps, 'hasScenarios' | 'hasShare' | 'hasBuild'> & {
     readonly siteMenu: ReactNode;
+    /** A lesson's program hides the run that the menus are about. */
+    readonly hasProgram: boolean;
     /** The link's theme, which the tabs keep. */
     readonly theme: string | undefined;
   };
 
 /** The playgrounds' tabs or a title, then the views, *Details*, *Build*, *Share* and ⋯. A phone has the first three in ⋯. */
 export const TopBar = memo(function TopBar(props: TopBarProps) {
-  const { title, hasMenus, hasScenarioList, hasNextWorkshop, hasPlaygroundWall, siteMenu, theme, ...menu } = props;
+  const { title, hasMenus, hasProgram, hasScenarioList, hasNextWorkshop, hasPlaygroundWall, siteMenu, theme, ...menu } =
+    props;
   const { view, commands, round } = menu;
+  const hasRunMenus = hasMenus && !hasProgram;
   const live = useLiveSession();
   const isPhone = useIsPhone();
   const isProjected = useIsProjected();
@@ -55,7 +59,7 @@ export const TopBar = memo(function TopBar(props: TopBarProps) {
   return (
     <>
       {hasMenus && siteMenu}
-      <Heading />
+      {!hasProgram && <Heading />}
       <div className={styles.title}>
         {title === 'tabs' && <WorldTabs theme={theme} />}
         {title === 'menu' && <TitleMenu theme={theme} />}
@@ -63,7 +67,7 @@ export const TopBar = memo(function TopBar(props: TopBarProps) {
       </div>
       {isProjected && hasPlaygroundWall && <PlaygroundWall />}
       {live && <live.Badge />}
-      {hasMenus && !isPhone && (
+      {hasRunMenus && !isPhone && (
         <>
           <ViewSwitch {...view} isFolded={isNarrow} />
           <DetailsButton />
@@ -74,7 +78,7 @@ export const TopBar = memo(function TopBar(props: TopBarProps) {
           )}
         </>
       )}
-      {hasMenus && !isCrowded && (
+      {hasRunMenus && !isCrowded && (
         <Button
           kind="plain"
           icon={<ShareIcon size={18} />}
@@ -86,14 +90,15 @@ export const TopBar = memo(function TopBar(props: TopBarProps) {
           {isPhone ? undefined : 'Share'}
         </Button>
       )}
-      {hasMenus ? (
+      {hasRunMenus && (
         <MoreMenu
           {...menu}
           hasShare={isCrowded}
           hasBuild={!hasBuildLink && title !== 'lesson'}
           hasScenarios={hasScenarioList || round === 'game'}
         />
-      ) : (
+      )}
+      {!hasRunMenus && isProjected && (
         <IconButton label="Full screen" keys="F" icon={<FullScreenIcon />} onClick={commands.toggleFullscreen} />
       )}
     </>

@@ -13,6 +13,7 @@ import { hasBegun } from '../../../state/runProgress.ts';
 import { type LessonHost, LessonHostContext } from '../../lessons/lessonContext.ts';
 import type { PanelAction } from '../../lessons/panelStore.ts';
 import { useStepScenario } from '../../lessons/stepRun.ts';
+import { ProgramSlot } from '../../panels/layout/ProgramSlot.tsx';
 import { setStepPicture } from '../../panels/stepPictureStore.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import { useInterlude } from '../../presenter/interludes.ts';
@@ -23,6 +24,7 @@ import { GoalStep } from './GoalStep.tsx';
 import { InterludeRun } from './InterludeRun.tsx';
 import { PlayedStep } from './PlayedStep.tsx';
 import { PlaygroundStep } from './PlaygroundStep.tsx';
+import { ProgramStepHost } from './ProgramStepHost.tsx';
 import { ReplacedStep } from './ReplacedStep.tsx';
 import { StepMenu } from './StepMenu.tsx';
 import { StepPreview } from './StepPreview.tsx';
@@ -99,6 +101,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   const shared = { placed, scenario, moves, onPhase };
   function getContent(): ReactNode {
     if (interlude) return <InterludeRun interlude={interlude} onLeave={moves.restart.onPress} onPhase={onPhase} />;
+    if (step.kind === 'program') return <ProgramStepHost key={step.id} {...shared} step={step} />;
     if (!isPlayed(step))
       return (
         <StillStep
@@ -120,7 +123,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   }
   return (
     <LessonHostContext value={host}>
-      <StepMenu {...menu} />
+      <StepMenu {...menu} next={step.kind === 'program' && !interlude ? <ProgramSlot name="bar" /> : undefined} />
       {getContent()}
       {scenario && step.preview && !interlude && (
         <StepPreview key={`preview-${step.id}`} step={step} scenario={scenario} preview={step.preview} />

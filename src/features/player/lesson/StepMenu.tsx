@@ -21,7 +21,7 @@ type StepMenuProps = {
   readonly placed: PlacedStep;
   readonly moves: StepMoves;
   readonly interlude: Interlude | undefined;
-  /** The way on from a step that has no guide. */
+  /** For a step without a guide: the way on, or a program's levels. The menu then stands beside it in the top bar. */
   readonly next?: ReactNode;
 };
 

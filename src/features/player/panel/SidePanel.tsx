@@ -76,16 +76,16 @@ export function SidePanel({ parts: { panel, actions, time }, cover, children, on
         <RecordedRule />
       </div>
       <div className={styles.foot}>
-        {hasControls ? (
-          isCovered &&
-          !isPhone && (
-            <Button className={styles.primary} onClick={uncover}>
-              Back to the controls
-            </Button>
-          )
-        ) : (
-          <GuideButtons hasPrimary={time !== 'round' && !isHidden} onToggleTools={onToggleTools} />
-        )}
+        {hasControls
+          ? isCovered &&
+            !isPhone && (
+              <Button className={styles.primary} onClick={uncover}>
+                Back to the controls
+              </Button>
+            )
+          : panel !== 'program' && (
+              <GuideButtons hasPrimary={time !== 'round' && !isHidden} onToggleTools={onToggleTools} />
+            )}
       </div>
     </section>
   );

@@ -116,6 +116,17 @@ After the stress test, ask: *would you ship 97 of 100?*`,
       tips,
     ],
   },
+  {
+    kind: 'program',
+    id: 'build',
+    title: 'Your worker',
+    preset: 'retry-at-once',
+    minutes: 20,
+    program: 'worker',
+    task: 'build',
+    levels: ['failures', 'poison', 'outage'],
+    sections: [],
+  },
 ];
 
 /** Offered after the step `idempotent`, whose answer it would give away. */

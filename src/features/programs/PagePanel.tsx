@@ -1,0 +1,64 @@
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { BoltIcon } from '../../ui/index.ts';
+import { setTool } from '../panels/toolStore.ts';
+import { CodePanel } from './CodePanel.tsx';
+import { Ending } from './Ending.tsx';
+import { getLanguage } from './language.ts';
+import { ActionButton, type ProgramAction, useNextAction } from './nextAction.tsx';
+import type { PageStore } from './pageStore.ts';
+import { RunCSharp } from './RunCSharp.tsx';
+import { Task } from './Task.tsx';
+import { passesAllLevels } from './verdict.ts';
+
+/** The ending makes way when the user opens a level, and is due again once the code has failed one. */
+function useEnding(store: PageStore) {
+  const [isDue, setDue] = useState(true);
+  const isComplete = useStore(store, (state) => passesAllLevels(store.program, state));
+  useEffect(
+    () =>
+      store.subscribe((state, before) => {
+        if (Object.values(state.results).some((result) => result !== 'passed')) setDue(true);
+        else if (state.level !== before.level && passesAllLevels(store.program, state)) setDue(false);
+      }),
+    [store],
+  );
+  return [isComplete && isDue, setDue] as const;
+}
+
+/** Plays the last level from its start, with the Kill tool on one of the program's processes. */
+function startBreaking({ program, selectLevel }: PageStore): void {
+  selectLevel(program.levels.at(-1)!);
+  setTool('kill');
+  document.querySelector<SVGElement>(`[data-address^="${program.processKind}"]`)?.focus();
+}
+
+/** The panel of a program's own page, which leads through all levels to the ending. */
+export function PagePanel({ store }: { readonly store: PageStore }) {
+  const { program } = store;
+  const ranCode = useStore(store, (state) => state.ranCode);
+  const isCSharpLink = useStore(store, getLanguage) === 'csharp' && ranCode === undefined;
+  const [showsEnding, setShowsEnding] = useEnding(store);
+  const { action, dialog } = useNextAction(store, program.levels);
+
+  function getLastAction(): ProgramAction {
+    if (!showsEnding) return { label: 'Your result', perform: () => setShowsEnding(true) };
+    const perform = () => {
+      setShowsEnding(false);
+      startBreaking(store);
+    };
+    return { label: 'Try to break it', icon: <BoltIcon />, perform };
+  }
+
+  const download = store.kind === 'browser' ? ranCode : undefined;
+  return (
+    <CodePanel
+      store={store}
+      showsEnding={showsEnding}
+      header={showsEnding ? <Ending program={program} download={download} /> : <Task store={store} />}
+    >
+      {isCSharpLink ? <RunCSharp store={store} /> : <ActionButton action={action ?? getLastAction()} />}
+      {dialog}
+    </CodePanel>
+  );
+}

@@ -1,0 +1,72 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { startFrameLoop } from '../../playback/frameLoop.ts';
+import { FollowingContext, NOT_FOLLOWING } from '../../state/liveSession.ts';
+import { Stage } from '../panels/Stage/index.ts';
+import { Transport } from '../panels/Transport/index.ts';
+import { CanInjectFaultsContext, setTool } from '../panels/toolStore.ts';
+import { SessionContext } from '../panels/useSession.ts';
+import { ChosenEdit } from './EditChoice.tsx';
+import { Evidence } from './Evidence.tsx';
+import { FileNotice, FileProblem } from './FileStatus.tsx';
+import { LinkNotice } from './LinkNotice.tsx';
+import styles from './Program.module.css';
+import { ProgramTools } from './ProgramTools.tsx';
+import type { PageStore } from './pageStore.ts';
+import type { StarterStore } from './starterStore.ts';
+import { useCanType } from './useCanType.ts';
+import { useProgramKeys } from './useProgramKeys.ts';
+import { isRunCurrent } from './verdict.ts';
+
+type RunParts = { readonly [slot in 'tools' | 'stage' | 'readout' | 'time']: ReactNode };
+
+type Props = { readonly store: PageStore | StarterStore };
+
+/** Starts the store and plays its run. `children` places the run's parts, on a page or in a workshop's step. */
+export function ProgramRun({ store, children }: Props & { readonly children: (parts: RunParts) => ReactNode }) {
+  const stage = useRef<HTMLDivElement>(null);
+  const session = useStore(store, (state) => state.session);
+  const canAct = useStore(store, (state) => isRunCurrent(state) && !state.isDisconnected);
+  const level = useStore(store, (state) => state.level);
+  const ranCode = useStore(store, (state) => state.ranCode);
+  const hasEditor = useCanType() && store.kind === 'browser';
+  useEffect(() => store.start(), [store]);
+  useEffect(() => setTool('kill'), []);
+  useEffect(() => session && startFrameLoop(session).destroy, [session]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run scrolls back to the picture, unless the user is typing.
+  useEffect(() => {
+    if (!hasEditor) stage.current?.closest('[data-mode]')?.scrollTo?.({ top: 0 });
+  }, [level, ranCode]);
+  useProgramKeys(store, canAct);
+  const parts: RunParts = {
+    tools: <ToolRow store={store} />,
+    stage: (
+      <div ref={stage} className={styles.stage}>
+        {session ? <Stage /> : <EmptyStage store={store} />}
+      </div>
+    ),
+    readout: session && (
+      <Evidence store={store}>{store.kind === 'browser' && !hasEditor && <ChosenEdit store={store} />}</Evidence>
+    ),
+    time: session && <Transport />,
+  };
+  // In a live room, everyone controls the run of their own code.
+  return (
+    <FollowingContext value={NOT_FOLLOWING}>
+      <SessionContext value={session}>
+        <CanInjectFaultsContext value={canAct}>{children(parts)}</CanInjectFaultsContext>
+      </SessionContext>
+    </FollowingContext>
+  );
+}
+
+function ToolRow({ store }: Props) {
+  const { session, file, mistake, isDisconnected } = useStore(store);
+  if (file && (mistake || isDisconnected)) return <FileProblem store={store} file={file} />;
+  return session && <ProgramTools store={store} />;
+}
+
+function EmptyStage({ store }: Props) {
+  const file = useStore(store, (state) => state.file);
+  return file ? <FileNotice store={store} file={file} /> : <LinkNotice store={store} />;
+}

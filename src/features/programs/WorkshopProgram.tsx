@@ -1,0 +1,214 @@
+import { type ReactNode, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
+import type { ProgramStep } from '../../curriculum/step.ts';
+import { readPassedLevels } from '../../state/programProgress.ts';
+import {
+  Button,
+  ChevronDownIcon,
+  ChevronLeftIcon,
+  IconButton,
+  Lazy,
+  MenuButton,
+  type MenuItem,
+  useIsPhone,
+  VisuallyHidden,
+} from '../../ui/index.ts';
+import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import type { PanelAction } from '../lessons/panelStore.ts';
+import { type SlotName, useProgramSlots } from '../panels/layout/ProgramSlot.tsx';
+import { useIsProjected } from '../panels/layout/useIsProjected.ts';
+import { type BrowserStore, createBrowserStore } from './browserStore.ts';
+import { CodePanel } from './CodePanel.tsx';
+import { LevelTabs } from './LevelTabs.tsx';
+import { ActionButton, type ProgramAction, useNextAction } from './nextAction.tsx';
+import { ProgramRun } from './ProgramRun.tsx';
+import { programModules } from './programModules.ts';
+import { WriteCSharp } from './RunCSharp.tsx';
+import { ShareButton } from './ShareButton.tsx';
+import { createStarterStore, type StarterStore } from './starterStore.ts';
+import { getStepLevels } from './stepLevels.ts';
+import { Task } from './Task.tsx';
+import { useCanType } from './useCanType.ts';
+import styles from './WorkshopProgram.module.css';
+
+export type WorkshopProgramProps = {
+  readonly step: ProgramStep;
+  readonly text: ReactNode;
+  /** Undefined for a participant who follows the wall. */
+  readonly next: PanelAction | undefined;
+  readonly back: PanelAction | undefined;
+  readonly detours: readonly MenuItem[];
+};
+
+type StepProps = WorkshopProgramProps & { readonly program: Program };
+
+/** A workshop's step with a program. It stands in the side panel, and fills the layout's other slots through portals. */
+export default function WorkshopProgram(props: WorkshopProgramProps) {
+  const isProjected = useIsProjected();
+  const Step = props.step.task === 'watch' ? StarterStep : EditorStep;
+  return (
+    <Lazy name="this program" module={programModules.get(props.step.program)!}>
+      {(program) => <Step key={String(isProjected)} {...props} program={program} />}
+    </Lazy>
+  );
+}
+
+function StarterStep(props: StepProps) {
+  const { program, step, next } = props;
+  const [store] = useState(() => createStarterStore(program, getStepLevels(program, step).own[0]!));
+  return (
+    <StepLayout {...props} store={store}>
+      {next && <ActionButton action={toAction(next)} />}
+    </StepLayout>
+  );
+}
+
+/** A wall starts where the room does, because the trainer's own draft may have every solution. */
+function createStepStore({ program, step }: StepProps, isProjected: boolean): BrowserStore {
+  const { own, earlier } = getStepLevels(program, step);
+  if (isProjected)
+    return createBrowserStore(program, own[0]!.id, undefined, earlier.at(-1)?.solution ?? program.starter);
+  const passed = readPassedLevels(program.id);
+  const level = own.find(({ id }) => !passed.includes(id)) ?? own.at(-1)!;
+  return createBrowserStore(program, level.id, undefined);
+}
+
+const toAction = ({ label, leadsOn, onPress }: PanelAction): ProgramAction => ({ label, leadsOn, perform: onPress });
+
+const WAIT_FOR_WALL: ProgramAction = { label: 'Try to break it while you wait' };
+
+function EditorStep(props: StepProps) {
+  const { program, step, next, text } = props;
+  const isProjected = useIsProjected();
+  const [store] = useState(() => createStepStore(props, isProjected));
+  const { level, code, ranCode, mistake, passedLevels } = useStore(store);
+  const { own, earlier, reached } = getStepLevels(program, step);
+  // A quick pair goes on with the later levels until the wall moves.
+  const isAhead = next === undefined && reached.every(({ id }) => passedLevels.includes(id));
+  const levels = isAhead ? program.levels : reached;
+  const { action, dialog } = useNextAction(store, levels);
+  const isBuilding = step.task === 'build';
+  const task = isBuilding || code !== ranCode || mistake !== undefined ? action : undefined;
+  const leave = next && toAction(next);
+  // The wall doesn't wait for the trainer's own solution.
+  const [primary, secondary] = isProjected
+    ? [leave, task]
+    : [task ?? leave, task && next && { label: 'Skip', perform: next.onPress }];
+  return (
+    <StepLayout
+      {...props}
+      store={store}
+      text={(!isBuilding || level === own[0]) && text}
+      bar={
+        <>
+          <LevelTabs store={store} levels={levels} />
+          <ShareButton store={store} />
+        </>
+      }
+      notice={<CatchUp store={store} earlier={earlier} />}
+    >
+      {secondary && <ActionButton action={secondary} kind={isProjected ? 'quiet' : 'plain'} />}
+      <ActionButton action={primary ?? WAIT_FOR_WALL} />
+      {dialog}
+    </StepLayout>
+  );
+}
+
+/** Offers the code from which the step starts, to someone who has never passed an earlier level. */
+function CatchUp({ store, earlier }: { readonly store: BrowserStore; readonly earlier: readonly Level[] }) {
+  const { results, passedLevels } = useStore(store);
+  const missed = earlier.find(({ id }) => typeof results[id] === 'number' && !passedLevels.includes(id));
+  if (missed === undefined) return null;
+  const { title, solution } = earlier.at(-1)!;
+  return (
+    <div className={styles.catchUp}>
+      <p>
+        This code still fails “{missed.title}”. To catch up, take our code up to “{title}”.
+      </p>
+      <Button size="small" title="“Versions” brings your code back." onClick={() => store.replaceCode(solution)}>
+        Use a solution
+      </Button>
+    </div>
+  );
+}
+
+type StepLayoutProps = WorkshopProgramProps & {
+  readonly store: BrowserStore | StarterStore;
+  readonly bar?: ReactNode;
+  readonly notice?: ReactNode;
+  /** The buttons at the panel's foot. */
+  readonly children: ReactNode;
+};
+
+function StepLayout({ store, step, text, back, detours, bar, notice, children }: StepLayoutProps) {
+  const isBuilding = step.task === 'build';
+  const offersCSharp = useCanType() && isBuilding;
+  // A phone's panel is below the fold. While building, the level's brief stands with the picture instead.
+  const isIntroAtPicture = useIsPhone() && !isBuilding;
+  const intro = (
+    <>
+      <div className={styles.intro}>
+        <header>
+          <h2>{step.title}</h2>
+          {offersCSharp && <WriteCSharp program={store.program} />}
+          {detours.length > 0 && (
+            <MenuButton kind="plain" size="small" label="Optional steps" items={detours}>
+              Optional steps <ChevronDownIcon size={14} />
+            </MenuButton>
+          )}
+        </header>
+        {text}
+      </div>
+      {notice}
+    </>
+  );
+  return (
+    <ProgramRun store={store}>
+      {({ tools, stage, readout, time }) => (
+        <>
+          <Portal to="bar">
+            <VisuallyHidden>
+              <h1>{store.program.title}</h1>
+            </VisuallyHidden>
+            {bar}
+          </Portal>
+          <Portal to="tools">{tools}</Portal>
+          <Portal to="stage">{stage}</Portal>
+          <Portal to="readout">
+            {isIntroAtPicture && intro}
+            {readout}
+          </Portal>
+          <Portal to="time">{time}</Portal>
+          <CodePanel
+            store={store}
+            hasLevelHelp={isBuilding}
+            header={
+              <>
+                {!isIntroAtPicture && intro}
+                <Task store={store} hasBrief={isBuilding} />
+              </>
+            }
+            back={
+              back && (
+                <IconButton
+                  kind="quiet"
+                  label={back.label}
+                  icon={<ChevronLeftIcon size={20} />}
+                  onClick={back.onPress}
+                />
+              )
+            }
+          >
+            {children}
+          </CodePanel>
+        </>
+      )}
+    </ProgramRun>
+  );
+}
+
+function Portal({ to, children }: { readonly to: SlotName; readonly children: ReactNode }) {
+  const slot = useProgramSlots((slots) => slots[to]);
+  return slot && createPortal(children, slot);
+}

@@ -1,0 +1,81 @@
+import { type ReactNode, useState } from 'react';
+import { useStore } from 'zustand';
+import { Button, ChevronRightIcon, PlayIcon } from '../../ui/index.ts';
+import type { Level } from '../../worlds/shared/programs/program.ts';
+import { EditChoice } from './EditChoice.tsx';
+import type { PageStore } from './pageStore.ts';
+import { useCanType } from './useCanType.ts';
+
+/** Without `perform`, the user has to wait. */
+export type ProgramAction = {
+  readonly label: string;
+  readonly icon?: ReactNode;
+  readonly title?: string;
+  /** The label is followed by an arrow. */
+  readonly leadsOn?: boolean | undefined;
+  readonly perform?: () => void;
+};
+
+const GRADING: ProgramAction = { label: 'Grading …' };
+
+/** The next thing to do, or undefined once the code passes `levels`. The caller renders `dialog`. */
+export function useNextAction(store: PageStore, levels: readonly Level[]) {
+  const { level, code, ranCode, results, mistake, file, isDisconnected } = useStore(store);
+
+  const canType = useCanType();
+  const [isChoosing, setChoosing] = useState(false);
+
+  function getActionAfterPassing(): ProgramAction | undefined {
+    const next = levels.find(({ id }) => results[id] !== 'passed');
+    if (next === undefined) return undefined;
+    if (results[next.id] === undefined) return { label: `Grading ${next.title} …` };
+    const isEarlier = levels.indexOf(next) < levels.indexOf(level);
+    return { label: `${isEarlier ? 'Back to' : 'Next:'} ${next.title}`, perform: () => store.selectLevel(next) };
+  }
+
+  function getActionForFile(): ProgramAction | undefined {
+    if (isDisconnected) return { label: 'Not connected' };
+    if (file?.status === 'compiling') return { label: 'Compiling …' };
+    if (mistake !== undefined || typeof results[level.id] === 'number') return { label: 'Waiting for a save' };
+    return results[level.id] === 'passed' ? getActionAfterPassing() : GRADING;
+  }
+
+  function getAction(): ProgramAction | undefined {
+    if (store.kind === 'served') return getActionForFile();
+    if (ranCode === undefined) return { label: 'Run this code', perform: store.run };
+    const isCurrent = code === ranCode && mistake === undefined;
+    if (isCurrent && results[level.id] === 'passed') return getActionAfterPassing();
+    if (canType) return { label: 'Run', icon: <PlayIcon />, title: 'Run (Ctrl+Enter)', perform: store.run };
+    if (isCurrent && results[level.id] === undefined) return GRADING;
+    return { label: 'Choose an edit', perform: () => setChoosing(true) };
+  }
+
+  const dialog = isChoosing && store.kind === 'browser' && (
+    <EditChoice store={store} onClose={() => setChoosing(false)} />
+  );
+  return { action: getAction(), dialog };
+}
+
+type ActionButtonProps = { readonly action: ProgramAction; readonly kind?: 'primary' | 'quiet' | 'plain' };
+
+/** It stays one element while its action changes, so that it keeps the keyboard's focus from level to level. */
+export function ActionButton({
+  action: { label, icon, title, leadsOn, perform },
+  kind = 'primary',
+}: ActionButtonProps) {
+  const primaryMark = kind === 'primary' ? '' : undefined;
+  return (
+    <Button
+      kind={kind}
+      data-primary={primaryMark}
+      data-next={primaryMark}
+      icon={icon}
+      title={title}
+      aria-disabled={perform === undefined}
+      onClick={perform}
+    >
+      {label}
+      {leadsOn && <ChevronRightIcon />}
+    </Button>
+  );
+}

@@ -1,0 +1,17 @@
+import type { ProgramStep } from '../../curriculum/step.ts';
+import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+
+export type StepLevels = {
+  readonly own: readonly Level[];
+  /** The levels that the step expects the code to pass when it begins. */
+  readonly earlier: readonly Level[];
+  /** All levels up to the step's last. Later ones would give the workshop's next ideas away. */
+  readonly reached: readonly Level[];
+};
+
+export function getStepLevels({ levels }: Program, step: ProgramStep): StepLevels {
+  const own = levels.filter(({ id }) => step.levels.includes(id));
+  const reached = levels.slice(0, levels.indexOf(own.at(-1)!) + 1);
+  const earlier = step.task === 'break' ? reached : levels.slice(0, levels.indexOf(own[0]!));
+  return { own, earlier, reached };
+}

@@ -2,6 +2,10 @@ import { EF_CORE, names, POSTGRESQL, run } from '../checks.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET } from '../techStack.ts';
 
+/** Source: the renewal loop of `LeaderElector` in kubernetes/client-go, kubernetes-client/csharp and /java. */
+const MARGIN_TRAP =
+  'Your margin for clock drift is 3 s, not the simulation’s 5 s: the Go, C# and Java clients wait one retry period before the renew deadline starts (15 − 2 − 10).';
+
 export const leaderElectionRecipes = {
   lease: {
     title: 'Elect one leader with a lease',
@@ -23,7 +27,7 @@ elector.OnError += e => log.LogWarning(e, "Lease call failed");
 try { await elector.RunUntilLeadershipLostAsync(leading.Token); } catch (OperationCanceledException) { }
 try { await work; } catch (OperationCanceledException) { }
 // Now release the lease and exit. The restarted pod is a standby.`,
-        trap: 'The elector only raises events; your work must stop on the token. The pod’s role needs `get`, `create` and `update` on `leases`. Your margin for clock drift is the lease minus the renew deadline minus the retry period, 3 s by default. This client doesn’t check it.',
+        trap: `The elector only raises events; your work must stop on the token. The pod’s role needs \`get\`, \`create\` and \`update\` on \`leases\`. ${MARGIN_TRAP} This client doesn’t check it.`,
       },
       {
         stacks: ['java'],
@@ -37,7 +41,7 @@ try (var elector = new LeaderElector(config)) { // close() releases the lease
     Runtime.getRuntime().addShutdownHook(new Thread(() -> { scheduler.stop(); elector.close(); }));
     elector.run(scheduler::start, scheduler::stop);
 }`,
-        trap: '`run` blocks, and returns when the lease is lost. `scheduler::stop` must really stop the work. Exit if `start` fails, or an idle leader keeps renewing.',
+        trap: `\`run\` blocks, and returns when the lease is lost. \`scheduler::stop\` must really stop the work. Exit if \`start\` fails, or an idle leader keeps renewing. ${MARGIN_TRAP}`,
       },
       {
         stacks: ['aws', 'java'],

@@ -26,9 +26,9 @@ export const discuss: readonly Step[] = [
     question: 'In Kubernetes, a lease lasts 15 seconds and the renew deadline is 10. What are the other 5 seconds for?',
     misconception: 'They are wasted time.',
     answer:
-      'They are the safety margin. The old leader must stop before a new one starts, and each counts by its own clock. 15 to 10 tolerates clock speeds that differ by a factor of 1.5.',
+      'A safety margin: the old leader must stop first, even with a slow clock. Our simulated leader has all 5 seconds. Kubernetes’ Go, C# and Java clients have 3, because their deadline starts 2 seconds after the last renewal.',
     notes:
-      'Let them talk in pairs, then hear two or three answers without judging them. If they disagree, press *Tools* and open “When a link fails one way”: the gap without a leader is there on purpose. If nobody makes the common mistake, move on. For experts: client-go starts the deadline one retry period after the last renewal, so its real margin is 3 seconds. The work in progress must stop within that time too.',
+      'Let them talk in pairs, then hear two or three answers without judging them. If they disagree, press *Tools* and open “When a link fails one way”: the gap without a leader is there on purpose. If nobody makes the common mistake, move on. For experts: those 2 seconds are the retry period, for which each client’s `LeaderElector` waits after a renewal. So clock speeds may differ by 15 to 12 there, and by 15 to 10 here. The work in progress must stop within the margin too.',
     ifRunningLate: 'Hear only one answer.',
     removedFields: {
       'lease-margin':

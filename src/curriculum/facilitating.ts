@@ -12,6 +12,10 @@ export const preparationSteps: readonly string[] = [
   'If phones can’t reach your laptop, open a hosted page, choose “Projector” in its menu, and show “QR code for the room”. There, the room bets with fingers.',
 ];
 
+/** Opens the notes of a workshop's first step with the editor. */
+export const PAIRING_NOTES =
+  'Work in pairs at a laptop. One types, the other predicts each run, and they swap after each level. A phone chooses among edits instead. *Use a solution* lets a slow pair catch up.';
+
 /** What to do when the network fails. */
 export const offlineTips: readonly string[] = [
   'The screen plays on: the page needs no network once it is loaded.',

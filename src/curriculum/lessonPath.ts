@@ -71,7 +71,7 @@ export function getLessonPath(content: Content): LessonPath {
     const isChoiceNext = isChoiceAfter(step, next);
     const fix = getFix(step, content);
     const { more = [] } = step;
-    const fixDetour = fix && more.find(({ steps: [first] }) => first?.kind === 'fix');
+    const fixDetour = fix && more.find(({ steps: [first] }) => first?.kind === 'fix' || playsFix(first, fix));
     return {
       ...where,
       step,

@@ -18,3 +18,11 @@ export const createPlaygroundStep = ({ preset }: Setup): ReadStep => ({
   ifRunningLate: 'Leave the dares as homework.',
   sections: [],
 });
+
+/** For a workshop with a program, whose learners have already tried their own faults. */
+export const createShortPlaygroundStep = (setup: Setup): ReadStep => ({
+  ...createPlaygroundStep(setup),
+  minutes: 5,
+  notes:
+    'There is time for one dare, and the others are homework. Each phone plays by itself, and in a live room the screen counts those that have solved each dare. After four minutes, ask one person how they did it. *Play on the screen* lets you show it.',
+});

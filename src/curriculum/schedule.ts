@@ -1,5 +1,6 @@
 import { sum } from '../utils/math.ts';
 import type { PlacedStep } from './lessonPath.ts';
+import type { Step } from './step.ts';
 
 export const BREAK_MINUTES = 5;
 /** A shorter lesson has no break. */
@@ -14,14 +15,18 @@ export type ScheduledStep = PlacedStep & {
 
 const getMinutes = (steps: readonly PlacedStep[]): number => sum(steps.map(({ step }) => step.minutes));
 
-/** The step after which the break is: the last one of the stage that ends nearest to the middle. */
+const isExercise = (step: Step): boolean => step.kind === 'code' || (step.kind === 'program' && step.task === 'build');
+
+/** The step after which the break is: the end of a stage or of an exercise, whichever is nearest to the middle. */
 function findStepBeforeBreak(steps: readonly PlacedStep[]): PlacedStep | undefined {
   const total = getMinutes(steps);
   if (total < MIN_MINUTES_FOR_BREAK) return undefined;
   const getDistance = (placed: PlacedStep) =>
     Math.abs(getMinutes(steps.slice(0, steps.indexOf(placed) + 1)) - total / 2);
-  const stageEnds = steps.slice(0, -1).filter(({ stage }, index) => stage !== steps[index + 1]!.stage);
-  return stageEnds.toSorted((a, b) => getDistance(a) - getDistance(b))[0];
+  const ends = steps
+    .slice(0, -1)
+    .filter(({ stage, step }, index) => stage !== steps[index + 1]!.stage || isExercise(step));
+  return ends.toSorted((a, b) => getDistance(a) - getDistance(b))[0];
 }
 
 /** Plans steps one after another, with a break. Sums are rounded, not durations, so half minutes add up correctly. */

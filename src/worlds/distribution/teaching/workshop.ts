@@ -1,4 +1,4 @@
-import { createPlaygroundStep } from '../../../curriculum/playgroundStep.ts';
+import { createShortPlaygroundStep } from '../../../curriculum/playgroundStep.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { playgrounds } from '../picture/playground.ts';
 import { challenge } from './challenge.ts';
@@ -11,14 +11,14 @@ import { reflect } from './steps/reflect.ts';
 import { test } from './steps/test.ts';
 import { verdicts } from './verdicts.ts';
 
-const playground = createPlaygroundStep(playgrounds[0]!);
+const playground = createShortPlaygroundStep(playgrounds[0]!);
 
 export const workshop: WorkshopContent = {
   stages: { context, observe, discuss, implement, test, reflect: [...reflect, playground] },
   verdicts,
   challenge,
   names: { beside: 'C#', pairs: names },
-  shortPath: ['game', 'circuit-breaker', 'overload', 'recap'],
+  shortPath: ['game', 'slow-worker', 'overload', 'retries', 'recap'],
   contingencies: [
     {
       when: '“The game is unfair, I was too slow.”',

@@ -1,4 +1,4 @@
-import { createPlaygroundStep } from '../../../curriculum/playgroundStep.ts';
+import { createShortPlaygroundStep } from '../../../curriculum/playgroundStep.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { playgrounds } from '../picture/playground.ts';
 import { challenge } from './challenge.ts';
@@ -11,7 +11,7 @@ import { reflect } from './steps/reflect.ts';
 import { test } from './steps/test.ts';
 import { verdicts } from './verdicts.ts';
 
-const playground = createPlaygroundStep(playgrounds[0]!);
+const playground = createShortPlaygroundStep(playgrounds[0]!);
 
 export const workshop: WorkshopContent = {
   stages: { context, observe, discuss, implement, test, reflect: [...reflect, playground] },

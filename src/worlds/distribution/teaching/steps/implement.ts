@@ -1,24 +1,25 @@
+import { PAIRING_NOTES } from '../../../../curriculum/facilitating.ts';
 import type { Step } from '../../../../curriculum/step.ts';
+import { failureSteps, shortRush } from './detours.ts';
 
 const OVERLOADED = { preset: 'more-than-they-can-do', atMs: 17_000 };
 
-export const implement: readonly Step[] = [
-  {
-    kind: 'code',
-    id: 'choose-worker',
-    title: 'Write the policy',
-    preset: 'one-slow-worker',
-    atMs: 15_000,
-    exercise: 'choose-worker',
-    sliders: `Find one policy and one limit for all three:
+const policyRule: Step = {
+  kind: 'code',
+  id: 'choose-worker',
+  title: 'Write the policy',
+  preset: 'one-slow-worker',
+  atMs: 15_000,
+  exercise: 'choose-worker',
+  sliders: `Find one policy and one limit for all three:
 
 - **A slow worker:** no long wait, no rejection.
 - **Videos among the photos:** no long wait, no rejection.
 - **More jobs than capacity:** most jobs that can be done finish in time.`,
-    minutes: 15,
-    replaces: ['stress-test', 'test-settings'],
-    sections: ['rule', 'attack'],
-    notes: `Work in pairs: one types, and before each change the other says which check will turn green. They swap after each green check. Say: “First make one check green.” Call out the time after 5 and 10 minutes.
+  minutes: 15,
+  replaces: ['stress-test', 'test-settings'],
+  sections: ['rule', 'attack'],
+  notes: `Work in pairs: one types, and before each change the other says which check will turn green. They swap after each green check. Say: “First make one check green.” Call out the time after 5 and 10 minutes.
 
 Nearly everybody writes the shortest queue, which is right for the slow worker. Let them watch the other run before they read a hint. The sentence to hear from the room: “the worker that fails at once has the shortest queue, so our clever rule gives it the most jobs”.
 
@@ -29,36 +30,97 @@ In our C# programs, \`ChooseWorker\` and \`Admit\` make these two choices.
 Quick pairs run the stress test, or go on to the second exercise. Or ask them: among equally busy workers, our policy takes the next in turn. *What if fifty load balancers all took the first?*
 
 Over 100 seeds, no slider setting meets every goal. A fifth worker helps more than any setting.`,
-    ifRunningLate: 'After 10 minutes of work, read the first hint aloud.',
-    more: [
-      {
-        label: 'A tip for the sliders',
-        steps: [
-          {
-            kind: 'read',
-            id: 'slider-tip',
-            title: 'A tip for the sliders',
-            ...OVERLOADED,
-            say: 'Start with the overload. Clients wait for {clientTimeoutMs}, and the workers finish 2 jobs a second. How long may the queue be? Then check whether your limit rejects any job in the other two runs.',
-            minutes: 1,
-            sections: ['rule'],
-          },
-        ],
-      },
-      {
-        label: 'Second exercise: admission control',
-        steps: [
-          {
-            kind: 'code',
-            id: 'admit',
-            title: 'Accept or reject?',
-            ...OVERLOADED,
-            exercise: 'admit',
-            minutes: 10,
-            sections: ['rule'],
-          },
-        ],
-      },
-    ],
+  ifRunningLate: 'After 10 minutes of work, read the first hint aloud.',
+  more: [
+    {
+      label: 'A tip for the sliders',
+      steps: [
+        {
+          kind: 'read',
+          id: 'slider-tip',
+          title: 'A tip for the sliders',
+          ...OVERLOADED,
+          say: 'Start with the overload. Clients wait for {clientTimeoutMs}, and the workers finish 2 jobs a second. How long may the queue be? Then check whether your limit rejects any job in the other two runs.',
+          minutes: 1,
+          sections: ['rule'],
+        },
+      ],
+    },
+    {
+      label: 'Second exercise: admission control',
+      steps: [
+        {
+          kind: 'code',
+          id: 'admit',
+          title: 'Accept or reject?',
+          ...OVERLOADED,
+          exercise: 'admit',
+          minutes: 10,
+          sections: ['rule'],
+        },
+      ],
+    },
+  ],
+};
+
+export const implement: readonly Step[] = [
+  {
+    kind: 'read',
+    id: 'your-balancer',
+    title: 'What a load balancer knows',
+    preset: 'one-slow-worker',
+    atMs: 15_000,
+    minutes: 1,
+    say: 'Now you write the load balancer. You can see these queues, but your code can’t. It knows only its own calls: which are still open, which have failed, and how long they took.',
+    notes: 'Form pairs now, with one laptop each. The code carries over from level to level.',
+    sections: [],
+  },
+  {
+    kind: 'program',
+    id: 'build',
+    title: 'Build the load balancer',
+    preset: 'one-slow-worker',
+    program: 'balancer',
+    task: 'build',
+    levels: ['spread', 'slow-worker'],
+    minutes: 13,
+    notes: `${PAIRING_NOTES}
+
+*Spread*, 5 minutes: take turns, and call \`forward\` without \`await\`. If a pair does only the first, ask how many calls are open.
+
+*Slow worker*, 8 minutes: count each worker’s open calls, and pick the lowest. Count down in a \`finally\`.`,
+    ifRunningLate: 'Do *Spread* together on the screen.',
+    sections: [],
+    more: [{ label: 'Write a policy as one function', steps: [policyRule] }],
+  },
+  {
+    kind: 'program',
+    id: 'build-failures',
+    title: 'When workers fail',
+    preset: 'one-slow-worker',
+    program: 'balancer',
+    task: 'build',
+    levels: ['broken-worker', 'dead-worker'],
+    minutes: 12,
+    notes:
+      '*Broken worker*, 8 minutes: retry once, on another worker. The broken one has no open calls, so it attracts the retry too. Google’s SRE book calls this “sinkholing”. Ask: *does your dashboard count errors as fast responses?*\n\n*Crashed worker*, 4 minutes: a timeout of 4 s works. Half a second fails healthy calls, and 9 s leaves no time for the retry.',
+    ifRunningLate: 'Read the hint of *Broken worker* aloud at once.',
+    sections: [],
+    more: [{ label: 'Circuit breakers and health checks', steps: failureSteps }],
+  },
+  {
+    kind: 'program',
+    id: 'build-overload',
+    title: 'When you are full',
+    preset: 'one-slow-worker',
+    program: 'balancer',
+    task: 'build',
+    levels: ['overload'],
+    minutes: 8,
+    notes:
+      'Allow three open calls for each worker, and reject the rest at once. This is Little’s law from Discuss: at 1 job/s and a timeout of 4 s, stay below 4. A request that is dropped without `requests.reject` leaves its client waiting.',
+    ifRunningLate: 'Write it together on the screen.',
+    sections: [],
+    more: [{ label: 'Why not add workers?', steps: [shortRush] }],
   },
 ];

@@ -97,7 +97,7 @@ export const reflect: readonly Step[] = [
 - **Crashes:** health checks, not too strict.
 - **Overload:** load shedding or backpressure; autoscaling if it lasts.
 - **Metastable failure:** a retry budget.`,
-    minutes: 2,
+    minutes: 3,
     sections: ['this-week'],
     notes:
       'Everyone names the setting that they will check first. The link of a run replays exactly what they saw and did, so they can show it to their team. Then press “Keep this workshop”.',

@@ -2,6 +2,25 @@ import type { Step } from '../../../../curriculum/step.ts';
 import { endARetryStorm } from '../choices.ts';
 import { recoverFromAStorm } from '../goals.ts';
 
+const endTheStorm: Step = {
+  kind: 'run',
+  id: 'end-the-storm',
+  title: 'Three in the morning',
+  preset: 'end-the-storm',
+  say: 'Retries keep the service down again, and you can’t change the clients. A job takes {processingMs}, and clients time out after {clientTimeoutMs}.',
+  minutes: 5,
+  sections: ['slow-spell'],
+  goal: recoverFromAStorm,
+  replaces: ['on-call'],
+  removedFields: {
+    'end-retry-storm':
+      'The workers are fast again, but retries keep the service down. You can’t change the clients. What do you do?',
+  },
+  notes:
+    'Everyone tries it on their own phone. Ask who added workers first: six can’t keep up with the retries. With four workers, a limit of 16 keeps the queues too long, and a limit of 1 leaves workers idle. Blocking all new jobs for ten seconds also works, if you do it early.',
+  ifRunningLate: 'Play it only on the screen.',
+};
+
 export const test: readonly Step[] = [
   {
     kind: 'run',
@@ -42,21 +61,33 @@ export const test: readonly Step[] = [
       'In Workshop 1 a store was down, and the attempts had to outlast the outage. Here the attempts *are* the outage. gRPC’s budget is called `retryThrottling`.',
   },
   {
-    kind: 'run',
-    id: 'end-the-storm',
-    title: 'Three in the morning',
-    preset: 'end-the-storm',
-    say: 'Retries keep the service down again, and you can’t change the clients. A job takes {processingMs}, and clients time out after {clientTimeoutMs}.',
-    minutes: 5,
-    sections: ['slow-spell'],
-    goal: recoverFromAStorm,
-    replaces: ['on-call'],
-    removedFields: {
-      'end-retry-storm':
-        'The workers are fast again, but retries keep the service down. You can’t change the clients. What do you do?',
-    },
+    kind: 'program',
+    id: 'last-level',
+    title: 'Test your load balancer',
+    preset: 'one-slow-worker',
+    program: 'balancer',
+    task: 'build',
+    levels: ['bad-day'],
+    minutes: 4,
+    say: 'A [circuit breaker](circuit-breakers) stops calling a failing worker, and tries it again later. Do you need one?',
     notes:
-      'Everyone tries it on their own phone. Ask who added workers first: six can’t keep up with the retries. With four workers, a limit of 16 keeps the queues too long, and a limit of 1 leaves workers idle. Blocking all new jobs for ten seconds also works, if you do it early.',
-    ifRunningLate: 'Play it only on the screen.',
+      'With two broken workers, the retry fails too. Leave a worker out for about 5 s after an error, which takes three lines. Leaving it out for good fails the last rush. Envoy calls this outlier detection.',
+    ifRunningLate: 'Leave it as homework.',
+    sections: [],
+    more: [{ label: 'On call: end a retry storm', steps: [endTheStorm] }],
+  },
+  {
+    kind: 'program',
+    id: 'break-it',
+    title: 'Break your load balancer',
+    preset: 'one-slow-worker',
+    program: 'balancer',
+    task: 'break',
+    levels: ['spread'],
+    minutes: 3,
+    say: 'Kill a worker. Without [health checks](health-checks), which ask it regularly, whose requests find that out? Then kill the load balancer itself.',
+    notes: 'Pairs swap laptops.',
+    ifRunningLate: 'Try one fault, on the screen only.',
+    sections: [],
   },
 ];

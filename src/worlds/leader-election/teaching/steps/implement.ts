@@ -1,22 +1,22 @@
+import { PAIRING_NOTES } from '../../../../curriculum/facilitating.ts';
 import type { Detour, Step } from '../../../../curriculum/step.ts';
 
-export const implement: readonly Step[] = [
-  {
-    kind: 'code',
-    id: 'rule',
-    title: 'Am I still the leader?',
-    preset: 'kill-the-coordinator',
-    minutes: 16,
-    sections: ['rule', 'attack'],
-    exercise: 'may-still-act',
-    sliders: `Find settings that survive all five situations.
+const leaseRule: Step = {
+  kind: 'code',
+  id: 'rule',
+  title: 'Am I still the leader?',
+  preset: 'kill-the-coordinator',
+  minutes: 16,
+  sections: ['rule', 'attack'],
+  exercise: 'may-still-act',
+  sliders: `Find settings that survive all five situations.
 
 - **A crash:** a new leader soon, and no job lost.
 - **A deploy:** a new leader much sooner.
 - **A half-speed clock, cut off:** never two leaders.
 - **A frozen leader:** storage refuses its late write. The next steps explain how.
 - **Lost messages:** the leader rarely loses its lease.`,
-    notes: `Work in pairs. One types; before each change the other says which check will turn green. Swap after each green check. Say: “First make one check green.” Call out the time after 5 and 10 minutes.
+  notes: `Work in pairs. One types; before each change the other says which check will turn green. Swap after each green check. Say: “First make one check green.” Call out the time after 5 and 10 minutes.
 
 “From when I *asked*, not from when I was answered” is the sentence to hear from somebody. Then a slow clock breaks it, and the lease has to end earlier still. *The end that the lock service named* looks best on paper, and fails with a wrong clock.
 
@@ -25,89 +25,134 @@ With the sliders, these settings work: a lease of 5 s, a renew deadline of 2.5 s
 What people often try first. *A short lease, to fail over fast*: a deadline of one second leaves time for only one renewal, so lost messages cost the lease again and again. *A deadline close to the lease*: passes everything but the slow clock. *A lease of ten seconds*: stable, but the crash takes too long. *No fencing, because there were never two leaders*: the stale write gets through every time.
 
 Quick pairs run the stress test, or make the time without a leader as short as they can while all goals are still met.`,
-    ifRunningLate: 'After ten minutes, read the first hint aloud.',
-    replaces: ['leaders-half', 'stress-test', 'hundred'],
-    say: 'A leader must stop before its lease ends, and it has only its own clock to go by.',
-    more: [
-      {
-        label: 'The sliders: tips and costs',
-        steps: [
-          {
-            kind: 'read',
-            id: 'tip-order',
-            title: 'Begin with the order',
-            preset: 'kill-the-coordinator',
-            minutes: 1,
-            say: `The lease must be longer than the renew deadline, and the deadline longer than a few retry intervals. Kubernetes’ [client-go](https://pkg.go.dev/k8s.io/client-go/tools/leaderelection) refuses settings in any other order.
+  ifRunningLate: 'After ten minutes, read the first hint aloud.',
+  replaces: ['leaders-half', 'stress-test', 'hundred'],
+  say: 'A leader must stop before its lease ends, and it has only its own clock to go by.',
+  more: [
+    {
+      label: 'The sliders: tips and costs',
+      steps: [
+        {
+          kind: 'read',
+          id: 'tip-order',
+          title: 'Begin with the order',
+          preset: 'kill-the-coordinator',
+          minutes: 1,
+          say: `The lease must be longer than the renew deadline, and the deadline longer than a few retry intervals. Kubernetes’ [client-go](https://pkg.go.dev/k8s.io/client-go/tools/leaderelection) refuses settings in any other order.
 
 The retry interval is the time between two renewals.`,
-          },
-          {
-            kind: 'read',
-            id: 'tip-clock',
-            title: 'For the slow clock, divide',
-            preset: 'drift',
-            atMs: 5_000,
-            minutes: 1,
-            say: 'How many times faster may one clock run than another? The lease must be longer than the renew deadline by at least that factor.',
-          },
-          {
-            kind: 'read',
-            id: 'tip-crash',
-            title: 'For the crash, add',
-            preset: 'kill-the-coordinator-scripted',
-            atMs: 5_500,
-            minutes: 1,
-            say: 'The lease runs on after the crash. Then a standby waits up to one retry interval, plus a random time so that they don’t all ask at once. The sum is the time without a leader.',
-          },
-          {
-            kind: 'read',
-            id: 'tip-loss',
-            title: 'For lost messages, count',
-            preset: 'kill-the-coordinator',
-            minutes: 1,
-            say: 'How many renewals fit in before the deadline? If only one does, a single lost message costs the lease. So a lease can also be too short.',
-          },
-          {
-            kind: 'read',
-            id: 'tip-pause',
-            title: 'For the pause, no time helps',
-            preset: 'paused-zombie',
-            atMs: 13_000,
-            minutes: 1,
-            say: 'Whatever times you choose, a pause can be longer. Look at the two switches instead: one is for the pause, and one for the deploy.',
-          },
-          {
-            kind: 'read',
-            id: 'timing-costs',
-            title: 'The times',
-            preset: 'kill-the-coordinator',
-            minutes: 1,
-            say: `- **Long lease:** survives lost messages; slow failover.
+        },
+        {
+          kind: 'read',
+          id: 'tip-clock',
+          title: 'For the slow clock, divide',
+          preset: 'drift',
+          atMs: 5_000,
+          minutes: 1,
+          say: 'How many times faster may one clock run than another? The lease must be longer than the renew deadline by at least that factor.',
+        },
+        {
+          kind: 'read',
+          id: 'tip-crash',
+          title: 'For the crash, add',
+          preset: 'kill-the-coordinator-scripted',
+          atMs: 5_500,
+          minutes: 1,
+          say: 'The lease runs on after the crash. Then a standby waits up to one retry interval, plus a random time so that they don’t all ask at once. The sum is the time without a leader.',
+        },
+        {
+          kind: 'read',
+          id: 'tip-loss',
+          title: 'For lost messages, count',
+          preset: 'kill-the-coordinator',
+          minutes: 1,
+          say: 'How many renewals fit in before the deadline? If only one does, a single lost message costs the lease. So a lease can also be too short.',
+        },
+        {
+          kind: 'read',
+          id: 'tip-pause',
+          title: 'For the pause, no time helps',
+          preset: 'paused-zombie',
+          atMs: 13_000,
+          minutes: 1,
+          say: 'Whatever times you choose, a pause can be longer. Look at the two switches instead: one is for the pause, and one for the deploy.',
+        },
+        {
+          kind: 'read',
+          id: 'timing-costs',
+          title: 'The times',
+          preset: 'kill-the-coordinator',
+          minutes: 1,
+          say: `- **Long lease:** survives lost messages; slow failover.
 - **Short lease:** fast failover; healthy leaders lose it too.
 - **Early renew deadline:** tolerates slower clocks; the leader steps down sooner.
 - **Frequent retries:** one lost message doesn’t matter; more load on the lock service.`,
-          },
-          {
-            kind: 'read',
-            id: 'safeguard-costs',
-            title: 'The safeguards',
-            preset: 'paused-zombie-fenced',
-            atMs: 13_850,
-            minutes: 1,
-            say: `- **Release on shutdown:** quick restarts; no help after a crash.
+        },
+        {
+          kind: 'read',
+          id: 'safeguard-costs',
+          title: 'The safeguards',
+          preset: 'paused-zombie-fenced',
+          atMs: 13_850,
+          minutes: 1,
+          say: `- **Release on shutdown:** quick restarts; no help after a crash.
 - **Lock delay:** fewer stale writes; a longer wait after each crash.
 - **Fencing tokens:** safe with any clock and any pause; storage must check them and remember the highest.`,
-          },
-        ],
-      },
-    ],
+        },
+      ],
+    },
+  ],
+};
+
+export const implement: readonly Step[] = [
+  {
+    kind: 'read',
+    id: 'one-winner',
+    title: 'Two standbys ask at once',
+    preset: 'kill-the-coordinator',
+    atMs: 3_000,
+    minutes: 1.5,
+    say: 'Why can only one standby win? The lock service checks that the lease is free and grants it in one atomic step: **compare-and-swap**. The second request finds it taken.',
+    notes: 'Form pairs.',
+  },
+  {
+    kind: 'program',
+    id: 'build',
+    title: 'Build the coordinator',
+    preset: 'kill-the-coordinator',
+    program: 'coordinator',
+    task: 'build',
+    levels: ['one-leader', 'long-job'],
+    minutes: 13,
+    notes: `${PAIRING_NOTES}
+
+*One leader*, 8 minutes: acquire in a loop, and renew for each job. A lease of a minute makes the failover too slow.
+
+*Long job*, 5 minutes: renew in a \`setInterval\`, three times per lease. Many lengthen the lease first, and then fail the first level: that is the timeout trade-off.`,
+    ifRunningLate: 'Write the loop around `lock.acquire` together on the screen.',
+    sections: [],
+    more: [{ label: 'Write a lease check for wrong clocks', steps: [leaseRule] }],
+  },
+  {
+    kind: 'program',
+    id: 'build-deadline',
+    title: 'Step down in time',
+    preset: 'kill-the-coordinator',
+    program: 'coordinator',
+    task: 'build',
+    levels: ['cut-off'],
+    minutes: 10,
+    say: 'Your coordinator needs a renew deadline too.',
+    notes:
+      'This is the hardest level. A flag that is set in a `catch` comes too late, because the renewal hangs for 30 s. Keep a deadline, and check it between the plan and the write. The sentence to hear from somebody: “the lease counts from when I *asked*, not from when I was answered”.',
+    ifRunningLate: 'Read the hint aloud at once. After six minutes, everyone presses *Use a solution*.',
+    sections: [],
   },
 ];
 
 /** Offered after the step `fencing`, whose answer it would give away. */
 export const storageExercise: Detour = {
-  label: 'Second exercise: storage’s rule',
+  label: 'Write storage’s rule',
   steps: [
     {
       kind: 'code',

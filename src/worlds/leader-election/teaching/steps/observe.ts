@@ -27,6 +27,73 @@ const longTimeout: RunStep = {
 But this time the leader really crashes. Watch the workers.`,
 };
 
+const tuneTimeout: Step = {
+  kind: 'run',
+  id: 'tune-timeout',
+  title: 'How long to wait',
+  preset: 'tune-timeout',
+  minutes: 5,
+  say: 'Back to plain heartbeats, one a second. Some will come late, and then the leader will crash. After how much silence should the standby take over?',
+  goal: tuneTheTimeout,
+  replaces: [shortTimeout, longTimeout],
+  notes: 'A lease is such a timeout too. Ask which of the two mistakes costs more in their own system.',
+  more: [
+    {
+      label: 'Can a smarter detector help?',
+      steps: [
+        silence,
+        {
+          kind: 'read',
+          id: 'phi-accrual',
+          title: 'The φ accrual detector',
+          preset: 'timeout-too-short',
+          minutes: 2,
+          sections: ['timeout-too-long'],
+          say: `The [φ accrual detector](https://doi.org/10.1109/RELDIS.2004.1353004) (Hayashibara and others) learns how regular heartbeats are, and rates its suspicion as a number, φ. It still can’t tell crashed from silent.
+
+To try it, change *Failure detector* in *Details › What if*.`,
+        },
+      ],
+    },
+  ],
+};
+
+const longerLease: Step = {
+  kind: 'fix',
+  id: 'longer-lease',
+  title: 'A margin for the clock',
+  preset: 'drift-long-lease',
+  minutes: 4,
+  sections: ['drift'],
+  choice: tolerateASlowClock,
+  more: [
+    {
+      label: 'Two more wrong clocks',
+      steps: [
+        {
+          kind: 'run',
+          id: 'clock-offset',
+          title: 'An hour off',
+          preset: 'drift-offset',
+          minutes: 2,
+          sections: ['drift-offset'],
+          say: 'This leader’s clock runs at the right speed, but is an hour ahead. Again it can’t reach the lock service. Compare the rings.',
+        },
+        {
+          kind: 'run',
+          id: 'slight-drift',
+          title: 'A little too slow',
+          preset: 'drift-safe',
+          minutes: 2,
+          sections: ['drift-offset'],
+          say: 'This leader’s clock is only a little slow. The lease is {leaseDurationMs}, and the renew deadline is {renewDeadlineMs}. Compare the rings.',
+        },
+        clocksDiffer,
+      ],
+    },
+  ],
+};
+
 export const observe: readonly Step[] = [
   {
     kind: 'run',
@@ -39,37 +106,7 @@ export const observe: readonly Step[] = [
     notes:
       'Let the room call out the moment. Many bet on “less than a second”, because a standby is ready. Ask: “What would the standbys have to know to be faster?” They would have to tell *crashed* from *silent*, and they can’t. No job is lost, because every coordinator had them all on its list. After the verdict, switch on “Everyone may break it” for two minutes.',
     ifRunningLate: 'Leave out “Everyone may break it”.',
-    more: [{ label: 'Why wait for a crashed leader?', steps: [whyWait] }],
-  },
-  {
-    kind: 'run',
-    id: 'tune-timeout',
-    title: 'How long to wait',
-    preset: 'tune-timeout',
-    minutes: 5,
-    say: 'Back to plain heartbeats, one a second. Some will come late, and then the leader will crash. After how much silence should the standby take over?',
-    goal: tuneTheTimeout,
-    replaces: [shortTimeout, longTimeout],
-    notes: 'A lease is such a timeout too. Ask which of the two mistakes costs more in their own system.',
-    more: [
-      {
-        label: 'Can a smarter detector help?',
-        steps: [
-          silence,
-          {
-            kind: 'read',
-            id: 'phi-accrual',
-            title: 'The φ accrual detector',
-            preset: 'timeout-too-short',
-            minutes: 2,
-            sections: ['timeout-too-long'],
-            say: `The [φ accrual detector](https://doi.org/10.1109/RELDIS.2004.1353004) (Hayashibara and others) learns how regular heartbeats are, and rates its suspicion as a number, φ. It still can’t tell crashed from silent.
-
-To try it, change *Failure detector* in *Details › What if*.`,
-          },
-        ],
-      },
-    ],
+    more: [{ label: 'Why wait, and for how long?', steps: [whyWait, tuneTimeout] }],
   },
   {
     kind: 'run',
@@ -83,41 +120,20 @@ To try it, change *Failure detector* in *Details › What if*.`,
 Compare its ring with the lease’s bar.`,
     notes:
       'The old leader must have stopped before the new one starts. Ask: “Your clock is a minute off. Does that matter here?” The drift is exaggerated, so that you can see it.',
+    more: [{ label: 'Try the fix', steps: [longerLease] }],
   },
   {
-    kind: 'fix',
-    id: 'longer-lease',
-    title: 'A margin for the clock',
-    preset: 'drift-long-lease',
-    minutes: 4,
-    sections: ['drift'],
-    ifRunningLate: 'Leave it out: the question in Discuss covers it.',
-    choice: tolerateASlowClock,
-    more: [
-      {
-        label: 'Two more wrong clocks',
-        steps: [
-          {
-            kind: 'run',
-            id: 'clock-offset',
-            title: 'An hour off',
-            preset: 'drift-offset',
-            minutes: 2,
-            sections: ['drift-offset'],
-            say: 'This leader’s clock runs at the right speed, but is an hour ahead. Again it can’t reach the lock service. Compare the rings.',
-          },
-          {
-            kind: 'run',
-            id: 'slight-drift',
-            title: 'A little too slow',
-            preset: 'drift-safe',
-            minutes: 2,
-            sections: ['drift-offset'],
-            say: 'This leader’s clock is only a little slow. The lease is {leaseDurationMs}, and the renew deadline is {renewDeadlineMs}. Compare the rings.',
-          },
-          clocksDiffer,
-        ],
-      },
-    ],
+    kind: 'program',
+    id: 'starter',
+    title: 'The coordinator’s code',
+    preset: 'kill-the-coordinator',
+    program: 'coordinator',
+    task: 'watch',
+    levels: ['one-leader'],
+    minutes: 2,
+    say: 'Three coordinators run this code, which you will soon repair. It would be right for one alone. Watch storage: how many times is job 1 assigned?',
+    notes:
+      'Three times: nothing uses `lock`, so every coordinator acts as the leader. Ask whose scheduled job would do the same if someone raised its replicas from one to three. Nobody types yet.',
+    sections: [],
   },
 ];

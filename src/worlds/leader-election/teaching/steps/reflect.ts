@@ -57,7 +57,7 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
     title: 'Check these on Monday',
     preset: 'paused-zombie-fenced',
     atMs: 13_850,
-    minutes: 2,
+    minutes: 3,
     sections: ['this-week'],
     hidesRun: true,
     part: 'takeaways',

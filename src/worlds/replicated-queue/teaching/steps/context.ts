@@ -70,6 +70,21 @@ const whatIsATerm: Step = {
   sections: ['split-vote'],
 };
 
+const tuneElections: Step = {
+  kind: 'run',
+  id: 'tune-elections',
+  title: 'The length of the rings',
+  preset: 'tune-elections',
+  minutes: 6,
+  say: 'The leader will crash. Each server picks a timeout between your limits, and has one vote per term. Heartbeats come every {heartbeatIntervalMs}.',
+  goal: failOverInOneElection,
+  notes:
+    'Everyone tries it on their own phone. Most lower *Longest* first, which makes all timeouts equal. Run that on the screen, and count the elections of the split vote aloud. Raft’s authors tried ranking the candidates, and chance worked better ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). It is the jitter of Workshop 1.\n\nA round trip must be much shorter than the election timeout (section 5.6). etcd sends a heartbeat every 100 ms and waits at least a second. [Tune both](https://etcd.io/docs/latest/tuning) to your network’s round-trip time. Ask who knows the values in their own cluster, and who chose them.',
+  ifRunningLate: 'Show the solution after two attempts.',
+  replaces: [splitVote, shortTimeouts, 'your-timeouts'],
+  more: [{ label: 'Terms, and needless elections', steps: [whatIsATerm, ...preVoteSteps] }],
+};
+
 export const context: readonly Step[] = [
   {
     kind: 'read',
@@ -108,24 +123,10 @@ export const context: readonly Step[] = [
     minutes: 4,
     say: 'Client 1 keeps submitting jobs. Choose a moment and kill the leader.\n\nEach election starts a new **term**. Watch the rings, and the term at each server.',
     notes:
-      'Everyone bets; press “Show the bets”. The room calls out the moment. Pause before the vote, and ask who will win, and why. Two things decide it: whose timeout ends first, and whether its log is up to date. A server refuses a candidate if its own last entry has a newer term, or the same term and a higher index ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)).\n\nAfter the verdict, press *Tools*, right-click the old leader and restart it: it follows the new one and copies what it has missed. No acknowledged job is lost. With two minutes to spare, open “The same run as a state machine” and kill the leader again in the State machine view.',
+      'Everyone bets; press “Show the bets”. The room calls out the moment. Pause before the vote, and ask who will win, and why. Two things decide it: whose timeout ends first, and whether its log is up to date. A server refuses a candidate if its own last entry has a newer term, or the same term and a higher index ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)).\n\nAfter the verdict, press *Tools*, right-click the old leader and restart it: it follows the new one and copies what it has missed. No acknowledged job is lost. With two minutes to spare, open “The state machine, and the timeouts” and kill the leader again in the State machine view.',
     ifRunningLate: 'Leave out the State machine view.',
-    more: [{ label: 'The same run as a state machine', steps: [serverStates] }],
+    more: [{ label: 'The state machine, and the timeouts', steps: [serverStates, tuneElections] }],
     sections: ['kill-the-leader'],
-  },
-  {
-    kind: 'run',
-    id: 'tune-elections',
-    title: 'The length of the rings',
-    preset: 'tune-elections',
-    minutes: 6,
-    say: 'The leader will crash. Each server picks a timeout between your limits, and has one vote per term. Heartbeats come every {heartbeatIntervalMs}.',
-    goal: failOverInOneElection,
-    notes:
-      'Everyone tries it on their own phone. Most lower *Longest* first, which makes all timeouts equal. Run that on the screen, and count the elections of the split vote aloud. Raft’s authors tried ranking the candidates, and chance worked better ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). It is the jitter of Workshop 1.\n\nA round trip must be much shorter than the election timeout (section 5.6). etcd sends a heartbeat every 100 ms and waits at least a second. [Tune both](https://etcd.io/docs/latest/tuning) to your network’s round-trip time. Ask who knows the values in their own cluster, and who chose them.',
-    ifRunningLate: 'Show the solution after two attempts.',
-    replaces: [splitVote, shortTimeouts, 'your-timeouts'],
-    more: [{ label: 'Terms, and needless elections', steps: [whatIsATerm, ...preVoteSteps] }],
   },
   {
     kind: 'read',

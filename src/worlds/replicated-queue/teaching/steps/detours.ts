@@ -1,30 +1,27 @@
 import type { Detour, ReadStep, Step } from '../../../../curriculum/step.ts';
 
-export const faultSweep: Detour = {
-  label: 'Can any pause break Raft?',
-  steps: [
-    {
-      kind: 'read',
-      id: 'fault-sweep',
-      title: 'Fault sweep',
-      preset: 'kill-the-leader',
-      atMs: 600,
-      minutes: 2,
-      say: 'Open *Details › Guarantees*, press *Fault sweep* and choose *Freeze*. The page freezes each server at each moment of this run, and marks in red where that violates a guarantee.',
-      sections: ['weak'],
-    },
-    {
-      kind: 'read',
-      id: 'fault-sweep-without-terms',
-      title: 'Without the term check',
-      preset: 'kill-the-leader',
-      atMs: 600,
-      minutes: 2,
-      say: 'Now open *Details › What if*, then *Rules of Raft*, and switch off *Refuse messages from old terms*. Followers then obey a replaced leader. Sweep again, and compare.',
-      sections: ['weak'],
-    },
-  ],
-};
+export const faultSweepSteps: readonly Step[] = [
+  {
+    kind: 'read',
+    id: 'fault-sweep',
+    title: 'Fault sweep',
+    preset: 'kill-the-leader',
+    atMs: 600,
+    minutes: 2,
+    say: 'Open *Details › Guarantees*, press *Fault sweep* and choose *Freeze*. The page freezes each server at each moment of this run, and marks in red where that violates a guarantee.',
+    sections: ['weak'],
+  },
+  {
+    kind: 'read',
+    id: 'fault-sweep-without-terms',
+    title: 'Without the term check',
+    preset: 'kill-the-leader',
+    atMs: 600,
+    minutes: 2,
+    say: 'Now open *Details › What if*, then *Rules of Raft*, and switch off *Refuse messages from old terms*. Followers then obey a replaced leader. Sweep again, and compare.',
+    sections: ['weak'],
+  },
+];
 
 export const logRepair: Detour = {
   label: 'Harder cases: Figures 7 and 8',

@@ -1,6 +1,8 @@
+import { PAIRING_NOTES } from '../../../../curriculum/facilitating.ts';
 import type { Step } from '../../../../curriculum/step.ts';
 import { electTheShortestLog } from '../goals.ts';
 import { secondExercise, sliderTips } from './detours.ts';
+import { retrySteps } from './retries.ts';
 
 const youAreTheServers: Step = {
   kind: 'run',
@@ -40,7 +42,7 @@ export const implement: readonly Step[] = [
     preset: 'two-elections',
     atMs: 30,
     showsLogs: true,
-    minutes: 16,
+    minutes: 12,
     exercise: 'grant-vote',
     say: 'Write the rule that the voters have just used.',
     sliders: `Find one set of settings for five situations:
@@ -50,20 +52,41 @@ export const implement: readonly Step[] = [
 - **Returning server:** no needless election.
 - **Lost messages:** every job done, no duplicates.
 - **Old leader:** no stale read.`,
-    notes: `Work in pairs: one types, and before each change the other says which check will turn green. Swap after each green check. Call out the time after 5 and 10 minutes.
+    notes: `Work in pairs: one types, and before each change the other says which check will turn green. Swap after each green check. Read the first hint aloud after 5 minutes. The time is for the rule alone: the sliders and the stress test are for quick pairs.
 
 The rule has two halves: one vote per term, and no vote for a server that lacks what you have. If a pair is stuck on the second, ask why S2 lost in the previous step. *The longer log wins* is the wrong answer that sounds right.
 
 With the sliders these settings work: an election timeout from 150 to 300 ms, as the paper recommends; a heartbeat every 50 ms; pre-vote on; exactly-once; ReadIndex.
 
-What people often try first. *A timeout of a second or more*: stable, but the failover takes too long. *A narrow range*: may pass here by luck, and fails in many of the hundred runs. *Lease reads*: they pass here, because all clocks run equally fast; open the slow clock in the Test stage. *Stale reads, because they are fast*: ask which of their screens would show yesterday’s balance.
+What people often try first. *A timeout of a second or more*: stable, but the failover takes too long. *A narrow range*: may pass here by luck, and fails in many of the hundred runs. *Lease reads*: they pass here, because all clocks run equally fast; the optional step “A lease on a slow clock” breaks them. *Stale reads, because they are fast*: ask which of their screens would show yesterday’s balance.
 
 Quick pairs run the stress test, write the second rule, or make the time without a leader as short as they can while all goals are still met.
 
 Over 100 seeds, *liveness* (a new leader soon) depends on luck. *Safety* (no acknowledged job lost) must hold in every run.`,
-    ifRunningLate: 'After ten minutes of work, read the first hint aloud.',
+    ifRunningLate: 'Write the rule together on the screen.',
     more: [secondExercise, sliderTips],
     replaces: ['stress-test', 'stress-test-settings'],
     sections: ['rule', 'attack', 'stress-test-settings'],
+  },
+  {
+    kind: 'program',
+    id: 'build',
+    title: 'Build the client',
+    preset: 'kill-the-leader',
+    program: 'client',
+    task: 'build',
+    levels: ['find-leader', 'failover', 'exactly-once'],
+    minutes: 19,
+    say: 'The servers can elect a leader. Now write the client that uses them.',
+    notes: `${PAIRING_NOTES}
+
+*Find the leader*, 6 minutes: loop until \`response.ok\`, and follow \`response.leader\`. It is null during an election.
+
+*Failover*, 7 minutes: set a timeout, catch it, and try the next server. Ask what a timeout means: neither yes nor no, but unknown.
+
+*Exactly once*, 6 minutes: their own retry now adds a job twice. Pass \`request.id\` as the key, from the first attempt on. Ask whose HTTP client retries a \`POST\` today.`,
+    ifRunningLate: 'Do *Find the leader* together on the screen.',
+    sections: [],
+    more: [{ label: 'Lost requests and lost replies', steps: retrySteps }],
   },
 ];

@@ -1,6 +1,6 @@
 import type { Step } from '../../../../curriculum/step.ts';
 import { electTwoLeaders, stopTheCluster } from '../goals.ts';
-import { faultSweep, logRepair } from './detours.ts';
+import { faultSweepSteps, logRepair } from './detours.ts';
 
 const clusterSizeQuestion = 'How many servers may fail in a cluster of six? And if a partition splits it in half?';
 
@@ -20,6 +20,20 @@ const clusterSize: Step = {
   notes:
     'Everyone shows a number with their fingers before anyone talks. Talk in pairs, then hear two or three without judging them. If nobody makes the common mistake, move on. The sixth server costs a copy and an acknowledgement, and gains nothing. Then ask for four servers: they tolerate a single failure.',
   sections: ['discuss'],
+};
+
+const minorityWrite: Step = {
+  kind: 'run',
+  id: 'minority-write',
+  title: 'A write on the minority side',
+  preset: 'minority-writes',
+  showsLogs: true,
+  minutes: 3.5,
+  say: 'The leader and one follower are cut off. Client 1 writes `x = 1` to the old leader, and client 2 writes `x = 2` on the other side.\n\nWatch the last entry of S1 and S5.',
+  notes:
+    'Ask: was client 1 ever told “done”? No, so nothing that was promised is lost. All that the client knows is that the outcome is unknown. The optional steps on Figures 7 and 8 are the hardest of the day.',
+  more: [logRepair],
+  sections: ['minority-writes'],
 };
 
 export const observe: readonly Step[] = [
@@ -62,22 +76,22 @@ export const observe: readonly Step[] = [
     say: 'All {servers} servers are up again. *Network partition* cuts some of them off from the rest, beginning with the leader.\n\nWatch the crowns and their terms.',
     goal: electTwoLeaders,
     notes:
-      '“Two leaders!” is what people usually shout here, and the misconception is that Raft guarantees one leader at a time ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). Read the two terms aloud. Ask why a partition of three servers doesn’t work: the leader keeps its majority. Leave open what the old leader can still do, because the next step asks that. With time to spare, open “Can any pause break Raft?”.',
-    more: [faultSweep],
+      '“Two leaders!” is what people usually shout here, and the misconception is that Raft guarantees one leader at a time ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). Read the two terms aloud. Ask why a partition of three servers doesn’t work: the leader keeps its majority. Ask what the old leader can do with a write: append it, but never commit it. With time to spare, open “The old leader’s writes, and pauses”.',
+    more: [{ label: 'The old leader’s writes, and pauses', steps: [minorityWrite, ...faultSweepSteps] }],
     sections: ['partition-3-2'],
   },
   {
-    kind: 'run',
-    id: 'minority-write',
-    title: 'A write on the minority side',
-    preset: 'minority-writes',
-    showsLogs: true,
-    minutes: 3.5,
-    say: 'The leader and one follower are cut off. Client 1 writes `x = 1` to the old leader, and client 2 writes `x = 2` on the other side.\n\nWatch the last entry of S1 and S5.',
+    kind: 'program',
+    id: 'starter',
+    title: 'The client’s code',
+    preset: 'kill-the-leader',
+    program: 'client',
+    task: 'watch',
+    levels: ['find-leader'],
+    minutes: 2,
+    say: 'Raft protects only what it has committed. Two clients run this code, which you will soon repair. They confirm every job to their apps. Do the logs have them all?',
     notes:
-      'Ask: was client 1 ever told “done”? No, so nothing that was promised is lost. All that the client knows is that the outcome is unknown. The optional steps on Figures 7 and 8 are the hardest of the day.',
-    ifRunningLate: 'Leave it out.',
-    more: [logRepair],
-    sections: ['minority-writes'],
+      'No. A server that doesn’t lead refuses the job, and this code never looks at `response.ok`. The cluster keeps all its guarantees, and the app still loses jobs. Nobody types yet.',
+    sections: [],
   },
 ];

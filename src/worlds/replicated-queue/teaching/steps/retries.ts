@@ -13,7 +13,6 @@ const noRetries: RunStep = {
   sections: ['at-most-once'],
 };
 
-/** The first half of the Test stage. */
 export const retrySteps: readonly Step[] = [
   {
     kind: 'run',

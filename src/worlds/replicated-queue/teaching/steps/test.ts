@@ -1,7 +1,6 @@
 import type { RunStep, Step } from '../../../../curriculum/step.ts';
 import { preventStaleReads } from '../choices.ts';
 import { readAnOldValue } from '../goals.ts';
-import { retrySteps } from './retries.ts';
 
 const capNotes =
   'The misconception: you choose two of consistency, availability and partition tolerance for the whole system. See [CAP Twelve Years Later](https://www.infoq.com/articles/cap-twelve-years-later-how-the-rules-have-changed/), by Eric Brewer, the author of CAP. Let people choose a read mode for a bank balance, a dashboard and a lock. If all three get the same answer, ask again.';
@@ -18,8 +17,96 @@ const cap: RunStep = {
   sections: ['cap-consistent'],
 };
 
+const readIndex: Step = {
+  kind: 'fix',
+  id: 'read-index',
+  title: 'Three ways to answer a read',
+  preset: 'stale-read-index',
+  minutes: 4,
+  choice: preventStaleReads,
+  notes:
+    'One round of heartbeats can confirm many reads. See the [dissertation, section 6.4](https://github.com/ongardie/dissertation#readme), and 6.4.1 for leases.',
+  more: [
+    {
+      label: 'Can a lease save the round trip?',
+      steps: [
+        {
+          kind: 'run',
+          id: 'lease-read',
+          title: 'Reading under a lease',
+          preset: 'stale-read-lease',
+          minutes: 2,
+          say: 'Each time a quorum replies to its heartbeats, the leader takes a [lease](leases), a little shorter than the election timeout. It asks no other server about a read. Watch client 1.',
+          sections: ['stale-read-index'],
+        },
+        {
+          kind: 'run',
+          id: 'lease-read-drift',
+          title: 'A lease on a slow clock',
+          preset: 'stale-read-lease-drift',
+          minutes: 2,
+          say: 'The leader uses a lease again, but from the network partition on, its clock runs at a tenth of the real speed. Watch client 1.',
+          sections: ['stale-read-index'],
+        },
+      ],
+    },
+  ],
+  sections: ['stale-read-index'],
+};
+
+const capTwoSides: Step = {
+  kind: 'run',
+  id: 'cap-two-sides',
+  title: 'Answer anyway?',
+  preset: 'cap-two-sides',
+  minutes: 4,
+  say: '[CAP](cap) stands for consistency, availability and partition tolerance. ReadIndex chose consistency, so client 1 got no answer.\n\nNow any server may answer from its own copy. Each client reads and writes once during the partition.',
+  notes: capNotes,
+  ifRunningLate: 'Leave out the choice of read modes.',
+  replaces: [cap],
+  more: [
+    {
+      label: 'The other choices in a partition',
+      steps: [
+        {
+          kind: 'run',
+          id: 'cap-consistent',
+          title: 'A partition with ReadIndex',
+          preset: 'cap-consistent',
+          minutes: 2,
+          say: 'Every read needs a quorum again, and a client gives up after {clientTimeoutMs}. Watch client 2, on the majority side.',
+          sections: ['cap-consistent'],
+        },
+        {
+          kind: 'run',
+          id: 'cap-wait',
+          title: 'A partition with retries',
+          preset: 'cap-wait',
+          minutes: 2,
+          say: 'Reads still need a quorum, but the clients never give up. Watch client 1.',
+          notes:
+            'In this run the majority side’s election happens to fail, and its timeouts are long, so client 2 waits too.',
+          sections: ['cap-consistent'],
+        },
+        {
+          kind: 'ask',
+          id: 'choose-a-read',
+          title: 'Choose a read mode',
+          preset: 'cap-stale',
+          atMs: 1_280,
+          minutes: 3,
+          question: 'ReadIndex, lease or stale: which would you use for a bank balance, a dashboard and a lock?',
+          answer:
+            'A lock needs ReadIndex, and so does a balance that decides a payment. A lease saves the round trip if you can bound clock drift. A dashboard can be stale, and then it works during a network partition too.',
+          misconception: 'One consistency level fits the whole system.',
+          sections: ['cap-consistent'],
+        },
+      ],
+    },
+  ],
+};
+
 export const test: readonly Step[] = [
-  ...retrySteps,
   {
     kind: 'run',
     id: 'stale-read',
@@ -31,92 +118,35 @@ export const test: readonly Step[] = [
     notes:
       'The misconception: reads from the leader are always safe. Linearizability means that every operation seems to happen at one moment between its request and its reply, so a later read never returns an older value. A read that begins before the write’s OK may return either value, so it doesn’t meet the goal.',
     sections: ['stale-read'],
+    more: [{ label: 'Try the fix', steps: [readIndex, capTwoSides] }],
   },
   {
-    kind: 'fix',
-    id: 'read-index',
-    title: 'Three ways to answer a read',
-    preset: 'stale-read-index',
-    minutes: 4,
-    choice: preventStaleReads,
+    kind: 'program',
+    id: 'last-level',
+    title: 'Test your client',
+    preset: 'kill-the-leader',
+    program: 'client',
+    task: 'build',
+    levels: ['stale-read', 'bad-day'],
+    minutes: 13,
+    say: 'With **ReadIndex**, a leader answers a read only after a quorum confirms that it still leads.',
     notes:
-      'One round of heartbeats can confirm many reads. See the [dissertation, section 6.4](https://github.com/ongardie/dissertation#readme), and 6.4.1 for leases.',
-    more: [
-      {
-        label: 'Can a lease save the round trip?',
-        steps: [
-          {
-            kind: 'run',
-            id: 'lease-read',
-            title: 'Reading under a lease',
-            preset: 'stale-read-lease',
-            minutes: 2,
-            say: 'Each time a quorum replies to its heartbeats, the leader takes a [lease](leases), a little shorter than the election timeout. It asks no other server about a read. Watch client 1.',
-            sections: ['stale-read-index'],
-          },
-          {
-            kind: 'run',
-            id: 'lease-read-drift',
-            title: 'A lease on a slow clock',
-            preset: 'stale-read-lease-drift',
-            minutes: 2,
-            say: 'The leader uses a lease again, but from the network partition on, its clock runs at a tenth of the real speed. Watch client 1.',
-            sections: ['stale-read-index'],
-          },
-        ],
-      },
-    ],
-    sections: ['stale-read-index'],
+      '*Stale read*, 4 minutes: ask for `consistent` in every attempt.\n\n*Bad day*, 9 minutes: never give up, and cap the backoff, or the client sleeps long after the quorum is back. `LeaderChanged` is no success. Falling back to a plain read returns an old value.',
+    ifRunningLate: 'Leave *Bad day* as homework.',
+    sections: [],
   },
   {
-    kind: 'run',
-    id: 'cap-two-sides',
-    title: 'Answer anyway?',
-    preset: 'cap-two-sides',
-    minutes: 4,
-    say: '[CAP](cap) stands for consistency, availability and partition tolerance. ReadIndex chose consistency, so client 1 got no answer.\n\nNow any server may answer from its own copy. Each client reads and writes once during the partition.',
-    notes: capNotes,
-    ifRunningLate: 'Leave out the choice of read modes.',
-    replaces: [cap],
-    more: [
-      {
-        label: 'The other choices in a partition',
-        steps: [
-          {
-            kind: 'run',
-            id: 'cap-consistent',
-            title: 'A partition with ReadIndex',
-            preset: 'cap-consistent',
-            minutes: 2,
-            say: 'Every read needs a quorum again, and a client gives up after {clientTimeoutMs}. Watch client 2, on the majority side.',
-            sections: ['cap-consistent'],
-          },
-          {
-            kind: 'run',
-            id: 'cap-wait',
-            title: 'A partition with retries',
-            preset: 'cap-wait',
-            minutes: 2,
-            say: 'Reads still need a quorum, but the clients never give up. Watch client 1.',
-            notes:
-              'In this run the majority side’s election happens to fail, and its timeouts are long, so client 2 waits too.',
-            sections: ['cap-consistent'],
-          },
-          {
-            kind: 'ask',
-            id: 'choose-a-read',
-            title: 'Choose a read mode',
-            preset: 'cap-stale',
-            atMs: 1_280,
-            minutes: 3,
-            question: 'ReadIndex, lease or stale: which would you use for a bank balance, a dashboard and a lock?',
-            answer:
-              'A lock needs ReadIndex, and so does a balance that decides a payment. A lease saves the round trip if you can bound clock drift. A dashboard can be stale, and then it works during a network partition too.',
-            misconception: 'One consistency level fits the whole system.',
-            sections: ['cap-consistent'],
-          },
-        ],
-      },
-    ],
+    kind: 'program',
+    id: 'break-it',
+    title: 'Break your client',
+    preset: 'kill-the-leader',
+    program: 'client',
+    task: 'break',
+    levels: ['stale-read'],
+    minutes: 3,
+    say: 'Kill two servers. Does client 2 wait, or read an old value? That is the [CAP](cap) choice between consistency and availability. Then restart one.',
+    notes: 'Pairs swap laptops.',
+    ifRunningLate: 'Try one fault, on the screen only.',
+    sections: [],
   },
 ];

@@ -44,6 +44,16 @@ const lostJob: Step = {
   ],
 };
 
+const deleteAfter: Step = {
+  kind: 'run',
+  id: 'delete-after',
+  title: 'Work first, then delete',
+  preset: 'delete-after',
+  skipsBet: true,
+  minutes: 2.5,
+  say: 'The same photos, and attempts fail just as often. Now the queue **delivers** a job to a worker, who deletes it only after the work.\n\nWatch a job whose attempt fails.',
+};
+
 export const context: readonly Step[] = [
   {
     kind: 'run',
@@ -57,16 +67,10 @@ export const context: readonly Step[] = [
       'Show the QR code, and let everyone come in. Point at the queue, a worker and the album. Everyone bets. Press “Show the bets”, then play, and explain afterwards. Press *Tools* and then the lost job 1, and read the answer aloud: the job was deleted before it failed. Ask: *who would have told you at work?* Nearly always a customer complains first. Come back to this in Reflect.',
     sections: ['naive'],
     replaces: ['work-queue'],
-    more: [{ label: 'Trace the lost job', steps: [lostJob] }],
-  },
-  {
-    kind: 'run',
-    id: 'delete-after',
-    title: 'Work first, then delete',
-    preset: 'delete-after',
-    skipsBet: true,
-    minutes: 2.5,
-    say: 'The same photos, and attempts fail just as often. Now the queue **delivers** a job to a worker, who deletes it only after the work.\n\nWatch a job whose attempt fails.',
+    more: [
+      { label: 'Try the fix', steps: [deleteAfter] },
+      { label: 'Trace the lost job', steps: [lostJob] },
+    ],
   },
   {
     kind: 'run',

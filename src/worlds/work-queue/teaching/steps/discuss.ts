@@ -40,6 +40,36 @@ const neverRetry: Step = {
   ],
 };
 
+const deliveryLimit: Step = {
+  kind: 'fix',
+  id: 'poison-with-limit',
+  title: 'A limit on deliveries',
+  preset: 'poison-with-limit',
+  minutes: 2.5,
+  sections: ['poison'],
+  more: [
+    {
+      label: 'What does the limit count?',
+      steps: [
+        {
+          kind: 'ask',
+          id: 'deliveries-or-failures',
+          title: 'What the limit counts',
+          preset: 'poison-with-limit',
+          atMs: 9_000,
+          minutes: 3,
+          question: 'The delivery limit is three. Does a job become a dead letter after its third failure?',
+          answer:
+            'The queue counts deliveries, not failures. An error, a crash, a slow worker and, in SQS, a look at the message in the console all count. The job moves only when its fourth delivery would be due.',
+          misconception: 'The queue counts failures.',
+          notes:
+            'If the third worker crashed, the job moves when its visibility timeout ends. Ask what happens to a healthy job whose worker is restarted three times by deploys.',
+        },
+      ],
+    },
+  ],
+};
+
 export const discuss: readonly Step[] = [
   {
     kind: 'ask',
@@ -86,9 +116,10 @@ export const discuss: readonly Step[] = [
     preset: 'poison',
     minutes: 3,
     say: 'Backoff helps with **transient** failures, which pass. But job 3, `passport-3.jpg`, is a corrupt file, and fails every time. This queue keeps its order: a failed job returns to the front.\n\nWatch jobs 3 and 4.',
-    notes: 'Before you show the fix, ask: *what would you do with passport-3.jpg?*',
+    notes: 'Ask: *what would you do with passport-3.jpg?* They will write that fix themselves, in the level *Poison*.',
     sections: ['poison'],
     more: [
+      { label: 'Try the fix', steps: [deliveryLimit] },
       {
         label: 'What to retry, and a look inside',
         steps: [
@@ -105,37 +136,8 @@ export const discuss: readonly Step[] = [
             after:
               'The arrow for a failed attempt. Its count grows until the queue gets a delivery limit. Press the arrow to see when it was taken.',
             notes:
-              'The chart is drawn from the code that runs the worker. The rule that everyone writes in Implement decides what happens after that arrow.',
+              'The chart is drawn from the code that runs the worker. The `catch` that everyone writes in Implement decides what happens after that arrow.',
             sections: ['worker-states'],
-          },
-        ],
-      },
-    ],
-  },
-  {
-    kind: 'fix',
-    id: 'poison-with-limit',
-    title: 'A limit on deliveries',
-    preset: 'poison-with-limit',
-    minutes: 2.5,
-    sections: ['poison'],
-    more: [
-      {
-        label: 'What does the limit count?',
-        steps: [
-          {
-            kind: 'ask',
-            id: 'deliveries-or-failures',
-            title: 'What the limit counts',
-            preset: 'poison-with-limit',
-            atMs: 9_000,
-            minutes: 3,
-            question: 'The delivery limit is three. Does a job become a dead letter after its third failure?',
-            answer:
-              'The queue counts deliveries, not failures. An error, a crash, a slow worker and, in SQS, a look at the message in the console all count. The job moves only when its fourth delivery would be due.',
-            misconception: 'The queue counts failures.',
-            notes:
-              'If the third worker crashed, the job moves when its visibility timeout ends. Ask what happens to a healthy job whose worker is restarted three times by deploys.',
           },
         ],
       },

@@ -1,3 +1,4 @@
+import { PAIRING_NOTES } from '../../../../curriculum/facilitating.ts';
 import type { Detour, Step } from '../../../../curriculum/step.ts';
 
 const tips: Detour = {
@@ -71,19 +72,18 @@ const realBackoff: Detour = {
   ],
 };
 
-export const implement: readonly Step[] = [
-  {
-    kind: 'code',
-    id: 'rule',
-    title: 'After a failed attempt',
-    preset: 'retry-at-once',
-    minutes: 15,
-    exercise: 'after-failure',
-    sliders: `Find one set of settings for both situations.
+const retryRule: Step = {
+  kind: 'code',
+  id: 'rule',
+  title: 'After a failed attempt',
+  preset: 'retry-at-once',
+  minutes: 15,
+  exercise: 'after-failure',
+  sliders: `Find one set of settings for both situations.
 
 - **An outage** of {script.outage..recover}: all jobs must be done.
 - **A poison message**: it must become a dead letter, and all other jobs must be done.`,
-    notes: `Work in pairs. One types. Before each change, the other says which check will turn green. They swap after each green check. Say: *first make one check green.* Call out the time after 5 and 10 minutes.
+  notes: `Work in pairs. One types. Before each change, the other says which check will turn green. They swap after each green check. Say: *first make one check green.* Call out the time after 5 and 10 minutes.
 
 The first success takes one word: \`retryAfter(2000)\` in the place of \`retryNow()\`. Then all jobs come back together. The way to all four checks: wait longer each time, and make the wait random.
 
@@ -92,40 +92,62 @@ What people often try first. *50 attempts at once*: survives nothing, and keeps 
 With the sliders these settings work: backoff from a base of about half a second, doubled each time, with a cap above the length of the outage; one or two attempts more than in the scenario *Retry with backoff*; full jitter; and as many deliveries as attempts.
 
 After the stress test, ask: *would you ship 97 of 100?*`,
-    ifRunningLate: 'After ten minutes, read the first hint aloud.',
-    sections: ['your-turn', 'rule', 'designed', 'attack'],
-    replaces: ['your-turn', 'designed', 'stress-test', 'stress-test-sliders'],
-    say: 'This worker retries at once, and loses jobs. One function, its **retry policy**, must handle the outage, the herd and the poison message.',
-    more: [
-      realBackoff,
-      {
-        label: 'For C# developers',
-        steps: [
-          {
-            kind: 'read',
-            id: 'csharp',
-            title: 'For C# developers',
-            preset: 'retry-at-once',
-            minutes: 0.5,
-            say: '[The C# page](#/csharp) shows how to write a rule in C#, and which part of the simulation is which interface.',
-            sections: ['one-is-not-enough'],
-            hidesRun: true,
-          },
-        ],
-      },
-      tips,
-    ],
+  ifRunningLate: 'After ten minutes, read the first hint aloud.',
+  sections: ['your-turn', 'rule', 'designed', 'attack'],
+  replaces: ['your-turn', 'designed', 'stress-test', 'stress-test-sliders'],
+  say: 'This worker retries at once, and loses jobs. One function, its **retry policy**, must handle the outage, the herd and the poison message.',
+  more: [
+    {
+      label: 'For C# developers',
+      steps: [
+        {
+          kind: 'read',
+          id: 'csharp',
+          title: 'For C# developers',
+          preset: 'retry-at-once',
+          minutes: 0.5,
+          say: '[The C# page](#/csharp) shows how to write a rule in C#, and which part of the simulation is which interface.',
+          sections: ['one-is-not-enough'],
+          hidesRun: true,
+        },
+      ],
+    },
+    tips,
+  ],
+};
+
+export const implement: readonly Step[] = [
+  {
+    kind: 'read',
+    id: 'your-worker',
+    title: 'Three things to get right',
+    preset: 'retry-at-once',
+    atMs: 10_000,
+    minutes: 1,
+    say: 'Now you write the worker:\n\n- Lose no job: deliver it [at least once](at-least-once).\n- Move a poison message to the [dead-letter queue](dead-letter-queues), where a person can look at it.\n- Outlast an outage, unlike these workers.',
+    notes:
+      'Form pairs now, with one laptop each. Each point is one level, and the code carries over from level to level.',
+    sections: [],
   },
   {
     kind: 'program',
     id: 'build',
-    title: 'Your worker',
+    title: 'Build the worker',
     preset: 'retry-at-once',
-    minutes: 20,
     program: 'worker',
     task: 'build',
     levels: ['failures', 'poison', 'outage'],
+    minutes: 20,
+    notes: `${PAIRING_NOTES}
+
+*Failures*, 4 minutes: move the delete to the end. A \`catch\` alone fails, because a killed process runs none.
+
+*Poison*, 8 minutes: catch the error, release the job, and dead-letter it at its third delivery. Giving up at the first error also sets good jobs aside.
+
+*Outage*, 8 minutes: that limit now dead-letters good jobs. Never give up on \`Unavailable\`, and release with a growing delay.`,
+    ifRunningLate: 'Do *Failures* together on the screen, and read each hint aloud after four minutes.',
     sections: [],
+    more: [{ label: 'Write a retry policy with jitter', steps: [retryRule] }, realBackoff],
   },
 ];
 

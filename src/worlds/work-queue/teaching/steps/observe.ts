@@ -12,6 +12,18 @@ const herd: RunStep = {
   sections: ['herd'],
 };
 
+const requeue: Step = {
+  kind: 'run',
+  id: 'requeue',
+  title: 'Back to the queue',
+  preset: 'requeue',
+  skipsBet: true,
+  minutes: 2,
+  say: 'Would another worker help? Now a worker puts a failed job at the end of the queue, for any worker to try. It still gets {maxAttempts} attempts.\n\nThe store goes down for {script.outage..recover}. Watch those jobs.',
+  notes: 'Ask for a show of hands before the run: all jobs saved, some, or none?',
+  sections: ['requeue'],
+};
+
 export const observe: readonly Step[] = [
   {
     kind: 'run',
@@ -21,24 +33,13 @@ export const observe: readonly Step[] = [
     minutes: 3.5,
     say: 'Workers now fetch each photo from the **photo store**, next to the album. Each job gets {maxAttempts} attempts, one right after the other. That sounds safe.',
     notes:
-      'This is nearly everyone’s first idea. Ask how long an outage it survives: less than two seconds. Collect better ideas: the next two steps try some.',
+      'This is nearly everyone’s first idea. Ask how long an outage it survives: less than two seconds. Collect better ideas: the next step tries some.',
     ifRunningLate: 'Don’t collect ideas.',
     sections: ['retry-at-once'],
     goal: loseAJob,
-    // The preset's verdict would name the fix, which the learner chooses two steps later.
+    // The preset's verdict would name the fix, which the learner chooses in the next step.
     after:
       'Attempts without a pause are used up while the store is still down. And each of them adds to the load of a store that is already in trouble.',
-  },
-  {
-    kind: 'run',
-    id: 'requeue',
-    title: 'Back to the queue',
-    preset: 'requeue',
-    skipsBet: true,
-    minutes: 2,
-    say: 'Would another worker help? Now a worker puts a failed job at the end of the queue, for any worker to try. It still gets {maxAttempts} attempts.\n\nThe store goes down for {script.outage..recover}. Watch those jobs.',
-    notes: 'Ask for a show of hands before the run: all jobs saved, some, or none?',
-    sections: ['requeue'],
   },
   {
     kind: 'fix',
@@ -47,14 +48,14 @@ export const observe: readonly Step[] = [
     preset: 'exponential',
     minutes: 4.5,
     notes:
-      'The picture shows the first policy again: attempts in a row. Ask what the right policy does better. Somebody will say “more attempts”. It has the same number: they only have to last longer than the outage. It costs time: a job that would have worked half a second later still waits out its delay.',
+      'Ask what the right policy does better. Somebody will say “more attempts”. It has the same number: they only have to last longer than the outage. It costs time: a job that would have worked half a second later still waits out its delay.',
     sections: ['exponential'],
     choice: outlastAnOutage,
-    replaces: ['requeue-fix'],
     more: [
       {
-        label: 'Attempts, or time?',
+        label: 'Another worker, or more time?',
         steps: [
+          requeue,
           {
             kind: 'ask',
             id: 'attempts-or-time',
@@ -114,5 +115,19 @@ export const observe: readonly Step[] = [
         ],
       },
     ],
+  },
+  {
+    kind: 'program',
+    id: 'starter',
+    title: 'The worker’s code',
+    preset: 'retry-at-once',
+    program: 'worker',
+    task: 'watch',
+    levels: ['failures'],
+    minutes: 2,
+    say: 'Three workers run this code, which you will soon repair. Resizes fail, and busy workers get killed. From which line on does a job exist only in its worker?',
+    notes:
+      'Read the loop aloud, and point at the marks beside it: they show where each worker waits. The answer is `queue.delete`: any failure between it and the save loses the job. Ask who has written such a loop. Nobody types yet.',
+    sections: [],
   },
 ];

@@ -138,48 +138,60 @@ const thisWeek: Step = {
   sections: ['this-week'],
 };
 
+const deadLetters: Step = {
+  kind: 'run',
+  id: 'dead-letters',
+  title: 'Monday morning',
+  preset: 'dead-letters',
+  minutes: 3.5,
+  say: 'You are on call. A bug has sent jobs {poisonItems} to the dead-letter queue. Sending dead letters back is called a **redrive**.',
+  notes: 'Many press *Redrive* first, and see the jobs fail again. Ask who gets an alarm when a dead letter comes.',
+  sections: ['dead-letters'],
+  goal: rescueDeadLetters,
+  more: [
+    {
+      label: 'What if there are 400?',
+      steps: [
+        {
+          kind: 'ask',
+          id: 'many-dead-letters',
+          title: 'A full dead-letter queue',
+          preset: 'dead-letters',
+          atMs: 16_500,
+          minutes: 3,
+          question: 'Monday morning: 400 dead letters. What do you do first?',
+          answer:
+            'Read the reasons, group them, and fix the cause. Send a few back and watch them. Then send the rest, at a rate that the store can handle.',
+          misconception: 'Sending them back solves the problem.',
+          sections: ['monday'],
+        },
+        {
+          kind: 'read',
+          id: 'after-redrive',
+          title: 'After the fix',
+          preset: 'dead-letters',
+          atMs: 24_000,
+          minutes: 1,
+          say: 'With the cause fixed, the redrive worked. But the jobs returned as *new* messages. The queue no longer knows their age or their order, so an old update can arrive after a newer one.',
+          sections: ['monday', 'dead-letters'],
+        },
+      ],
+    },
+  ],
+};
+
 export const reflect: readonly Step[] = [
   {
-    kind: 'run',
-    id: 'dead-letters',
-    title: 'Monday morning',
-    preset: 'dead-letters',
-    minutes: 3.5,
-    say: 'You are on call. A bug has sent jobs {poisonItems} to the dead-letter queue. Sending dead letters back is called a **redrive**.',
-    notes: 'Many press *Redrive* first, and see the jobs fail again. Ask who gets an alarm when a dead letter comes.',
-    ifRunningLate: 'Leave out this run.',
-    sections: ['dead-letters'],
-    goal: rescueDeadLetters,
-    more: [
-      {
-        label: 'What if there are 400?',
-        steps: [
-          {
-            kind: 'ask',
-            id: 'many-dead-letters',
-            title: 'A full dead-letter queue',
-            preset: 'dead-letters',
-            atMs: 16_500,
-            minutes: 3,
-            question: 'Monday morning: 400 dead letters. What do you do first?',
-            answer:
-              'Read the reasons, group them, and fix the cause. Send a few back and watch them. Then send the rest, at a rate that the store can handle.',
-            misconception: 'Sending them back solves the problem.',
-            sections: ['monday'],
-          },
-          {
-            kind: 'read',
-            id: 'after-redrive',
-            title: 'After the fix',
-            preset: 'dead-letters',
-            atMs: 24_000,
-            minutes: 1,
-            say: 'With the cause fixed, the redrive worked. But the jobs returned as *new* messages. The queue no longer knows their age or their order, so an old update can arrive after a newer one.',
-            sections: ['monday', 'dead-letters'],
-          },
-        ],
-      },
-    ],
+    kind: 'read',
+    id: 'where-to-retry',
+    title: 'Two places to retry',
+    preset: 'retry-at-once',
+    atMs: 10_000,
+    minutes: 2,
+    say: '**Retrying inside the worker** suits short waits. The worker stays occupied, the visibility timeout keeps running, and a crash forgets the attempts.\n\n**Returning the job to the queue** frees the worker. Any worker can retry, and the queue counts deliveries.',
+    notes:
+      'Ask who wrote a loop with `sleep`, and who called `queue.release`. A loop that outlasts the visibility timeout shares its job with a second worker, and the delivery limit never sees its attempts. A returned job starts from the beginning, and later jobs may overtake it. Polly and the SDKs retry inside the worker, so many systems do both, and the attempts multiply.',
+    more: [{ label: 'On call: rescue the dead letters', steps: [deadLetters] }],
   },
   {
     kind: 'read',
@@ -187,7 +199,7 @@ export const reflect: readonly Step[] = [
     title: 'Check these on Monday',
     preset: 'idempotent',
     atMs: 15_000,
-    minutes: 2,
+    minutes: 3,
     hidesRun: true,
     part: 'takeaways',
     moreFixes: [createFixLookup(fixTexts).getFix('heartbeat')],

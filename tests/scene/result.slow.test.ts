@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { drawResult, type ResultDrawing } from '../../src/scene/result/drawResult.ts';
 import type { Evidence } from '../../src/scene/result/evidence.ts';
 import type { ResultFact, WorldFacts } from '../../src/scene/result/fact.ts';
+import { isRunTotal } from '../../src/scene/result/selection.ts';
 import { formatAddress } from '../../src/simulation/kernel/addresses.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
@@ -17,7 +18,10 @@ import { addPresses, getStill, loadStillSources, readRuns, type Still, tuneByPre
 const hasHighlight = ({ marks }: ResultDrawing) => marks.some(({ attributes }) => attributes.className === 'highlight');
 
 /** The sheet drops text that has no room, so legible text alone doesn't prove that the point is drawn. */
-function expectPoint({ evidence, runs }: Still, drawing: ResultDrawing): void {
+function expectPoint(still: Still, drawing: ResultDrawing): void {
+  const { evidence, runs } = still;
+  expectCountedJobs(still, drawing);
+  expectRunTotals(still, drawing);
   const pointed = runs.at(-1)!.facts.findLast(({ kind }) => kind === evidence!.point);
   expect(pointed, `a fact of the kind ${evidence!.point}`).toBeDefined();
   expect(hasHighlight(drawing)).toBe(true);
@@ -29,6 +33,25 @@ function expectPoint({ evidence, runs }: Still, drawing: ResultDrawing): void {
     names.some((name) => drawn.includes(name)),
     `${label} in ${drawn}`,
   ).toBe(true);
+}
+
+/** A headline counts the highlighted jobs, so each has a lane, or is counted below lanes that are all highlighted. */
+function expectCountedJobs({ evidence, runs, world }: Still, drawing: ResultDrawing): void {
+  if (evidence?.form !== 'lanes' || evidence.rows !== 'job' || evidence.oneJob || evidence.fromStart || runs.length > 1)
+    return;
+  const pointed = runs[0]!.facts.filter(({ kind, job }) => kind === evidence.point && job !== undefined);
+  const names = new Set(pointed.map(({ job }) => `${world.jobNoun ?? 'job'} ${job}`));
+  const words = getWords(drawing);
+  const counted = Number(/(\d+) more \w+ like these/.exec(words.join('|'))?.[1] ?? 0);
+  expect([...names].filter((name) => !words.includes(name))).toHaveLength(counted);
+}
+
+/** Each run's total is written, also beside a long label. */
+function expectRunTotals({ evidence, runs }: Still, drawing: ResultDrawing): void {
+  const totals = runs.flatMap(
+    ({ facts }) => facts.findLast((fact) => fact.kind === evidence!.point && isRunTotal(fact)) ?? [],
+  );
+  for (const { result, label } of totals) expect(getWords(drawing)).toContain(`${result} ${label}`.trim());
 }
 
 for (const worldId of Object.keys(worldLoaders)) {

@@ -173,7 +173,7 @@ function drawPanel(
       base += count;
     }
   }
-  drawLines(sheet, lines, run, x, y);
+  drawLines(sheet, { run, box, bars, lines }, x, y);
   // Beside a longer run, an empty rest of the axis would read as zero.
   if (x(period[1]) - x(run.untilMicros) > 12)
     sheet.line(
@@ -191,7 +191,7 @@ function drawPanel(
 }
 
 /** Draws levels as steps. Those that stand out have a label at their end, and the ordinary ones share one. */
-function drawLines(sheet: Sheet, lines: readonly Series[], run: FactSelection, x: Scale, y: Scale): void {
+function drawLines(sheet: Sheet, { lines, bars, run }: Panel, x: Scale, y: Scale): void {
   const getLast = ({ facts }: Series) => facts.at(-1)!.value!;
   const ordered = lines.toSorted((a, b) => getLast(b) - getLast(a));
   const right = x(run.untilMicros);
@@ -214,7 +214,14 @@ function drawLines(sheet: Sheet, lines: readonly Series[], run: FactSelection, x
     );
     const above = y(max(recent, (fact) => fact.value) ?? value!) - LINE / 2 - 2;
     // The run's total may be in the way.
-    [above, above + LINE + 2].some((at, index) => sheet.write(text, { x: end - 2 - index * 16, y: at }, style));
+    const places = [
+      { x: end - 2, y: above },
+      { x: end - 18, y: above + LINE + 2 },
+    ];
+    const at = places.find((place) => sheet.write(text, place, style));
+    // A plate keeps the label legible on top of bars.
+    if (at !== undefined && bars.length > 0)
+      sheet.rect({ x: at.x - width, y: at.y - LINE / 2, width: width + 2, height: LINE }, { fill: 'var(--surface)' });
   }
 }
 

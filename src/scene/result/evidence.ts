@@ -7,6 +7,8 @@ export type Evidence = {
   readonly kinds: readonly string[];
   /** Facts of this kind are highlighted, and their sentence stands above the drawing. */
   readonly point?: string;
+  /** For a verdict without such a fact, as after a missed goal: further kinds to draw. The last of them stays in view. */
+  readonly fallbackKinds?: readonly string[];
   /** Stands above the drawing at the verdict, unless a highlighted fact has a sentence. Plain text. */
   readonly title: string;
   /** A preset to draw above the run, on the same axes. */

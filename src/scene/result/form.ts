@@ -73,8 +73,11 @@ export function writeRunTotal({ sheet, runs }: FormInput, box: Box, run: FactSel
   if (total === undefined) return [];
   const text = `${total.result} ${total.label}`.trim();
   const width = measure(text, NAME_STYLE);
-  const at = { x: box.x + box.width - 5, y: box.y + (runs.length === 1 ? 8 : -8) };
-  if (run.highlighted.has(total)) sheet.highlight({ x: at.x - width - 5, y: at.y - 8, width: width + 10, height: 16 });
-  sheet.write(text, { ...at, x: at.x - width / 2 }, { ...NAME_STYLE, anchor: 'middle' });
+  const x = box.x + box.width - 5 - width / 2;
+  // With two runs it stands beside the run's label, or below one that is too long.
+  const heights = runs.length === 1 ? [box.y + 8] : [box.y - 8, box.y + 8];
+  const y = heights.find((at) => sheet.write(text, { x, y: at }, { ...NAME_STYLE, anchor: 'middle' }));
+  if (y !== undefined && run.highlighted.has(total))
+    sheet.highlight({ x: x - width / 2 - 5, y: y - 8, width: width + 10, height: 16 });
   return [text];
 }

@@ -8,7 +8,7 @@ import { type AxisRange, getPlayingPeriod, getRoundedPeriod } from './axis.ts';
 import type { Evidence } from './evidence.ts';
 import type { ResultFact, WorldFacts } from './fact.ts';
 import { FAULT_KINDS, isFaultOf } from './faultFacts.ts';
-import { type FactSelection, getEnd, isBackground, isTotal, keepCheapest } from './selection.ts';
+import { type FactSelection, getEnd, isBackground, isRunTotal, isTotal, keepCheapest } from './selection.ts';
 
 export type LanesEvidence = Extract<Evidence, { form: 'lanes' }>;
 
@@ -88,7 +88,13 @@ export function isInActionLane({ kind, fromMicros }: ResultFact, rows: readonly 
   );
 }
 
-/** The rows nearest to the focus. Jobs stay neighbours, so that they share a short period. */
+export const hasHighlight = ({ facts }: Row, { highlighted }: FactSelection): boolean =>
+  facts.some((fact) => highlighted.has(fact));
+
+/**
+ * The rows nearest to the focus. Highlighted jobs come first, because the headline counts them. The others are the
+ * focus's neighbours, so that they share a short period.
+ */
 export function keepNearestRows(
   rows: readonly Row[],
   count: number,
@@ -97,8 +103,10 @@ export function keepNearestRows(
 ): Row[] {
   const { focus, highlighted, untilMicros } = run;
   const focusIndex = rows.findIndex(({ facts }) => focus !== undefined && facts.includes(focus));
-  if (evidence.rows === 'job' || evidence.fromStart)
-    return keepCheapest(rows, count, (_, index) => Math.abs(index - (focusIndex < 0 ? rows.length : focusIndex)));
+  const getOffset = (index: number) => Math.abs(index - (focusIndex < 0 ? rows.length : focusIndex));
+  if (evidence.fromStart) return keepCheapest(rows, count, (_, index) => getOffset(index));
+  if (evidence.rows === 'job')
+    return keepCheapest(rows, count, (row, index) => getOffset(index) + (hasHighlight(row, run) ? 0 : rows.length));
   const [from, to] = focus ? [focus.fromMicros, getEnd(focus)] : [untilMicros, untilMicros];
   const getDistance = (fact: ResultFact) => Math.max(0, fact.fromMicros - to, from - getEnd(fact));
   // A process that is drawn as a bar or a cross matters more than one that only has dots and lines.
@@ -121,6 +129,9 @@ function getNeededPeriod(run: FactSelection, rows: readonly Row[], evidence: Lan
     facts.filter((fact) => !isTotal(fact)).flatMap((fact) => [fact.fromMicros - zeroMicros, getEnd(fact) - zeroMicros]),
   );
   if (focus !== undefined && isBackground(focus) && !evidence.fromStart) times.push(focus.fromMicros, getEnd(focus));
+  // A total may count the vertical lines, so all of them must be in view.
+  if (focus !== undefined && isRunTotal(focus) && !evidence.fromStart)
+    times.push(...run.facts.filter((fact) => isBackground(fact) && fact.toMicros === undefined).map(getEnd));
   return times.length === 0 ? undefined : [min(times)!, max(times)!];
 }
 

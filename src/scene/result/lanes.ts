@@ -21,6 +21,7 @@ import { drawShapes, highlightFacts, type Lane, spreadCards, writeLabels } from 
 import {
   getAxisPeriod,
   getRows,
+  hasHighlight,
   isInActionLane,
   isInPeriod,
   keepNearestRows,
@@ -50,6 +51,8 @@ type Panel = {
   readonly run: FactSelection;
   readonly rows: readonly Row[];
   readonly hidden: number;
+  /** How many of the hidden rows have a highlighted fact. */
+  readonly hiddenHighlights: number;
   readonly capacity: number;
   readonly box: Box;
 };
@@ -77,6 +80,7 @@ export function drawLanes(input: FormInput, evidence: LanesEvidence, summary?: A
       run,
       rows,
       hidden: count - rows.length,
+      hiddenHighlights: others.filter((row) => !rows.includes(row) && hasHighlight(row, run)).length,
       box: boxes[index]!,
       capacity: getCapacity(count - rows.length),
     };
@@ -104,13 +108,22 @@ export function drawLanes(input: FormInput, evidence: LanesEvidence, summary?: A
   return panels.flatMap((panel) => drawPanel(input, panel, layout, evidence));
 }
 
+/** Counts highlighted jobs apart, so that they and the drawn ones add up to the headline's number. */
+function describeHiddenRows({ world, runs }: FormInput, panel: Panel, { rows }: LanesEvidence): string {
+  const { hidden, hiddenHighlights } = panel;
+  const noun = rows === 'job' ? (world.jobNoun ?? 'job') : 'lane';
+  if (rows !== 'job' || runs.length > 1 || hiddenHighlights === 0)
+    return `and ${formatCounted(hidden, `more ${noun}`)}`;
+  const alike = `and ${formatCounted(hiddenHighlights, `more ${noun}`)} like these`;
+  return hidden === hiddenHighlights ? alike : `${alike}, and ${formatCounted(hidden - hiddenHighlights, 'other')}`;
+}
+
 function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: LanesEvidence): string[] {
   const { sheet, isDecided } = input;
   const { run, rows, box, hidden } = panel;
   const { x, period, rowHeight, isTall } = layout;
   const top = box.y + STRIP_HEIGHT;
-  const noun = evidence.rows === 'job' ? (input.world.jobNoun ?? 'job') : 'lane';
-  const rest = hidden > 0 ? [`and ${formatCounted(hidden, `more ${noun}`)}`] : [];
+  const rest = hidden > 0 ? [describeHiddenRows(input, panel, evidence)] : [];
   const runTotal = writeRunTotal(input, box, run);
   writeRest(input, box, rest);
   const heading = isTall ? undefined : rows.map(getTotal).find((total) => total?.label)?.label;

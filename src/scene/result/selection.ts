@@ -55,9 +55,12 @@ export function getNeutralTitle(evidence: { readonly form: Evidence['form']; rea
 export function select(run: ResultRun, evidence: Evidence, isDecided: boolean): FactSelection {
   const { kinds, point } = evidence;
   const oneJob = 'oneJob' in evidence;
-  const ofKinds = run.facts.filter(({ kind }) => kind === point || kinds.includes(kind));
-  const pointed = ofKinds.filter(({ kind }) => kind === point);
-  const focus = findWorst(pointed) ?? pointed.at(-1) ?? (isDecided ? findWorst(ofKinds) : undefined);
+  const pointed = run.facts.filter(({ kind }) => kind === point);
+  const fallbackKinds = isDecided && pointed.length === 0 ? (evidence.fallbackKinds ?? []) : [];
+  const isFallback = ({ kind }: ResultFact) => fallbackKinds.includes(kind);
+  const ofKinds = run.facts.filter((fact) => fact.kind === point || kinds.includes(fact.kind) || isFallback(fact));
+  const otherFocus = isDecided ? (findWorst(ofKinds) ?? ofKinds.findLast(isFallback)) : undefined;
+  const focus = findWorst(pointed) ?? pointed.at(-1) ?? otherFocus;
   const job = focus?.job ?? ofKinds.findLast((fact) => fact.job !== undefined)?.job;
   const facts = oneJob ? ofKinds.filter((fact) => fact.job === undefined || fact.job === job) : ofKinds;
   return { ...run, facts, focus, highlighted: new Set(pointed) };

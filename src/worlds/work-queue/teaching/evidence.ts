@@ -5,7 +5,7 @@ const OUTCOMES = ['outcome', 'savedJob', 'redrivenJob', 'deadJob', 'lostJob'];
 const showJobs = (point: string, title: string): Evidence => ({
   form: 'lanes',
   rows: 'job',
-  kinds: ['outage', 'intervention', 'attempt', 'backoff', 'repeat', 'deadLetter', ...OUTCOMES],
+  kinds: ['outage', 'intervention', 'earlyDelete', 'attempt', 'backoff', 'repeat', 'deadLetter', ...OUTCOMES],
   point,
   title,
 });
@@ -14,7 +14,18 @@ const showOneJob = (point: string, title: string): Evidence => ({
   form: 'lanes',
   rows: 'process',
   oneJob: true,
-  kinds: ['crash', 'down', 'pause', 'timeout', 'redelivery', 'work', 'failedWork', 'result', 'secondResult'],
+  kinds: [
+    'crash',
+    'down',
+    'pause',
+    'timeout',
+    'redelivery',
+    'work',
+    'failedWork',
+    'lateDelete',
+    'result',
+    'secondResult',
+  ],
   point,
   title,
 });
@@ -28,8 +39,11 @@ export const showCalls = (title: string): Evidence => ({
   title,
 });
 
-export const lostJobs = showJobs('lostJob', 'No job was lost.');
-export const secondResult = showOneJob('secondResult', 'No job was done twice.');
+export const lostJobs: Evidence = { ...showJobs('lostJob', 'No job was lost.'), fallbackKinds: ['savedJob'] };
+export const secondResult: Evidence = {
+  ...showOneJob('secondResult', 'No job was done twice.'),
+  fallbackKinds: ['timelyDelete'],
+};
 const savedJob = showJobs('savedJob', 'No job needed a second attempt.');
 const redelivery = showOneJob('redelivery', 'No job was delivered again.');
 const repeats = showJobs('repeat', 'No job was done twice.');

@@ -67,7 +67,7 @@ export const duplicateWithoutACrash: Goal = {
       id: 'idle',
       setting: { parameter: 'processingMs', max: 1_000 },
       afterMs: 8_000,
-      say: 'Each job is deleted well before its visibility timeout.',
+      say: 'Each job is deleted before its visibility timeout.',
     },
   ],
   missTitle: 'No job was done twice.',

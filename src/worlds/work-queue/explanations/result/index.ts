@@ -18,7 +18,9 @@ const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
   'itemExpired',
   'itemDeadLettered',
   'letterExpired',
+  'visibilityChanged',
   'visibilityExpired',
+  'staleReceiptRefused',
   'workStarted',
   'workFinished',
   'workFailed',
@@ -37,9 +39,9 @@ const NAMES: { readonly [address: Address]: string } = {
 
 export const facts: WorldFacts = {
   isRelevant: ({ kind }: TraceEntry) => RELEVANT_KINDS.has(kind),
-  getFacts(entries, untilMicros) {
+  getFacts(entries, untilMicros, { visibilityTimeoutMs }) {
     const trace = entries as readonly Entry[];
-    const jobs = readJobs(trace);
+    const jobs = readJobs(trace, Number(visibilityTimeoutMs));
     return [
       ...getJobLaneFacts(trace, jobs, untilMicros),
       ...getProcessLaneFacts(jobs, untilMicros),

@@ -48,7 +48,12 @@ function describeAttempt({ id: job }: Job, attempt: Attempt, untilMicros: Micros
   if (result !== undefined || outcome === 'done')
     return { ...bar, label: 'succeeds', shortLabel: '✓', tone: 'working' };
   if (outcome === undefined) return { ...bar, label: 'runs', tone: 'waiting' };
-  const label = { failed: 'fails', crashed: 'its worker stops', interrupted: 'interrupted' }[outcome];
+  const label = {
+    failed: 'fails',
+    crashed: 'its worker crashes',
+    stopped: 'its worker stops',
+    interrupted: 'interrupted',
+  }[outcome];
   return { ...bar, label, shortLabel: '✕', tone: 'failed' };
 }
 

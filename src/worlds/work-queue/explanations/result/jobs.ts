@@ -1,18 +1,32 @@
+import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import type { Entry } from '../../model/types.ts';
 
+export type Delivery = {
+  readonly worker: Address;
+  readonly messageId: number;
+  readonly fromMicros: Micros;
+  /** The visibility timeout, from the delivery or from its latest renewal. */
+  timeout: { readonly fromMicros: Micros; readonly toMicros: Micros };
+  hasExpired?: true;
+};
+
 export type Attempt = {
   readonly worker: Address;
+  readonly delivery: Delivery | undefined;
   readonly fromMicros: Micros;
   toMicros?: Micros;
-  outcome?: 'done' | 'failed' | 'crashed' | 'interrupted';
+  outcome?: 'done' | 'failed' | 'crashed' | 'stopped' | 'interrupted';
   /** What the album did with its result. */
   result?: Entry<'effectApplied' | 'duplicateRecognised'>;
+  /** When the delete that followed it reached the queue, which may have refused it. */
+  deleteMicros?: Micros;
 };
 
 /** A job's history, as far as the trace goes. */
 export type Job = {
   readonly id: number;
+  readonly deliveries: Delivery[];
   readonly attempts: Attempt[];
   /** What the queue and the dead-letter queue did with it. */
   readonly events: Entry[];
@@ -37,7 +51,8 @@ export const isLost = (job: Job): boolean =>
   job.holder === undefined &&
   job.attempts.every(({ outcome, result }) => outcome !== undefined && result === undefined);
 
-export function readJobs(trace: readonly Entry[]): Job[] {
+export function readJobs(trace: readonly Entry[], initialTimeoutMs: number): Job[] {
+  let timeoutMs = initialTimeoutMs;
   const jobs = new Map<number, Job>();
   /** The jobs that each worker has started or deleted, and not finished. */
   const held = new Map<Address, Set<Job>>();
@@ -49,24 +64,33 @@ export function readJobs(trace: readonly Entry[]): Job[] {
     held.get(address)?.delete(job);
   }
   for (const entry of trace) {
-    if (entry.kind === 'crashed' || entry.kind === 'left')
-      for (const job of held.get(entry.address) ?? []) release(job, entry, 'crashed');
+    if (entry.kind === 'crashed' || entry.kind === 'left') {
+      const isCrash = entry.kind === 'crashed' && entry.data.stop === undefined;
+      for (const job of held.get(entry.address) ?? []) release(job, entry, isCrash ? 'crashed' : 'stopped');
+    }
+    if (entry.kind === 'parameterChanged' && entry.data.name === 'visibilityTimeoutMs') timeoutMs = entry.data.value;
     if (!('itemId' in entry.data)) continue;
     const id = entry.data.itemId;
     const job: Job = jobs.get(id) ?? {
       id,
+      deliveries: [],
       attempts: [],
       events: [],
       messages: new Map(),
       isEnqueued: false,
     };
     jobs.set(id, job);
+    updateDeliveries(job, entry, timeoutMs);
     switch (entry.kind) {
       case 'itemCreated':
         job.isBulk = entry.data.isBulk;
         break;
       case 'workStarted':
-        job.attempts.push({ worker: entry.address, fromMicros: entry.atMicros });
+        job.attempts.push({
+          worker: entry.address,
+          delivery: job.deliveries.findLast(({ worker }) => worker === entry.address),
+          fromMicros: entry.atMicros,
+        });
         hold(entry.address, job);
         break;
       case 'workFinished':
@@ -84,7 +108,11 @@ export function readJobs(trace: readonly Entry[]): Job[] {
         if (attempt !== undefined) attempt.result = entry;
         break;
       }
+      case 'staleReceiptRefused':
+        if (entry.data.operation === 'delete') recordDelete(job, entry.data.from, entry.atMicros);
+        break;
       case 'itemDeleted':
+        if (entry.data.why === 'done') recordDelete(job, entry.data.by, entry.atMicros);
         if (entry.data.why === 'beforeWork') {
           job.holder = entry.data.by;
           hold(entry.data.by, job);
@@ -96,6 +124,30 @@ export function readJobs(trace: readonly Entry[]): Job[] {
     }
   }
   return [...jobs.values()];
+}
+
+function recordDelete({ attempts }: Job, by: Address, atMicros: Micros): void {
+  const attempt = attempts.findLast(({ worker, outcome }) => worker === by && outcome === 'done');
+  if (attempt !== undefined) attempt.deleteMicros ??= atMicros;
+}
+
+function updateDeliveries({ deliveries }: Job, { kind, data, atMicros }: Entry, timeoutMs: number): void {
+  const startTimeout = (ms: number) => ({ fromMicros: atMicros, toMicros: atMicros + msToMicros(ms) });
+  if (kind === 'itemDelivered')
+    deliveries.push({
+      worker: data.to,
+      messageId: data.messageId,
+      fromMicros: atMicros,
+      timeout: startTimeout(timeoutMs),
+    });
+  if (kind !== 'visibilityChanged' && kind !== 'visibilityExpired') return;
+  const delivery = deliveries.findLast(({ messageId }) => messageId === data.messageId);
+  if (delivery === undefined) return;
+  if (kind === 'visibilityChanged') delivery.timeout = startTimeout(data.timeoutMs);
+  else {
+    delivery.timeout = { ...delivery.timeout, toMicros: atMicros };
+    delivery.hasExpired = true;
+  }
 }
 
 function updateMessages(job: Job, entry: Entry): void {

@@ -104,7 +104,7 @@ export const context: readonly Step[] = [
                     minutes: 2,
                     say: 'Only the *seed* differs: the number that decides everything random. This time the photo is larger. The ring around the job counts down its visibility timeout of {visibilityTimeoutMs}.',
                     after:
-                      'The timeout ended during the work, so the job was done twice. A single test could have drawn the small photo, and passed.',
+                      'The timeout ended before the delete arrived, so the job was done twice. A single test could have drawn the small photo, and passed.',
                     sections: ['one-is-not-enough'],
                   },
                 ],

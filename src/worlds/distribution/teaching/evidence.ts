@@ -19,15 +19,15 @@ const showWorkers = (point: string, title: string, kinds: readonly string[]): Ev
   title,
 });
 
-const showQueues = showChart('Jobs that wait at each worker', ['queue'], 'longestWait');
-export const showFailures = showChart('Jobs', ['breaker', 'done', 'failed'], 'failedCount');
+const showQueues = showChart('Jobs that wait at each worker', ['slowWorker', 'queue'], 'longestWait');
+export const showFailures = showChart('Jobs', ['brokenWorker', 'breaker', 'done', 'failed'], 'failedCount');
 export const showAnswers = showChart(
   'Attempts',
-  ['slowSpell', 'linkFault', 'inTime', 'timedOut', 'rejected'],
+  ['slowSpell', 'linkFault', 'setting', 'inTime', 'timedOut', 'rejected', 'retryRate'],
   'inTimeCount',
 );
 
-const showEjections = (title: string) => showWorkers('takenOutCount', title, ['work', 'takenOut']);
+const showEjections = (title: string) => showWorkers('takenOutCount', title, ['work', 'decisiveCheck', 'takenOut']);
 
 /** By preset. The other verdicts keep the picture. */
 export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
@@ -35,18 +35,28 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'one-die-or-two': showQueues('A second pick keeps every queue short.'),
   'video-rhythm': showWorkers('longestWait', 'One worker got every video.', ['work', 'video']),
   'every-fourth-a-video': showWorkers('longestWait', 'With stealing, the workers share the videos.', ['work', 'video']),
-  'hung-worker': showWorkers('longestWait', 'Only a restart brings worker 2 back.', ['pause', 'work', 'restart']),
+  'hung-worker': showWorkers('longestWait', 'Only a restart brings worker 2 back.', [
+    'pause',
+    'work',
+    'decisiveCheck',
+    'ejection',
+    'restart',
+  ]),
   'liveness-kills-busy': showWorkers('restartCount', 'Each attempt at the video gets its worker restarted.', [
     'video',
+    'decisiveCheck',
+    'otherFailedCheck',
     'restart',
   ]),
   'no-ready-worker': showWorkers('rejectedCount', 'While the busy worker is out, new jobs get 503.', [
     'video',
+    'decisiveCheck',
+    'otherFailedCheck',
     'noWorker',
     'ejection',
   ]),
   'short-rush': showQueues('The queues grow while the new workers start.'),
-  'sticky-connections': showQueues('Only new connections relieve the old workers.'),
+  'sticky-connections': { ...showQueues('Only new connections relieve the old workers.'), kinds: ['setting', 'queue'] },
   'broken-worker': showFailures('The broken worker looks idle, so it gets more jobs.'),
   breaker: showFailures('While the breaker is open, only a test job fails.'),
   'dead-worker': showWorkers('lostJob', 'A crashed worker gets jobs until it is taken out.', [
@@ -55,12 +65,14 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
     'failedCheck',
     'ejection',
   ]),
-  'busy-or-dead': showEjections('A strict check takes out every busy worker.'),
+  'busy-or-dead': showEjections('One failed check, a dot, takes out a busy worker.'),
   'tune-checks': showWorkers('takenOutCount', 'Only the crashed worker was taken out.', [
     'work',
+    'decisiveCheck',
     'takenOut',
     'crash',
     'down',
+    'lostJob',
   ]),
   'more-than-they-can-do': showAnswers('With a limit, jobs keep finishing in time.'),
   'full-house': showChart('Senders', ['senders'], 'rejectedCount')('The excess is rejected, or it waits outside.'),

@@ -3,6 +3,9 @@ import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getPlatform } from '../../model/services.ts';
 import type { AnyEntry, Kind } from '../../model/types.ts';
+import { getChangeFacts } from './changes.ts';
+import { getCheckFacts } from './checks.ts';
+import { getLossFacts } from './losses.ts';
 import { getName, LANES } from './names.ts';
 import { getNodeFacts } from './nodes.ts';
 import { getOutcomeFacts } from './outcomes.ts';
@@ -23,6 +26,7 @@ const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
   'jobStolen',
   'breakerOpened',
   'breakerClosed',
+  'slowed',
   'checkFailed',
   'workerTakenOut',
   'workerTakenBack',
@@ -51,6 +55,9 @@ export const facts: WorldFacts = {
       ...getPoolFacts(trace, untilMicros, parameters),
       ...(nodeCpus === 0 ? [] : getNodeFacts(trace, untilMicros, nodeCpus)),
       ...getWaitFacts(trace, untilMicros),
+      ...getCheckFacts(trace),
+      ...getLossFacts(trace),
+      ...getChangeFacts(trace, untilMicros),
       ...getOutcomeFacts(trace, untilMicros, parameters),
     ];
   },

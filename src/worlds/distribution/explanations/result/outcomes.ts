@@ -1,9 +1,12 @@
+import { range, rollup } from 'd3-array';
 import type { ResultFact } from '../../../../scene/result/fact.ts';
 import { Periods } from '../../../../scene/result/periods.ts';
 import type { Micros } from '../../../../simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getPlatform } from '../../model/services.ts';
 import type { AnyEntry } from '../../model/types.ts';
+
+const SECOND_MICROS = 1_000_000;
 
 /** How each attempt ended, for charts, and the totals of a run. */
 export function getOutcomeFacts(trace: readonly AnyEntry[], untilMicros: Micros, parameters: Params): ResultFact[] {
@@ -20,18 +23,21 @@ export function getOutcomeFacts(trace: readonly AnyEntry[], untilMicros: Micros,
     fromMicros: untilMicros,
   });
   const count = (kind: string) => outcomes.filter((fact) => fact.kind === kind).length;
+  const ejections = trace.filter(({ kind }) => kind === 'workerTakenOut').length;
   return [
     ...outcomes,
     total('failedCount', count('failed'), 'failed'),
     total('inTimeCount', count('inTime'), 'in time'),
     total('rejectedCount', count('rejected'), 'rejected'),
-    total('takenOutCount', trace.filter(({ kind }) => kind === 'workerTakenOut').length, 'taken out'),
+    // One worker can be taken out several times.
+    total('takenOutCount', ejections, ejections > 1 ? 'times taken out' : 'taken out'),
     total(
       'restartCount',
       trace.filter(({ kind }) => kind === 'workerReplaced').length,
       getPlatform(parameters).replace.participle,
     ),
     ...getSenderLevels(trace),
+    ...getRetryRates(trace, untilMicros),
     ...getSlowSpells(trace, untilMicros, parameters.processingMs),
   ];
 }
@@ -56,6 +62,25 @@ function getSenderLevels(trace: readonly AnyEntry[]): ResultFact[] {
     else if (kind !== 'jobDispatched' || !waiting.delete(data.itemId)) return [];
     return { kind: 'senders', label: 'waiting', tone: 'active', value: waiting.size, fromMicros };
   });
+}
+
+/** How many retries the clients sent in each whole second, from the first retry on. */
+function getRetryRates(trace: readonly AnyEntry[], untilMicros: Micros): ResultFact[] {
+  const toSecond = (atMicros: Micros) => Math.floor(atMicros / SECOND_MICROS);
+  const retries = trace.filter(({ kind }) => kind === 'jobRetried');
+  if (retries[0] === undefined) return [];
+  const counts = rollup(
+    retries,
+    ({ length }) => length,
+    ({ atMicros }) => toSecond(atMicros),
+  );
+  return range(toSecond(retries[0].atMicros), toSecond(untilMicros)).map((second) => ({
+    kind: 'retryRate',
+    label: 'retries/s',
+    tone: 'neutral',
+    value: counts.get(second) ?? 0,
+    fromMicros: second * SECOND_MICROS,
+  }));
 }
 
 function getSlowSpells(trace: readonly AnyEntry[], untilMicros: Micros, usualMs: number): ResultFact[] {

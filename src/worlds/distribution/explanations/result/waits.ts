@@ -47,13 +47,21 @@ function getQueueLengths(trace: readonly AnyEntry[]): ResultFact[] {
 
 function getLongestWait(trace: readonly AnyEntry[], untilMicros: Micros): ResultFact[] {
   const waits = new Map<number, Wait>();
-  for (const { kind, data, atMicros } of trace) {
-    if (kind === 'itemCreated' || kind === 'jobRetried')
+  /** By copy of a job, the worker at which it waits. */
+  const queued = new Map<number, Address>();
+  for (const { kind, data, address, atMicros } of trace) {
+    if (kind === 'jobDispatched') queued.set(getCopyId(data), data.to);
+    else if (kind === 'jobStolen') queued.set(getCopyId(data), address);
+    else if (kind === 'crashed') {
+      // A job that is lost with its worker waits no longer.
+      for (const [copyId, worker] of queued) if (worker === address && data.stop === undefined) waits.delete(copyId);
+    } else if (kind === 'itemCreated' || kind === 'jobRetried')
       waits.set(getCopyId(data), { job: data.itemId, fromMicros: atMicros });
     else if (kind === 'jobRefused' || kind === 'connectionFailed') waits.delete(getCopyId(data));
     else if (kind === 'messageDropped' && 'job' in data.message)
       waits.delete(toCopyId(data.message.job.id, data.message.job.attempt));
     else if (kind === 'workStarted') {
+      queued.delete(getCopyId(data));
       const wait = waits.get(getCopyId(data));
       if (wait !== undefined) wait.toMicros ??= atMicros;
     }

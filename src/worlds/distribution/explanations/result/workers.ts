@@ -9,12 +9,9 @@ import { LANES } from './names.ts';
 export function getWorkerFacts(trace: readonly AnyEntry[], untilMicros: Micros, platform: Platform): ResultFact[] {
   const periods = new Periods();
   const videos = new Set<number>();
-  const crashed = new Set<Address>();
   const moments = trace.flatMap(({ kind, data, address, atMicros }): ResultFact | ResultFact[] => {
     const at = (process: Address) => ({ process, fromMicros: atMicros });
     if (kind === 'itemCreated' && data.isVideo) videos.add(data.itemId);
-    if (kind === 'crashed' && data.stop === undefined) crashed.add(address);
-    if (kind === 'restarted') crashed.delete(address);
     if (kind === 'workFinished' || kind === 'workFailed' || kind === 'crashed' || kind === 'left')
       periods.end(address, atMicros);
     switch (kind) {
@@ -43,17 +40,6 @@ export function getWorkerFacts(trace: readonly AnyEntry[], untilMicros: Micros, 
           tone: 'failed',
           shape: 'cross',
           severity: FACT_SEVERITY.minor,
-        };
-      case 'jobDispatched':
-        if (!crashed.has(data.to)) return [];
-        return {
-          ...at(LANES.lostJobs),
-          kind: 'lostJob',
-          label: 'lost',
-          shortLabel: String(data.itemId),
-          tone: 'failed',
-          shape: 'card',
-          severity: FACT_SEVERITY.moderate,
         };
       case 'checkFailed':
         return { ...at(LANES.checks), kind: 'failedCheck', label: 'no answer', tone: 'suspect', shape: 'cross' };

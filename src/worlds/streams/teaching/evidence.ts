@@ -1,6 +1,6 @@
 import type { Evidence } from '../../../scene/result/evidence.ts';
 
-const FAULTS = ['crash', 'down', 'pause'];
+const FAULTS = ['crash', 'down', 'pause', 'sessionTimeout'];
 
 const showConsumers = (point: string, title: string, kinds: readonly string[], lastMs?: number): Evidence => ({
   form: 'lanes',
@@ -18,7 +18,7 @@ export const showLag = (title: string): Evidence => ({
   form: 'chart',
   quantity: 'Lag of each partition, in records',
   stepMs: 1_000,
-  kinds: ['lag'],
+  kinds: ['lag', 'reordering'],
   point: 'totalLag',
   title,
 });
@@ -26,13 +26,14 @@ export const showLag = (title: string): Evidence => ({
 export const showRebalances = (title: string): Evidence =>
   showConsumers('rebalanceCount', title, [...FAULTS, 'rebalance']);
 
-export const repeats = showConsumers('repeat', 'No record was processed twice.', RESULTS);
-export const losses = showConsumers('lostRecord', 'No record was lost.', [
-  ...FAULTS,
-  'earlyCommit',
-  'rebalance',
-  'skip',
-]);
+export const repeats: Evidence = {
+  ...showConsumers('repeat', 'No record was processed twice.', RESULTS),
+  fallbackKinds: ['processed'],
+};
+export const losses: Evidence = {
+  ...showConsumers('lostRecord', 'No record was lost.', [...FAULTS, 'earlyCommit', 'rebalance', 'skip']),
+  fallbackKinds: ['processed'],
+};
 export const refusedCommits = showConsumers('refusedCommit', 'No commit was refused.', BATCHES, 12_500);
 const ignoredRepeats = showConsumers('ignored', 'The album had no repeat to ignore.', RESULTS);
 

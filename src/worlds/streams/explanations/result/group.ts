@@ -1,7 +1,7 @@
 import { greatest } from 'd3-array';
 import { formatCounted } from '../../../../format/format.ts';
 import type { ResultFact } from '../../../../scene/result/fact.ts';
-import type { Micros } from '../../../../simulation/kernel/types.ts';
+import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { sum } from '../../../../utils/math.ts';
 import type { AnyEntry } from '../../model/types.ts';
 
@@ -20,8 +20,31 @@ export function getGroupFacts(trace: readonly AnyEntry[], untilMicros: Micros): 
   return [
     ...rebalances,
     { kind: 'rebalanceCount', label: '', result, tone: 'neutral', shape: 'total', fromMicros: untilMicros },
+    ...getSessionTimeouts(trace),
     ...getLagFacts(trace, untilMicros),
   ];
+}
+
+/** From a consumer's crash or pause until the group gave up on its heartbeats. */
+function getSessionTimeouts(trace: readonly AnyEntry[]): ResultFact[] {
+  const silentSince = new Map<Address, Micros>();
+  return trace.flatMap(({ kind, data, address, atMicros }): ResultFact | ResultFact[] => {
+    if ((kind === 'crashed' || kind === 'paused') && !silentSince.has(address)) silentSince.set(address, atMicros);
+    if (kind === 'restarted' || kind === 'resumed') silentSince.delete(address);
+    if (kind !== 'memberRemoved' || data.reason !== 'sessionTimeout') return [];
+    const fromMicros = silentSince.get(data.consumer);
+    if (fromMicros === undefined) return [];
+    return {
+      kind: 'sessionTimeout',
+      label: 'session timeout',
+      shortLabel: 'timeout',
+      tone: 'suspect',
+      process: data.consumer,
+      shape: 'bracket',
+      fromMicros,
+      toMicros: atMicros,
+    };
+  });
 }
 
 function getLagFacts(trace: readonly AnyEntry[], untilMicros: Micros): ResultFact[] {

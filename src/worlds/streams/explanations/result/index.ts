@@ -12,6 +12,8 @@ const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
   'recordAppended',
   'recordForwarded',
   'rebalanceStarted',
+  'rebalanceCompleted',
+  'memberRemoved',
   'offsetsCommitted',
   'offsetsReset',
   'commitRefused',

@@ -37,6 +37,21 @@ function findLostOrphans(trace: readonly AnyEntry[]): Orphan[] {
   );
 }
 
+/** The partition's next owner. The group names it a moment before it learns of that itself. */
+function findTakeover(
+  trace: readonly AnyEntry[],
+  record: RecordRef,
+  crashed: Address,
+): Pick<AnyEntry, 'address' | 'atMicros'> | undefined {
+  for (const { kind, data, address, atMicros } of trace) {
+    if (kind === 'partitionsAssigned' && passes(data.offsets, record)) return { address, atMicros };
+    if (kind !== 'rebalanceCompleted') continue;
+    const owner = data.assignment.find(({ partitions }) => partitions.includes(record.partition));
+    if (owner !== undefined && owner.consumer !== crashed) return { address: owner.consumer, atMicros };
+  }
+  return undefined;
+}
+
 /** The records whose offset was committed before a crash kept their consumer from processing them. */
 export function getLossFacts(trace: readonly AnyEntry[], isCommittedByTimer: boolean): ResultFact[] {
   const lost = findLostOrphans(trace).sort((a, b) => a.record.itemId - b.record.itemId);
@@ -47,7 +62,7 @@ export function getLossFacts(trace: readonly AnyEntry[], isCommittedByTimer: boo
     const own = { process: fetch.address, job };
     const later = trace.slice(trace.indexOf(fetch));
     const commit = later.find(({ kind, data }) => kind === 'offsetsCommitted' && passes(data.offsets, record));
-    const takeover = later.find(({ kind, data }) => kind === 'partitionsAssigned' && passes(data.offsets, record));
+    const takeover = findTakeover(later, record, fetch.address);
     const facts: (ResultFact | undefined)[] = [
       { ...own, kind: 'fetch', label: `fetches record ${job}`, tone: 'waiting', fromMicros: fetch.atMicros },
       commit && {

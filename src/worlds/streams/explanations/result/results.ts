@@ -50,8 +50,12 @@ function getLastCommits(trace: readonly AnyEntry[]): ResultFact[] {
   });
 }
 
-/** The first record that reached the album after a later one of its customer, by way of the retry topic. */
+/**
+ * The first record that reached the album after a later one of its customer: its way through the retry topic, or else
+ * only the moment.
+ */
 function getFirstOvertaking(trace: readonly AnyEntry[]): ResultFact[] {
+  let direct: ResultFact | undefined;
   const records = new Map<number, Entry<'recordAppended'>>();
   const forwardedAt = new Map<number, Micros>();
   const latest = new Map<string, { readonly record: Entry<'recordAppended'>; readonly atMicros: Micros }>();
@@ -64,7 +68,10 @@ function getFirstOvertaking(trace: readonly AnyEntry[]): ResultFact[] {
     const other = latest.get(customer);
     const failedMicros = forwardedAt.get(job);
     if (other === undefined || other.record.id < record.id) latest.set(customer, { record, atMicros: entry.atMicros });
-    else if (failedMicros !== undefined) {
+    else if (failedMicros === undefined) {
+      const label = `${customer}’s record ${other.record.data.itemId} overtakes ${job}`;
+      direct ??= { kind: 'reordering', label, shortLabel: 'out of order', tone: 'failed', fromMicros: other.atMicros };
+    } else {
       const later = other.record.data.itemId;
       const [own, retry] = [capitalize(formatPartition(partition)), 'Retry topic'];
       const sentence = `${customer}’s record ${later} overtook record ${job}.`;
@@ -91,5 +98,5 @@ function getFirstOvertaking(trace: readonly AnyEntry[]): ResultFact[] {
       ];
     }
   }
-  return [];
+  return direct === undefined ? [] : [direct];
 }

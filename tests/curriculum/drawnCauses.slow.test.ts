@@ -1,0 +1,81 @@
+import { beforeAll, expect, it } from 'vitest';
+import { getGoalRule } from '../../src/features/lessons/goalAttempt.ts';
+import { getWrongFixScenario } from '../../src/features/lessons/stepRun.ts';
+import { loadCatalogue } from '../../src/state/catalogues.ts';
+import { getLoaders } from '../../src/worlds/registry/loaders.ts';
+import { deployWithoutRebalances } from '../../src/worlds/streams/teaching/choices.ts';
+import { drawLegibly, getWords } from '../support/legibleResult.ts';
+import { getStill } from '../support/stills.ts';
+import type { Press } from './support/goalAttempts.ts';
+import { getPreset, getPresetWorld } from './support/library.ts';
+import { playGoal } from './support/playGoal.ts';
+import { workshops } from './support/workshops.ts';
+
+beforeAll(() => Promise.all(['work-queue', 'distribution', 'streams'].map((world) => loadCatalogue(world))));
+
+/** The Result view's text at each size: for a preset, or with `presses` for an attempt at its goal. */
+async function getDrawnTexts(preset: string, presses?: readonly Press[]): Promise<string[]> {
+  const world = getPresetWorld(preset);
+  const { content, steps } = workshops.find(({ lesson }) => lesson.world === world.id)!;
+  const [goal] = steps.flatMap((step) => (step.kind === 'run' && step.preset === preset ? (step.goal ?? []) : []));
+  const run = presses
+    ? { scenario: playGoal(preset, goal!, presses).scenario, rule: getGoalRule(world, goal!) }
+    : { scenario: getPreset(preset) };
+  const { facts } = await getLoaders(world.id).outcome();
+  const { still } = getStill(facts, { ...run, evidence: content.verdicts[preset]!.evidence });
+  return drawLegibly(still).map((drawing) => getWords(drawing).join(' '));
+}
+
+// The timeout is 2 s. The delivery, the round trip to the album and the delete each add 200 ms to the job time.
+it.each([
+  [1_000, /delete: 400 ms to spare/],
+  [1_200, /delete: 200 ms to spare/],
+  [1_500, /ended in time, but its delete came 100 ms late.*delete: 100 ms late/],
+  [2_500, /ended 900 ms after its timeout.*delete: 1\.1 s late/],
+])('measures the delete of a job of %i ms against its timeout', async (jobMs, expected) => {
+  for (const text of await getDrawnTexts('visibility-too-short', [[4_000, 'job-time', jobMs]]))
+    expect(text).toMatch(expected);
+});
+
+it.each([
+  ['requeue', /4 jobs ran out(.* lost){4}/],
+  ['race-large-photo', /ended in time, but its delete/],
+  ['ack-first', /deleted/],
+  ['deploy-mid-job', /No renewal came within 20 s/],
+  ['one-slow-worker', /worker 3 is 4× slower/],
+  ['broken-worker', /worker 2 broken/],
+  ['tune-checks', /lost jobs/],
+  ['liveness-kills-busy', /check fails/],
+  ['slow-spell', /retries\/s/],
+  ['end-the-storm', /limit 8/],
+  ['crash-before-commit', /session timeout/],
+  ['finer-key', /overtakes|out of order/],
+])('draws what the verdict of %s names: %s', async (preset, expected) => {
+  for (const text of await getDrawnTexts(preset)) expect(text).toMatch(expected);
+});
+
+it.each<[string, string, Press[]]>([
+  [
+    'outage',
+    'retry-at-once',
+    [
+      [5_000, 'outage'],
+      [6_000, 'outage'],
+    ],
+  ],
+  ['starts after', 'commit-first', [[9_500, 'kill-consumer']]],
+  ['consumer 1', 'zombie', []],
+])('draws “%s” after an attempt at the goal of %s', async (expected, preset, presses) => {
+  for (const text of await getDrawnTexts(preset, presses)) expect(text).toContain(expected);
+});
+
+it('draws every rebalance that it counts', async () => {
+  const fix = deployWithoutRebalances.wrong[1];
+  const scenario = getWrongFixScenario(getPreset('static-members'), fix);
+  const { facts } = await getLoaders('streams').outcome();
+  const { still } = getStill(facts, { scenario, evidence: fix.evidence, rule: { when: [fix.failsWhen] } });
+  for (const { lines } of drawLegibly(still)) {
+    expect(lines).toContain('7 rebalances');
+    expect(lines.join().match(/rebalance at/g)).toHaveLength(7);
+  }
+});

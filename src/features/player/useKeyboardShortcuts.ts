@@ -7,7 +7,7 @@ import { handleShortcut, type KeyboardCommands } from './keyboard.ts';
 
 /** Binds the keyboard shortcuts to the window while the component is mounted. */
 export function useKeyboardShortcuts(session: Session, commands: KeyboardCommands, canInjectFaults = true): void {
-  useHelpSection(shortcutHelp);
+  useHelpSection(commands.hasProgram ? undefined : shortcutHelp);
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) =>
       handleShortcut(event, session, commands, areSingleKeysEnabled(), canInjectFaults);

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { Button } from '../../ui/index.ts';
+import { Button, useIsPhone } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { capitalize } from '../../utils/text.ts';
 import { getApiName, type Program } from '../../worlds/shared/programs/program.ts';
@@ -22,7 +22,7 @@ type Props = {
   /** The task, or what takes its place. */
   readonly header: ReactNode;
   readonly showsEnding?: boolean;
-  /** The level's new calls and its pattern. */
+  /** The level's new calls, its hint and its pattern. */
   readonly hasLevelHelp?: boolean;
   readonly back?: ReactNode;
   /** The primary button, and those beside it. */
@@ -37,6 +37,7 @@ export function CodePanel({ store, header, showsEnding = false, hasLevelHelp = t
   const editor = store.kind === 'browser' ? store : undefined;
   const canType = useCanType() || file !== undefined;
   const isOwnCode = ranCode !== undefined && store.kind !== 'starter';
+  const isCodeAtPicture = useIsPhone() && store.kind === 'starter';
   const canEdit = canType && isOwnCode;
   const [showsAllCalls, setShowsAllCalls] = useState(false);
 
@@ -49,7 +50,7 @@ export function CodePanel({ store, header, showsEnding = false, hasLevelHelp = t
     <section className={styles.panel} aria-label="Task and code">
       {header}
       {file && <FileHeading store={store} file={file} />}
-      <ProgramEditor store={store} onChange={canEdit ? editor?.edit : undefined} />
+      {!isCodeAtPicture && <ProgramEditor store={store} onChange={canEdit ? editor?.edit : undefined} />}
       {!file && mistake && (
         <p role="alert" className={styles.mistake}>
           {renderInlineCode(mistake.line ? `Line ${mistake.line}: ${mistake.sentence}` : capitalize(mistake.sentence))}
@@ -63,7 +64,7 @@ export function CodePanel({ store, header, showsEnding = false, hasLevelHelp = t
       <div className={styles.actions}>
         {back}
         {file && <GradingProgress store={store} file={file} />}
-        {isOwnCode && (editor ? <EditorHint store={editor} /> : <FileHint store={store} />)}
+        {isOwnCode && hasLevelHelp && (editor ? <EditorHint store={editor} /> : <FileHint store={store} />)}
         {canEdit && (
           <Button kind="plain" pressed={showsAllCalls} onClick={() => setShowsAllCalls(!showsAllCalls)}>
             All calls

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { startFrameLoop } from '../../playback/frameLoop.ts';
 import { FollowingContext, NOT_FOLLOWING } from '../../state/liveSession.ts';
+import { useIsPhone } from '../../ui/index.ts';
 import { Stage } from '../panels/Stage/index.ts';
 import { Transport } from '../panels/Transport/index.ts';
 import { CanInjectFaultsContext, setTool } from '../panels/toolStore.ts';
@@ -11,6 +12,7 @@ import { Evidence } from './Evidence.tsx';
 import { FileNotice, FileProblem } from './FileStatus.tsx';
 import { LinkNotice } from './LinkNotice.tsx';
 import styles from './Program.module.css';
+import { ProgramEditor } from './ProgramEditor.tsx';
 import { ProgramTools } from './ProgramTools.tsx';
 import type { PageStore } from './pageStore.ts';
 import type { StarterStore } from './starterStore.ts';
@@ -29,6 +31,7 @@ export function ProgramRun({ store, children }: Props & { readonly children: (pa
   const canAct = useStore(store, (state) => isRunCurrent(state) && !state.isDisconnected);
   const level = useStore(store, (state) => state.level);
   const ranCode = useStore(store, (state) => state.ranCode);
+  const isPhone = useIsPhone();
   const hasEditor = useCanType() && store.kind === 'browser';
   useEffect(() => store.start(), [store]);
   useEffect(() => setTool('kill'), []);
@@ -46,7 +49,10 @@ export function ProgramRun({ store, children }: Props & { readonly children: (pa
       </div>
     ),
     readout: session && (
-      <Evidence store={store}>{store.kind === 'browser' && !hasEditor && <ChosenEdit store={store} />}</Evidence>
+      <Evidence store={store}>
+        {store.kind === 'browser' && !hasEditor && <ChosenEdit store={store} />}
+        {store.kind === 'starter' && isPhone && <ProgramEditor store={store} onChange={undefined} />}
+      </Evidence>
     ),
     time: session && <Transport />,
   };
@@ -67,6 +73,8 @@ function ToolRow({ store }: Props) {
 }
 
 function EmptyStage({ store }: Props) {
-  const file = useStore(store, (state) => state.file);
-  return file ? <FileNotice store={store} file={file} /> : <LinkNotice store={store} />;
+  const { file, ranCode, mistake } = useStore(store);
+  if (file) return <FileNotice store={store} file={file} />;
+  if (ranCode === undefined) return <LinkNotice store={store} />;
+  return mistake && <p className={styles.empty}>The picture appears once the code runs.</p>;
 }

@@ -4,7 +4,6 @@ import { useStore } from 'zustand';
 import type { ProgramStep } from '../../curriculum/step.ts';
 import { readPassedLevels } from '../../state/programProgress.ts';
 import {
-  Button,
   ChevronDownIcon,
   ChevronLeftIcon,
   IconButton,
@@ -14,11 +13,12 @@ import {
   useIsPhone,
   VisuallyHidden,
 } from '../../ui/index.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import type { Program } from '../../worlds/shared/programs/program.ts';
 import type { PanelAction } from '../lessons/panelStore.ts';
 import { type SlotName, useProgramSlots } from '../panels/layout/ProgramSlot.tsx';
 import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 import { type BrowserStore, createBrowserStore } from './browserStore.ts';
+import { CatchUp } from './CatchUp.tsx';
 import { CodePanel } from './CodePanel.tsx';
 import { LevelTabs } from './LevelTabs.tsx';
 import { ActionButton, type ProgramAction, useNextAction } from './nextAction.tsx';
@@ -59,6 +59,7 @@ function StarterStep(props: StepProps) {
   const [store] = useState(() => createStarterStore(program, getStepLevels(program, step).own[0]!));
   return (
     <StepLayout {...props} store={store}>
+      <ActionButton action={{ label: 'Watch again', perform: () => store.showLevel(true) }} kind="quiet" />
       {next && <ActionButton action={toAction(next)} />}
     </StepLayout>
   );
@@ -76,14 +77,16 @@ function createStepStore({ program, step }: StepProps, isProjected: boolean): Br
 
 const toAction = ({ label, leadsOn, onPress }: PanelAction): ProgramAction => ({ label, leadsOn, perform: onPress });
 
-const WAIT_FOR_WALL: ProgramAction = { label: 'Try to break it while you wait' };
+const WAIT_FOR_WALL: ProgramAction = { label: 'All levels pass' };
 
 function EditorStep(props: StepProps) {
   const { program, step, next, text } = props;
   const isProjected = useIsProjected();
   const [store] = useState(() => createStepStore(props, isProjected));
   const { level, code, ranCode, mistake, passedLevels } = useStore(store);
-  const { own, earlier, reached } = getStepLevels(program, step);
+  const [firstLevel] = useState(level);
+  const isPhone = useIsPhone();
+  const { earlier, reached } = getStepLevels(program, step);
   // A quick pair goes on with the later levels until the wall moves.
   const isAhead = next === undefined && reached.every(({ id }) => passedLevels.includes(id));
   const levels = isAhead ? program.levels : reached;
@@ -91,15 +94,22 @@ function EditorStep(props: StepProps) {
   const isBuilding = step.task === 'build';
   const task = isBuilding || code !== ranCode || mistake !== undefined ? action : undefined;
   const leave = next && toAction(next);
+  const restart = isBuilding ? undefined : { label: 'Start again', perform: () => store.selectLevel(level) };
   // The wall doesn't wait for the trainer's own solution.
-  const [primary, secondary] = isProjected
-    ? [leave, task]
-    : [task ?? leave, task && next && { label: 'Skip', perform: next.onPress }];
+  const primary = (isProjected ? leave : (task ?? leave)) ?? restart ?? WAIT_FOR_WALL;
+
+  function getSecondary(): ProgramAction | undefined {
+    if (task === undefined) return next && restart;
+    if (isProjected) return task;
+    // A phone has room for it only in the steps' menu.
+    return next && !isPhone ? { label: 'Skip', perform: next.onPress } : undefined;
+  }
+  const secondary = getSecondary();
   return (
     <StepLayout
       {...props}
       store={store}
-      text={(!isBuilding || level === own[0]) && text}
+      text={(!isBuilding || level === firstLevel) && text}
       bar={
         <>
           <LevelTabs store={store} levels={levels} />
@@ -109,27 +119,9 @@ function EditorStep(props: StepProps) {
       notice={<CatchUp store={store} earlier={earlier} />}
     >
       {secondary && <ActionButton action={secondary} kind={isProjected ? 'quiet' : 'plain'} />}
-      <ActionButton action={primary ?? WAIT_FOR_WALL} />
+      <ActionButton action={primary} />
       {dialog}
     </StepLayout>
-  );
-}
-
-/** Offers the code from which the step starts, to someone who has never passed an earlier level. */
-function CatchUp({ store, earlier }: { readonly store: BrowserStore; readonly earlier: readonly Level[] }) {
-  const { results, passedLevels } = useStore(store);
-  const missed = earlier.find(({ id }) => typeof results[id] === 'number' && !passedLevels.includes(id));
-  if (missed === undefined) return null;
-  const { title, solution } = earlier.at(-1)!;
-  return (
-    <div className={styles.catchUp}>
-      <p>
-        This code still fails “{missed.title}”. To catch up, take our code up to “{title}”.
-      </p>
-      <Button size="small" title="“Versions” brings your code back." onClick={() => store.replaceCode(solution)}>
-        Use a solution
-      </Button>
-    </div>
   );
 }
 

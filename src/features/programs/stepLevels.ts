@@ -11,7 +11,8 @@ export type StepLevels = {
 
 export function getStepLevels({ levels }: Program, step: ProgramStep): StepLevels {
   const own = levels.filter(({ id }) => step.levels.includes(id));
-  const reached = levels.slice(0, levels.indexOf(own.at(-1)!) + 1);
-  const earlier = step.task === 'break' ? reached : levels.slice(0, levels.indexOf(own[0]!));
-  return { own, earlier, reached };
+  // Its level only provides a run. The whole program is tested.
+  if (step.task === 'break') return { own, earlier: levels, reached: levels };
+  const first = levels.indexOf(own[0]!);
+  return { own, earlier: levels.slice(0, first), reached: levels.slice(0, first + own.length) };
 }

@@ -1,5 +1,7 @@
 import type { Page } from 'playwright';
-import { isPlayed } from '../../../src/curriculum/step.ts';
+import { isPlayed, type ProgramStep } from '../../../src/curriculum/step.ts';
+import { listEdits } from '../../../src/features/programs/edits.ts';
+import { programs } from '../../../src/worlds/registry/programs.ts';
 import { getPreset } from '../../curriculum/support/library.ts';
 import { workshops } from '../../curriculum/support/workshops.ts';
 import { CORE_IDEAS } from '../../support/coreIdeas.ts';
@@ -79,6 +81,33 @@ async function solveExercise(page: Page): Promise<void> {
   await expect.poll(async () => (await readScreen(page)).step).not.toBe(step);
 }
 
+/** Passes a step's levels by choosing their fixes, and returns what the page said on the way. */
+async function passLevels(page: Page, step: ProgramStep, recordFaults: () => Promise<unknown>): Promise<string> {
+  const program = programs.find(({ id }) => id === step.program)!;
+  const texts: string[] = [];
+  await page.getByRole('region', { name: 'What happened' }).waitFor();
+  for (;;) {
+    await primaryButton(page)
+      .getByText(/^(Next|Choose an edit)/)
+      .waitFor();
+    const { label } = await readScreen(page);
+    await recordFaults();
+    texts.push(await page.getByRole('main').innerText());
+    if (label === 'Next') return texts.join('\n');
+    if (label !== 'Choose an edit') {
+      await pressPrimary(page);
+      continue;
+    }
+    await primaryButton(page).tap();
+    const heading = await page.getByRole('dialog').getByRole('heading').innerText();
+    const level = program.levels.find(({ title }) => heading.includes(`“${title}”`))!;
+    expect(step.levels).toContain(level.id);
+    const fixIndex = listEdits(program, level).findIndex(({ code }) => code === level.solution);
+    await button(page, `Run edit ${fixIndex + 1}`).tap();
+    await primaryButton(page).getByText(/^Next/).waitFor();
+  }
+}
+
 /** Gives the jobs to the workers in turn. */
 async function playGame(page: Page): Promise<void> {
   await primaryButton(page).tap();
@@ -125,6 +154,8 @@ test.for(Object.entries(CORE_IDEAS))(
       .waitFor();
     const faults: string[] = [];
     const verdicts: string[] = [];
+    const programTexts: string[] = [];
+    const { path } = workshops.find((workshop) => workshop.lesson.id === lesson)!;
     const stages = new Set<string>();
     const labels: string[] = [];
     let hasRun = false;
@@ -136,6 +167,13 @@ test.for(Object.entries(CORE_IDEAS))(
       stages.add(/stage=(\w+)/.exec(page.url())?.[1] ?? 'context');
       const recordFaults = async () =>
         faults.push(...(await findLayoutFaults(page)).map((fault) => `${step}, at “${label}”: ${fault}`));
+      const shown = path.all.get(step)?.step;
+      if (shown?.kind === 'program') {
+        programTexts.push(await passLevels(page, shown, recordFaults));
+        await primaryButton(page).tap();
+        await expect.poll(async () => (await readScreen(page)).step).not.toBe(step);
+        continue;
+      }
       await recordFaults();
 
       if (label === 'Pause') await fastForwardUntil(page, async () => (await readScreen(page)).label !== 'Pause');
@@ -172,10 +210,11 @@ test.for(Object.entries(CORE_IDEAS))(
     await button(page, '(Next: Workshop|All scenarios)').waitFor();
     expect(faults).toEqual([]);
     expect([...stages]).toEqual(['context', 'observe', 'discuss', 'implement', 'test', 'reflect']);
-    expect(labels).toEqual(expect.arrayContaining(['Run checks', 'Skip to the result']));
-    const text = verdicts.join('\n').toLowerCase();
+    expect(labels).toContain('Skip to the result');
+    expect(labels.includes('Run checks')).toBe(path.main.some(({ step }) => step.kind === 'code'));
+    const text = [...verdicts, ...programTexts].join('\n').toLowerCase();
     expect(ideas.filter((idea) => !text.includes(idea.toLowerCase()))).toEqual([]);
-    expect(text).not.toMatch(/[{}]/);
+    expect(verdicts.join('\n')).not.toMatch(/[{}]/);
   },
 );
 

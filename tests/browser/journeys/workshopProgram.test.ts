@@ -1,0 +1,79 @@
+import type { Page } from 'playwright';
+import { programs } from '../../../src/worlds/registry/programs.ts';
+import {
+  button,
+  expect,
+  findAccessibilityViolations,
+  LAPTOP,
+  menuItem,
+  node,
+  primaryButton,
+  test,
+} from '../../support/journey.ts';
+
+const worker = programs.find(({ id }) => id === 'worker')!;
+const STEP = '#/learn/01-work-queues?step=';
+const STILL_LAPTOP = { ...LAPTOP, reducedMotion: 'reduce' } as const;
+
+const evidence = (page: Page) => page.getByRole('region', { name: 'What happened' });
+const code = (page: Page) => page.locator('.cm-content');
+const goTo = (page: Page, step: string) => page.evaluate((hash) => location.assign(hash), STEP + step);
+const readDraft = (page: Page) => page.evaluate(() => JSON.parse(localStorage['lockstep.build.worker.code']));
+
+async function type(page: Page, text: string): Promise<void> {
+  await page.getByRole('textbox', { name: 'Your program' }).press('ControlOrMeta+a');
+  await page.keyboard.insertText(text);
+}
+
+test('a workshop carries the learner’s code from step to step, but not to the starter or a wall', async ({ open }) => {
+  const own = `// By Ada\n${worker.levels.at(-1)!.solution}`;
+  const { page } = await open(`${STEP}build`, STILL_LAPTOP);
+  await evidence(page).getByText('is lost').waitFor();
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await type(page, own);
+  await primaryButton(page).click();
+  await primaryButton(page).getByText('Next', { exact: true }).waitFor();
+
+  await button(page, 'Optional steps').click();
+  await menuItem(page, /./).first().click();
+  await page.getByRole('navigation', { name: 'Steps' }).getByText('optional').waitFor();
+  await page.goBack();
+  await code(page).getByText('By Ada').waitFor();
+
+  await goTo(page, 'break-it');
+  await button(page, 'Start again').waitFor();
+  await node(page, 'worker-1').click();
+  await evidence(page).getByText('With 1 action of yours').waitFor();
+  await code(page).getByText('By Ada').waitFor();
+  // The key must reach the program's run, and not the player's.
+  await page.keyboard.press('k');
+  await evidence(page).getByText('With 2 actions of yours').waitFor();
+  expect(page.url()).not.toContain('do=');
+
+  for (const [step, marker] of [
+    ['starter', 'Watch again'],
+    ['build&theme=projector', 'Full screen'],
+  ] as const) {
+    await goTo(page, step);
+    await button(page, marker).waitFor();
+    await evidence(page).getByText('is lost').waitFor();
+    expect(await code(page).innerText()).not.toContain('By Ada');
+  }
+  await type(page, `// On the wall\n${worker.starter}`);
+  await goTo(page, 'break-it&theme=projector');
+  await button(page, 'Start again').waitFor();
+  await code(page).getByText('On the wall').waitFor();
+  expect(await readDraft(page)).toBe(own);
+});
+
+test('a pair that is interrupted in mid-line catches up, and keeps its code as a version', async ({ open }) => {
+  const { page } = await open(`${STEP}build`, STILL_LAPTOP);
+  await type(page, 'export async function worker({ unfinished');
+  await goTo(page, 'last-level');
+  await button(page, 'Use a solution').click();
+  await page.getByRole('button', { name: 'Level 3, Outage: passed' }).waitFor();
+  await evidence(page).locator('[data-status="failed"]').waitFor();
+  expect(await readDraft(page)).toBe(worker.levels.find(({ id }) => id === 'outage')!.solution);
+  await button(page, 'Versions').click();
+  await page.getByRole('dialog').getByText('unfinished').waitFor();
+});

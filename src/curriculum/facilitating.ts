@@ -2,9 +2,9 @@ import type { Contingency } from './lesson.ts';
 
 /** What the facilitator does before any workshop. */
 export const preparationSteps: readonly string[] = [
-  'Ask everyone to bring a phone, and each pair a laptop for the exercise: a phone only chooses among four finished rules. Bring paper, pens and a board.',
-  'TypeScript needs only a browser. For C#, people install the .NET SDK 10 or 11 and Node 22.12 or newer beforehand. The exercise’s tab “C#” has the package and the command.',
-  'The day before, open the workshop on the laptop that projects. Play its first run, and write the rule of Implement yourself.',
+  'Ask everyone to bring a phone, and each pair a laptop for the exercise: a phone only chooses among finished pieces of code. Bring paper, pens and a board.',
+  'TypeScript needs only a browser. For C#, people install the .NET SDK 10 or 11 and Node 22.12 or newer beforehand. The editor’s C# option has the package and the command.',
+  'The day before, open the workshop on the laptop that projects. Play its first run, and write its code yourself. All minutes here are estimates, so note how long you take.',
   'In the room, start live mode on that laptop. “For trainers”, on the page Workshops, has the two steps. Everyone scans the QR code. Choose the workshop below it, and press “Begin”.',
   'The minutes above the step open a menu with your notes, in a second window. A QR code there brings them to your own phone.',
   'One button leads the whole workshop. Page Down or a clicker presses it, too. “Tools” shows the other controls. “Everyone may break it” in your notes lets the phones inject faults.',
@@ -20,7 +20,7 @@ export const PAIRING_NOTES =
 export const offlineTips: readonly string[] = [
   'The screen plays on: the page needs no network once it is loaded.',
   'The room bets with fingers: on three, everyone shows answer 1, 2 or 3. Then they call out what to break.',
-  'For Implement, several people share a laptop that had opened the page before. Otherwise write the rule together, on the screen.',
+  'For Implement, several people share a laptop that had opened the page before. Otherwise write the code together, on the screen.',
 ];
 
 /** What to do when the trainer's computer fails. */
@@ -39,6 +39,6 @@ export const commonContingencies: readonly Contingency[] = [
   { when: 'A phone shows something else', then: '“Press ‘With the screen’.” On a hosted page: “Open the link again.”' },
   {
     when: 'You are ten minutes late',
-    then: 'Skip the next run. Never skip the exercise or the recap.',
+    then: 'Leave the playground as homework, and follow “If you are late” at each step. Never skip the exercise or the recap.',
   },
 ];

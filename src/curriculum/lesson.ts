@@ -12,7 +12,7 @@ export type Lesson = {
   readonly number: number;
   /** For example "Work queues: what happens to a failed job?". The home page shows the part before the colon. */
   readonly title: string;
-  /** One sentence for the home page. */
+  /** A sentence or two for the page *Workshops*. */
   readonly about: string;
   /**
    * Only for a custom lesson: its author, its link (if it fits in a URL), and the facilitator's link, which includes

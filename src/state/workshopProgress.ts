@@ -57,11 +57,13 @@ export function useWorkshopPlaces(workshops: readonly Workshop[]): { readonly [l
  * since moved to another stage, or to the workshop's end, would skip the steps between, or repeat them.
  */
 export function getResumeStep(
-  { stages, finalStepIds }: Workshop,
+  { stages, finalStepIds, buildStepIds }: Workshop,
   place: WorkshopPlace | undefined,
 ): string | undefined {
   if (place?.step === undefined) return undefined;
   const { stage, step, isFinished } = place;
+  // This step has moved back to the program, and its old stage would test code that the learner hasn't written.
+  if (stage === 'test' && buildStepIds.includes(step)) return step;
   const isInStage = stages.some(({ id, stepIds }) => id === stage && stepIds.includes(step));
   const hasMovedToEnd = !isFinished && finalStepIds.includes(step);
   return isInStage && !hasMovedToEnd ? step : undefined;

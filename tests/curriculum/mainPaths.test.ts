@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { getSchedule } from '../../src/curriculum/schedule.ts';
+import { getStages } from '../../src/curriculum/stages.ts';
 import { isPlayed, type Step } from '../../src/curriculum/step.ts';
+import { getTaughtFixes } from '../../src/curriculum/takeaways.ts';
+import { sumBy } from '../../src/utils/math.ts';
 import { getForWorld } from '../../src/worlds/registry/ids.ts';
 import { PLAYGROUNDS } from '../../src/worlds/registry/playgrounds.ts';
+import { programList } from '../../src/worlds/registry/workshops/programList.prepared.ts';
 import { workshops } from './support/workshops.ts';
 
 const MAX_STEPS = 18;
@@ -23,12 +28,70 @@ describe.each(workshops)('the main path of $lesson.id', ({ main, lesson }) => {
     expect(steps.filter(endsTooLongRow).map((step) => step.id)).toEqual([]);
   });
 
+  it('ends within 90 minutes, with a break in the middle third', () => {
+    const schedule = getSchedule(main);
+    const end = schedule.at(-1)!.toMinute;
+    expect(end).toBeLessThanOrEqual(90);
+    expect(Math.abs(schedule.find((row) => row.isBeforeBreak)!.toMinute / end - 1 / 2)).toBeLessThan(1 / 6);
+  });
+
   it('ends with the last page, and then its world’s playground', () => {
     expect(steps.slice(-2).map((step) => step.id)).toEqual(['recap', 'sandbox']);
     expect(steps.at(-1)!.preset).toBe(getForWorld(PLAYGROUNDS, lesson.world).preset);
   });
 
-  it('has a goal in its Test stage', () => {
-    expect(main.filter(({ stage, step }) => stage === 'test' && isGoal(step))).not.toEqual([]);
+  it('lets the learner cause a fault in its Test stage', () => {
+    expect(main.filter(({ stage, step }) => stage === 'test' && (isGoal(step) || step.id === 'break-it'))).not.toEqual(
+      [],
+    );
+  });
+});
+
+describe.each([
+  { id: 'worker', rules: [], fixes: ['ack-after-work', 'dead-letter-queue', 'backoff', 'idempotent'] },
+  { id: 'balancer', rules: [], fixes: ['least-outstanding', 'client-retries', 'shed-load', 'circuit-breaker'] },
+  { id: 'coordinator', rules: [], fixes: ['lease', 'renew-in-time', 'step-down', 'fencing-token'] },
+  { id: 'client', rules: ['grant-vote'], fixes: ['idempotency-key', 'read-index'] },
+])('the workshop that builds the $id', ({ id, rules, fixes }) => {
+  const program = programList.find((one) => one.id === id)!;
+  const { main, path, content } = workshops.find(({ lesson }) => lesson.world === program.world)!;
+  const steps = main.flatMap(({ step, stage }) => (step.kind === 'program' ? { ...step, stage } : []));
+  const builds = steps.filter(({ task }) => task === 'build');
+
+  it('shows the starter, builds every level in order, and then takes the learner’s faults', () => {
+    expect(steps.slice(0, 2)).toMatchObject([
+      { id: 'starter', task: 'watch', stage: 'observe' },
+      { id: 'build', task: 'build', stage: 'implement' },
+    ]);
+    expect(builds.flatMap(({ levels }) => levels)).toEqual(program.levels.map((level) => level.id));
+    expect(steps.slice(-2)).toMatchObject([
+      { task: 'build', stage: 'test' },
+      { id: 'break-it', task: 'break', stage: 'test' },
+    ]);
+    for (const step of steps) expect(step).toMatchObject({ program: id, sections: [] });
+  });
+
+  it('allows 30 to 40 minutes for building', () => {
+    const minutes = sumBy(builds, (step) => step.minutes);
+    expect(minutes).toBeGreaterThanOrEqual(30);
+    expect(minutes).toBeLessThanOrEqual(40);
+  });
+
+  it('opens each stage with a step that shows the run of a stage link', () => {
+    for (const { step } of getStages(path).map((stage) => stage.steps[0]!))
+      expect(step.kind, step.id).not.toBe('program');
+  });
+
+  it('leaves room for the editor', () => {
+    for (const { task, say = '' } of steps)
+      expect(say.split(/\s+/).length, say).toBeLessThanOrEqual(task === 'build' ? 20 : 30);
+  });
+
+  it('requires no rule that the program replaces', () => {
+    expect(main.flatMap(({ step }) => (step.kind === 'code' ? step.exercise : []))).toEqual(rules);
+  });
+
+  it('lists the fixes of its levels on the last page', () => {
+    expect(getTaughtFixes(content).map((fix) => fix.id)).toEqual(expect.arrayContaining(fixes));
   });
 });

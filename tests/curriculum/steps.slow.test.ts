@@ -16,7 +16,7 @@ import { sumBy } from '../../src/utils/math.ts';
 import { exercises } from '../../src/worlds/registry/exercises.ts';
 import { library } from '../../src/worlds/registry/library.ts';
 import { isListed } from '../../src/worlds/registry/worldIndex.ts';
-import { CORE_IDEAS } from '../support/coreIdeas.ts';
+import { CORE_IDEAS, OPTIONAL_IDEAS } from '../support/coreIdeas.ts';
 import { getPreset, presetIds } from './support/library.ts';
 import { findPreset, playToVerdict } from './support/playToVerdict.ts';
 import {
@@ -67,7 +67,7 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
     expect(stages.map(({ id }) => id)).toEqual(stageIds);
     const total = sumBy(stages, ({ minutes }) => minutes);
     expect(total).toBeGreaterThanOrEqual(75);
-    expect(total + BREAK_MINUTES).toBeLessThanOrEqual(100);
+    expect(total + BREAK_MINUTES).toBeLessThanOrEqual(90);
   });
 
   it('gives each step time for its text, bet, run and question', () => {
@@ -90,8 +90,11 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
     expect(sumBy(short, ({ minutes }) => minutes)).toBeLessThanOrEqual(20);
   });
 
-  it('plays and names all its core ideas on the main path', () => {
-    const named = mainSteps
+  it.each([
+    ['its core ideas on the main path', CORE_IDEAS, mainSteps],
+    ['its other ideas in some step', OPTIONAL_IDEAS, placed.map(({ step }) => step)],
+  ])('plays and names %s', (_, ideas, candidates) => {
+    const named = candidates
       .flatMap((step) => {
         if (!isPlayed(step) || step.after !== undefined) return [];
         const { concept, say } = content.verdicts[step.preset] ?? {};
@@ -99,7 +102,7 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
       })
       .map((text = '') => render(text).toLowerCase())
       .join('\n');
-    expect(CORE_IDEAS[lesson.id]!.filter((idea) => !named.includes(idea.toLowerCase()))).toEqual([]);
+    expect((ideas[lesson.id] ?? []).filter((idea) => !named.includes(idea.toLowerCase()))).toEqual([]);
   });
 
   it('keeps each text short', () => {
@@ -110,19 +113,24 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
         ...texts.filter((text) => countWords(text) > MAX_WORDS),
         ...(step.title.length > MAX_LENGTHS.title ? [step.title] : []),
         ...(step.more ?? []).map(({ label }) => label).filter((label) => label.length > MAX_LENGTHS.link),
-        ...((step.more?.length ?? 0) > (isPlayed(step) ? 1 : 3) ? [`${step.id} has too many links`] : []),
+        ...((path.all.get(step.id)?.links.length ?? 0) > (isPlayed(step) ? 1 : 3)
+          ? [`${step.id} has too many links`]
+          : []),
       ];
     });
     expect(long).toEqual([]);
   });
 
-  it('plays a fix only after the verdict that proposes it', () => {
-    for (const { step, previous, detour } of placed.filter((one) => one.step.kind === 'fix'))
-      expect(placed.find((one) => one.step.id === (previous ?? detour?.from))?.fix, step.id).toBe(step.id);
+  it('plays a fix only after the verdict that proposes it, or after the problem of its choice', () => {
+    for (const { step, previous, detour } of placed.filter((one) => one.step.kind === 'fix')) {
+      const before = path.all.get((previous ?? detour?.from)!)!;
+      const followsProblem = isPlayed(step) && step.choice?.problem === before.step.preset;
+      expect(before.fix === step.id || followsProblem, step.id).toBe(true);
+    }
   });
 
   it('stops at an exercise', () => {
-    expect(mainSteps.map(({ kind }) => kind)).toContain('code');
+    expect(mainSteps.some(({ kind }) => kind === 'code' || kind === 'program')).toBe(true);
     for (const step of steps) if ('exercise' in step) expect(exercises.map(({ id }) => id)).toContain(step.exercise);
   });
 

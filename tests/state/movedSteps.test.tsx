@@ -5,11 +5,13 @@ import { getSections } from '../../src/curriculum/stepSections.ts';
 import { restorePosition } from '../../src/features/live/presenterPosition.ts';
 import { findLinkedStep } from '../../src/features/player/lesson/findStep.ts';
 import { parseLessonQuery } from '../../src/state/lessonQuery.ts';
+import { getProgramKey } from '../../src/state/programProgress.ts';
 import { getResumeStep, useWorkshopPlaces } from '../../src/state/workshopProgress.ts';
+import { workshopContents } from '../../src/worlds/registry/workshops/contents.ts';
 import { workshops } from '../../src/worlds/registry/workshops/workshops.prepared.ts';
 import { workshop as content } from '../../src/worlds/replicated-queue/teaching/workshop.ts';
 
-/* Version 1.5.0 taught Workshop 4's retries before the vote exercise. */
+/* Version 1.5.0 taught Workshop 4's retries before the vote exercise, and 1.6.0 in Test. Neither had programs. */
 
 const RELEASED_STAGES = {
   observe: ['quorum', 'partition', 'minority-write', 'retries', 'idempotency-key'],
@@ -23,24 +25,31 @@ const releasedPlaces = Object.entries(RELEASED_STAGES).flatMap(([stage, ids]) =>
 const workshop = workshops.find(({ lesson }) => lesson === '04-consensus')!;
 const path = getLessonPath(content);
 
+const readPlace = (lesson: string) => renderHook(() => useWorkshopPlaces(workshops)).result.current[lesson]!;
+
 /** The main path from where *Continue* leads. */
-function getStepsAhead(): readonly string[] {
-  const place = renderHook(() => useWorkshopPlaces(workshops)).result.current[workshop.lesson]!;
+function getStepsAhead(lesson = workshop.lesson): readonly string[] {
+  const summary = workshops.find((one) => one.lesson === lesson)!;
+  const path = getLessonPath(workshopContents[summary.world]);
+  const place = readPlace(lesson);
   const resumed =
-    findStep(path, getResumeStep(workshop, place)) ?? path.main.find(({ stage }) => stage === place.stage)!;
+    findStep(path, getResumeStep(summary, place)) ?? path.main.find(({ stage }) => stage === place.stage)!;
   return path.main.slice(resumed.index).map(({ step }) => step.id);
 }
 
 beforeEach(() => localStorage.clear());
 
-it('teaches Raft whole, then retries, then CAP', () => {
-  const order = ['quorum', 'three-continents', 'grant-vote', 'retries', 'idempotency-key', 'cap-two-sides'];
+it('teaches Raft whole, and then its client', () => {
+  const order = ['quorum', 'three-continents', 'grant-vote', 'build', 'stale-read'];
   expect(path.main.map(({ step }) => step.id).filter((id) => order.includes(id))).toEqual(order);
 });
 
 it.each(releasedPlaces)('skips nothing that was ahead of a learner who left at $step', (place) => {
   localStorage.setItem('lockstep.place.04-consensus', JSON.stringify({ ...place, isFinished: false, savedAtMs: 1 }));
-  expect(getStepsAhead()).toEqual(expect.arrayContaining(releasedOrder.slice(releasedOrder.indexOf(place.step))));
+  const ahead = releasedOrder.slice(releasedOrder.indexOf(place.step));
+  // An optional step is reached through the step that offers it.
+  const mainSteps = ahead.map((id) => path.main[findStep(path, id)!.index]!.step.id);
+  expect(getStepsAhead()).toEqual(expect.arrayContaining(mainSteps));
 });
 
 it.each(['three-counts', 'after-a-timeout'])('keeps the exercise ahead of a learner who has answered %s', (field) => {
@@ -68,4 +77,39 @@ it.each(releasedPlaces)('reopens a saved live room at $step', ({ stage, step }) 
   restorePosition('room');
   const link = parseLessonQuery(new URLSearchParams(`${location.hash.split('?')[1]}&lesson=${lesson}`))!;
   expect(findLinkedStep(path, link).step.id).toBe(step);
+});
+
+it.each([
+  ['01-work-queues', 'discuss', 'poison-with-limit'],
+  ['01-work-queues', 'implement', 'rule'],
+  ['02-sharing-work', 'observe', 'tune-checks'],
+  ['02-sharing-work', 'observe', 'short-rush'],
+  ['02-sharing-work', 'implement', 'choose-worker'],
+  ['03-leader-election', 'implement', 'rule'],
+  ['04-consensus', 'test', 'retries'],
+  ['04-consensus', 'test', 'after-a-timeout'],
+])('keeps the program ahead of a learner who left %s in %s, at %s', (lesson, stage, step) => {
+  localStorage.setItem(`lockstep.place.${lesson}`, JSON.stringify({ stage, step, isFinished: false, savedAtMs: 1 }));
+  expect(getStepsAhead(lesson)).toContain('build');
+});
+
+it.each([
+  ['01-work-queues', 'lockstep.rule.after-failure'],
+  ['02-sharing-work', 'lockstep.chosen.02-sharing-work'],
+  ['03-leader-election', 'lockstep.rule.may-still-act'],
+  ['01-work-queues', getProgramKey('worker', 'code')],
+  ['04-consensus', getProgramKey('client', 'code')],
+])('continues %s in Implement if only %s is stored', (lesson, key) => {
+  localStorage.setItem(key, '"work"');
+  expect(readPlace(lesson)).toMatchObject({ stage: 'implement', isFinished: false });
+});
+
+it.each([
+  ['lockstep.progress.03-leader-election', 'reflect'],
+  ['lockstep.guess.who-refuses', 'Nobody.'],
+  ['lockstep.place.03-leader-election', { stage: 'implement', step: 'rule', isFinished: true, savedAtMs: 1 }],
+])('keeps a workshop finished by %s, also beside a new draft', (key, value) => {
+  localStorage.setItem(key, JSON.stringify(value));
+  localStorage.setItem(getProgramKey('coordinator', 'code'), '"work"');
+  expect(readPlace('03-leader-election').isFinished).toBe(true);
 });

@@ -31,7 +31,7 @@ const TROUBLESHOOTING: readonly Row[] = [
 
 const LEARNING: readonly Row[] = [
   { href: to.programs, title: 'Build it yourself', text: 'Write a worker or a leader election, and kill it.' },
-  { href: to.workshops, title: 'Six workshops', text: 'with run sheets for trainers' },
+  { href: to.workshops, title: 'Six workshops', text: 'In four, you build a program. All have run sheets.' },
   { href: to.play('be-the-dispatcher'), title: 'Be the load balancer', text: 'Can you beat round robin?' },
   { href: to.play('on-call-github-2018'), title: 'You are on call', text: 'GitHub’s outage of 2018 begins again.' },
 ];
@@ -67,7 +67,7 @@ export default function FrontPage() {
           />
           <RowList
             title="Learn it step by step"
-            text="Alone in 25 to 40 minutes, or with a room in 90."
+            text="We estimate 30 to 70 minutes alone, or 90 with a room."
             rows={LEARNING}
           />
         </div>

@@ -24,7 +24,7 @@ export function WorkshopsPage({ query }: { readonly query: URLSearchParams }) {
       <header>
         <h1 className={page.title}>Workshops</h1>
         <p className={page.lead}>
-          {`Each takes about 25 to 40 minutes alone, or ${ROOM_MINUTES} with a room. You break a system, write the rule that fixes it, and then play freely. This browser remembers where you left off.`}
+          {`You break a system, and write the code that fixes it. In Workshops 1 to 4, you build a whole program. We estimate 55 to 70 minutes alone for those, 30 to 40 for the others, or ${ROOM_MINUTES} with a room. This browser remembers where you left off.`}
         </p>
       </header>
       <ol className={styles.workshops}>

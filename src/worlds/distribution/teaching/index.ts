@@ -6,5 +6,6 @@ export const lesson: Lesson = {
   world: 'distribution',
   number: 2,
   title: 'Load balancing: who gets the next job?',
-  about: 'Slow workers, broken workers and overload: round robin, circuit breakers, backpressure and retry budgets.',
+  about:
+    'Build a load balancer for slow workers, broken workers and overload. Learn round robin, circuit breakers, backpressure and retry budgets.',
 };

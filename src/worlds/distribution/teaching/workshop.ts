@@ -30,7 +30,7 @@ export const workshop: WorkshopContent = {
     },
     {
       when: '“Just add workers.”',
-      then: '“How long does one take to start?” The step “Autoscaling in a rush” shows why that matters.',
+      then: '“How long does one take to start?” At “When you are full”, open “Why not add workers?”.',
     },
     {
       when: '“We only see errors when we deploy.”',

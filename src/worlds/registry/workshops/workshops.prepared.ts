@@ -1,5 +1,5 @@
 import type { Lesson, StageId } from '../../../curriculum/lesson.ts';
-import { getLessonPath, isFinalStep } from '../../../curriculum/lessonPath.ts';
+import { getLessonPath, isFinalStep, type PlacedStep } from '../../../curriculum/lessonPath.ts';
 import { getStages } from '../../../curriculum/stages.ts';
 import { getStepIds, getTextFields, type Step } from '../../../curriculum/step.ts';
 import { sumBy } from '../../../utils/math.ts';
@@ -27,27 +27,42 @@ export type Workshop = {
   readonly stages: readonly {
     readonly id: StageId;
     readonly title: string;
-    /** The keys of the saved answers and rules that show that the learner has reached this stage. */
+    /** The keys of the saved answers and code that show that the learner has reached this stage. */
     readonly storageKeys: readonly string[];
     /** Every id that opens a step of this stage, including optional and replaced ones. */
     readonly stepIds: readonly string[];
   }[];
   /** The ids that open a step at which the workshop counts as finished. */
   readonly finalStepIds: readonly string[];
+  /** The ids that open the first step with the program's editor, or one of its optional steps. */
+  readonly buildStepIds: readonly string[];
 };
 
 const SLOT_MINUTES = 15;
+/** A workshop's first step with its program's editor. */
+const BUILD_STEP_ID = 'build';
 
-/** These questions have moved to a later stage. An old answer shows only that the learner reached the stage that had them. */
+/** These steps have moved, or become optional. Stored work shows that the learner reached the stage that had them. */
 const RELEASED_STAGES: { readonly [storageKey: string]: StageId } = {
   'lockstep.guess.three-counts': 'observe',
   'lockstep.guess.after-a-timeout': 'discuss',
+  'lockstep.rule.after-failure': 'implement',
+  'lockstep.rule.choose-worker': 'implement',
+  'lockstep.rule.may-still-act': 'implement',
+  'lockstep.chosen.01-work-queues': 'implement',
+  'lockstep.chosen.02-sharing-work': 'implement',
+  'lockstep.chosen.03-leader-election': 'implement',
 };
 
 function getStorageKeys(step: Step, lesson: string): readonly string[] {
+  if (step.kind === 'program') return step.id === BUILD_STEP_ID ? [`lockstep.build.${step.program}.code`] : [];
   if (step.kind !== 'code') return Object.keys(getTextFields(step)).map((field) => `lockstep.guess.${field}`);
   return [`lockstep.rule.${step.exercise}`, ...(step.sliders === undefined ? [] : [`lockstep.chosen.${lesson}`])];
 }
+
+/** Work in any other optional step shows nothing, because earlier releases had those steps elsewhere. */
+const findReachedStage = (storageKey: string, { stage, detour }: PlacedStep): StageId | undefined =>
+  RELEASED_STAGES[storageKey] ?? (detour === undefined ? stage : undefined);
 
 function summarise({ id, world, number, title, about }: Lesson): Workshop {
   const path = getLessonPath(getForWorld(workshopContents, world));
@@ -65,11 +80,14 @@ function summarise({ id, world, number, title, about }: Lesson): Workshop {
     stages: stages.map((stage) => ({
       id: stage.id,
       title: stage.title,
-      storageKeys: path.main.flatMap((placed) =>
-        getStorageKeys(placed.step, id).filter((key) => (RELEASED_STAGES[key] ?? placed.stage) === stage.id),
+      storageKeys: [...path.all.values()].flatMap((placed) =>
+        getStorageKeys(placed.step, id).filter((key) => findReachedStage(key, placed) === stage.id),
       ),
       stepIds: [...path.all.values()].flatMap((placed) => (placed.stage === stage.id ? getStepIds(placed.step) : [])),
     })),
+    buildStepIds: [...path.all.values()].flatMap(({ step, index }) =>
+      path.main[index]!.step.id === BUILD_STEP_ID ? getStepIds(step) : [],
+    ),
     finalStepIds: [...path.all.values()].flatMap((placed) =>
       isFinalStep(path, placed) ? getStepIds(placed.step) : [],
     ),

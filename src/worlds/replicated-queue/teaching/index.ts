@@ -6,5 +6,6 @@ export const lesson: Lesson = {
   world: 'replicated-queue',
   number: 4,
   title: 'Raft: a queue that survives crashes',
-  about: 'Consensus with Raft: several servers act as one queue that loses nothing, even if some of them crash.',
+  about:
+    'Consensus with Raft: several servers act as one queue that loses nothing, even if some of them crash. Build its client.',
 };

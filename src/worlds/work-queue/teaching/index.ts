@@ -6,5 +6,6 @@ export const lesson: Lesson = {
   world: 'work-queue',
   number: 1,
   title: 'Work queues: what happens to a failed job?',
-  about: 'At-least-once delivery, visibility timeouts, backoff, jitter, dead-letter queues and idempotency.',
+  about:
+    'Build a worker. Learn at-least-once delivery, visibility timeouts, backoff, jitter, dead-letter queues and idempotency.',
 };

@@ -27,8 +27,8 @@ export const workshop: WorkshopContent = {
       then: '“Good. What happens if the worker that holds it crashes?”',
     },
     {
-      when: 'A pair is done after three minutes',
-      then: '“Now with half as many calls to the photo store.” The rule must still pass the stress test.',
+      when: 'A pair has passed its levels early',
+      then: '“No level needs jitter. Add it, and pass them all again.”',
     },
     {
       when: '“Our workers never crash.”',

@@ -1,4 +1,6 @@
 import type { Detour, Step } from '../../../../curriculum/step.ts';
+import { createFixLookup } from '../../../../curriculum/verdict.ts';
+import { fixTexts } from '../../explanations/failures/fixTexts.ts';
 
 /** One side is overloaded, and the other sheds load. */
 const OVERLOADED = { preset: 'more-than-they-can-do', atMs: 17_000 };
@@ -84,6 +86,8 @@ const furtherReading: Detour = {
   ],
 };
 
+const { getFix } = createFixLookup(fixTexts);
+
 export const reflect: readonly Step[] = [
   {
     kind: 'read',
@@ -92,15 +96,20 @@ export const reflect: readonly Step[] = [
     ...OVERLOADED,
     hidesRun: true,
     part: 'takeaways',
-    say: `- **Uneven load:** least outstanding requests, two choices or work stealing.
+    moreFixes: [
+      getFix('client-retries', { say: 'Time out, and retry on another worker.' }),
+      getFix('circuit-breaker'),
+      getFix('health-checks'),
+    ],
+    say: `- **Uneven load:** least outstanding requests or work stealing.
 - **Fast errors:** a circuit breaker.
-- **Crashes:** health checks, not too strict.
-- **Overload:** load shedding or backpressure; autoscaling if it lasts.
+- **Crashes:** a timeout, a retry elsewhere, and health checks.
+- **Overload:** load shedding or backpressure.
 - **Metastable failure:** a retry budget.`,
     minutes: 3,
     sections: ['this-week'],
     notes:
-      'Everyone names the setting that they will check first. The link of a run replays exactly what they saw and did, so they can show it to their team. Then press “Keep this workshop”.',
+      'Ask one pair what their program still gets wrong. Everyone names the setting that they will check first. The link of a run replays exactly what they saw and did, so they can show it to their team. Then press “Keep this workshop”.',
     more: [
       { label: 'Errors at every deploy', steps: [deploy] },
       { label: 'All policies in one table', steps: [policies] },

@@ -86,7 +86,8 @@ export const test: readonly Step[] = [
     levels: ['spread'],
     minutes: 3,
     say: 'Kill a worker. Without [health checks](health-checks), which ask it regularly, whose requests find that out? Then kill the load balancer itself.',
-    notes: 'Pairs swap laptops.',
+    notes:
+      'Pairs swap laptops. With our solution, the first requests to the killed worker wait 4 s for their timeout, and succeed on another. Health checks would find the crash without a client’s request. When the load balancer is killed, clients time out, and no code in it can help. That takes a standby: Workshop 3.',
     ifRunningLate: 'Try one fault, on the screen only.',
     sections: [],
   },

@@ -14,7 +14,7 @@ const leaseRule: Step = {
 - **A crash:** a new leader soon, and no job lost.
 - **A deploy:** a new leader much sooner.
 - **A half-speed clock, cut off:** never two leaders.
-- **A frozen leader:** storage refuses its late write. The next steps explain how.
+- **A frozen leader:** storage refuses its late write. The stage *Test* explains how.
 - **Lost messages:** the leader rarely loses its lease.`,
   notes: `Work in pairs. One types; before each change the other says which check will turn green. Swap after each green check. Say: “First make one check green.” Call out the time after 5 and 10 minutes.
 
@@ -112,8 +112,9 @@ export const implement: readonly Step[] = [
     preset: 'kill-the-coordinator',
     atMs: 3_000,
     minutes: 1.5,
-    say: 'Why can only one standby win? The lock service checks that the lease is free and grants it in one atomic step: **compare-and-swap**. The second request finds it taken.',
-    notes: 'Form pairs.',
+    say: 'Why can only one standby win? The lock service checks that the lease is free and grants it in one atomic step: **compare-and-swap**. The second request finds it taken.\n\n[Kubernetes](https://kubernetes.io/docs/concepts/cluster-administration/coordinated-leader-election/) refuses the second update, because its `resourceVersion` is outdated.',
+    notes:
+      'Ask what a plain read and then a write would do: both standbys read “free”, and both write their name. It is the race of Workshop 1. In their code, `lock.acquire` is the atomic step, and the loser gets `null`. Form pairs now, with one laptop each.',
   },
   {
     kind: 'program',
@@ -124,6 +125,7 @@ export const implement: readonly Step[] = [
     task: 'build',
     levels: ['one-leader', 'long-job'],
     minutes: 13,
+    say: 'A short lease fails over sooner, but is easier to lose: the **timeout trade-off**.',
     notes: `${PAIRING_NOTES}
 
 *One leader*, 8 minutes: acquire in a loop, and renew for each job. A lease of a minute makes the failover too slow.

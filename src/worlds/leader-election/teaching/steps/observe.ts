@@ -109,6 +109,20 @@ export const observe: readonly Step[] = [
     more: [{ label: 'Why wait, and for how long?', steps: [whyWait, tuneTimeout] }],
   },
   {
+    kind: 'program',
+    id: 'starter',
+    title: 'The coordinator’s code',
+    preset: 'kill-the-coordinator',
+    program: 'coordinator',
+    task: 'watch',
+    levels: ['one-leader'],
+    minutes: 2,
+    say: 'Three coordinators run this code, which you will soon repair. It would be right for one alone. Watch storage: how many of them act as the leader?',
+    notes:
+      'All three, because nothing uses `lock`. The run stops at the first duplicate, so play on. Ask whose scheduled job would do the same if someone raised its replicas from one to three. Nobody types yet.',
+    sections: [],
+  },
+  {
     kind: 'run',
     id: 'slow-clock',
     title: 'A slow clock',
@@ -121,19 +135,5 @@ Compare its ring with the lease’s bar.`,
     notes:
       'The old leader must have stopped before the new one starts. Ask: “Your clock is a minute off. Does that matter here?” The drift is exaggerated, so that you can see it.',
     more: [{ label: 'Try the fix', steps: [longerLease] }],
-  },
-  {
-    kind: 'program',
-    id: 'starter',
-    title: 'The coordinator’s code',
-    preset: 'kill-the-coordinator',
-    program: 'coordinator',
-    task: 'watch',
-    levels: ['one-leader'],
-    minutes: 2,
-    say: 'Three coordinators run this code, which you will soon repair. It would be right for one alone. Watch storage: how many times is job 1 assigned?',
-    notes:
-      'Three times: nothing uses `lock`, so every coordinator acts as the leader. Ask whose scheduled job would do the same if someone raised its replicas from one to three. Nobody types yet.',
-    sections: [],
   },
 ];

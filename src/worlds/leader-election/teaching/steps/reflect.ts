@@ -1,4 +1,6 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { createFixLookup } from '../../../../curriculum/verdict.ts';
+import { fixTexts } from '../../explanations/failures/fixTexts.ts';
 import { storageExercise } from './implement.ts';
 import { azure, lockServices, tokenSources } from './products.ts';
 import { deployCost } from './questions.ts';
@@ -20,6 +22,8 @@ const thisWeek: Step = {
     'If the answer is “nothing”, that is the finding of the day. Start with the write that would hurt most, and make its receiver check a fencing token or an [idempotency key](idempotency).',
   notes: 'Everyone writes, and three people read theirs aloud.',
 };
+
+const { getFix } = createFixLookup(fixTexts);
 
 export const reflect: readonly Step[] = [
   {
@@ -61,12 +65,17 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
     sections: ['this-week'],
     hidesRun: true,
     part: 'takeaways',
+    moreFixes: [
+      getFix('renew-in-time'),
+      getFix('step-down'),
+      getFix('longer-lease', { say: 'Lengthen the lease, but not the deadline.' }),
+    ],
     say: `- Heartbeats alone allow **split brain**. Use a **lease**.
 - Its length is a **timeout trade-off**. Leave a margin for **clock drift**.
 - A **zombie leader** slips through the **check-then-write race**. Check **fencing tokens** in storage.
 - **Release the lease** on shutdown.`,
     notes:
-      'Everyone copies the link of a run that they want to keep: it replays exactly what they saw, including what they did. Press “Keep this workshop”.',
+      'Ask one pair what their program still gets wrong. Everyone copies the link of a run that they want to keep: it replays exactly what they saw, including what they did. Press “Keep this workshop”.',
     more: [
       {
         label: 'What to check this week',

@@ -1,4 +1,6 @@
 import type { Step } from '../../../../curriculum/step.ts';
+import { createFixLookup } from '../../../../curriculum/verdict.ts';
+import { fixTexts } from '../../explanations/failures/fixTexts.ts';
 import { inTheCloud, limits, reading, tradeOffs } from './background.ts';
 
 const yourState: Step = {
@@ -59,6 +61,8 @@ const nextLog: Step = {
   sections: ['next-log'],
 };
 
+const { getFix } = createFixLookup(fixTexts);
+
 export const reflect: readonly Step[] = [
   {
     kind: 'read',
@@ -70,6 +74,8 @@ export const reflect: readonly Step[] = [
     hidesRun: true,
     part: 'takeaways',
     moreFixes: [
+      getFix('idempotency-key'),
+      getFix('read-index'),
       {
         say: 'Allow stale reads where an old answer is harmless.',
         price: 'A client can miss even its own write, for as long as a network partition lasts.',
@@ -86,10 +92,10 @@ export const reflect: readonly Step[] = [
     },
     say: `- **Quorum:** do commits survive losing a zone?
 - **Terms, split votes:** do you monitor leader changes?
-- **Exactly-once:** do retries carry an idempotency key?
+- **Exactly-once:** do retries carry an [idempotency key](idempotency)?
 - **Linearizability, CAP:** which reads need ReadIndex in a network partition, and which may be stale?`,
     notes:
-      'Everyone copies the link of a run that they want to keep: it replays exactly what they saw and did. Open one from a phone on the screen. Then press “Keep this workshop”. With five minutes to spare, open “Which of your state needs consensus?”.',
+      'Ask one pair what their program still gets wrong. Everyone copies the link of a run that they want to keep: it replays exactly what they saw and did. Open one from a phone on the screen. Then press “Keep this workshop”. With five minutes to spare, open “Which of your state needs consensus?”.',
     more: [
       { label: 'Which of your state needs consensus?', steps: [yourState] },
       limits,

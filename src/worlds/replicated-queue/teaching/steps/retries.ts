@@ -21,7 +21,7 @@ export const retrySteps: readonly Step[] = [
     preset: 'at-least-once',
     view: 'result',
     minutes: 4,
-    say: 'Raft keeps committed entries safe, but a client’s messages can still get lost.\n\nBack to jobs: client 1 submits six, one after another. After {clientTimeoutMs} without a reply, it sends the request again.',
+    say: 'Raft keeps committed entries safe, but a client’s messages can still get lost.\n\nClient 1 submits six jobs, one after another. After {clientTimeoutMs} without a reply, it sends the request again.',
     goal: duplicateAJob,
     notes:
       'Most people lose a request first, and see that the retry repairs it. Ask how the client could tell the two losses apart: it can’t. Then ask whose HTTP client retries a `POST` today.',

@@ -144,8 +144,9 @@ export const test: readonly Step[] = [
     task: 'break',
     levels: ['stale-read'],
     minutes: 3,
-    say: 'Kill two servers. Does client 2 wait, or read an old value? That is the [CAP](cap) choice between consistency and availability. Then restart one.',
-    notes: 'Pairs swap laptops.',
+    say: 'Kill two servers. Does client 2 wait, or read an old value? That is the [CAP](cap) choice between consistency and availability. Then restart them.',
+    notes:
+      'Pairs swap laptops. With our solution, client 2 waits until a quorum is back, and never reads an old value. Without `consistent`, the last server answers from its own copy. Ask which they would choose for a bank balance, and for a dashboard: CAP is a choice for each read.',
     ifRunningLate: 'Try one fault, on the screen only.',
     sections: [],
   },

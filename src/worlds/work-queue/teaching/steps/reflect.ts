@@ -180,6 +180,8 @@ const deadLetters: Step = {
   ],
 };
 
+const { getFix } = createFixLookup(fixTexts);
+
 export const reflect: readonly Step[] = [
   {
     kind: 'read',
@@ -202,14 +204,14 @@ export const reflect: readonly Step[] = [
     minutes: 3,
     hidesRun: true,
     part: 'takeaways',
-    moreFixes: [createFixLookup(fixTexts).getFix('heartbeat')],
+    moreFixes: [getFix('dead-letter-queue'), getFix('retry-in-queue'), getFix('heartbeat')],
     say: `- **At-least-once**, not **at-most-once**: delete after the work.
 - A **visibility timeout** that outlasts the work.
 - Retries with **backoff** and **jitter**.
 - A monitored **dead-letter queue** for **poison messages**.
 - **Idempotency**, because duplicates will come.`,
     notes:
-      'Ask: *who counts the jobs in your system?* Everyone copies the link of the run that they want to keep. It replays exactly what they saw, including what they did. Press “Keep this workshop”. With ten minutes to spare, press *Tools* and open “All fixes compared, and your own queue”.',
+      'Ask one pair what their program still gets wrong. Then ask: *who counts the jobs in your system?* Everyone copies the link of the run that they want to keep. It replays exactly what they saw, including what they did. Press “Keep this workshop”. With ten minutes to spare, press *Tools* and open “All fixes compared, and your own queue”.',
     more: [
       { label: 'All fixes compared, and your own queue', steps: [strategies, thisWeek] },
       stillBroken,

@@ -93,7 +93,8 @@ export const test: readonly Step[] = [
     levels: ['duplicates'],
     minutes: 4,
     say: 'Now you choose the faults. Kill a busy worker, or freeze one until its job is delivered again. Which work is done twice? Is anything saved twice?',
-    notes: 'Pairs swap laptops.',
+    notes:
+      'Pairs swap laptops, and predict each outcome first. With our solution, a photo is resized twice, but saved only once, because the album knows its key. Ask: *what if the worker also sent an email?* It could go out twice.',
     ifRunningLate: 'Try one fault, on the screen only.',
     sections: [],
   },

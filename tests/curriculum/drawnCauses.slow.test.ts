@@ -41,7 +41,7 @@ it.each([
   ['requeue', /4 jobs ran out(.* lost){4}/],
   ['race-large-photo', /ended in time, but its delete/],
   ['ack-first', /deleted/],
-  ['deploy-mid-job', /No renewal came within 20 s/],
+  ['deploy-mid-job', /No renewal came within 20 s.*is killed.*grace period/],
   ['one-slow-worker', /worker 3 is 4× slower/],
   ['broken-worker', /worker 2 broken/],
   ['tune-checks', /lost jobs/],

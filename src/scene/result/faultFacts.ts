@@ -8,7 +8,7 @@ export const FAULT_KINDS = ['crash', 'down', 'pause', 'partition', 'heal', 'link
 
 const ENTRY_KINDS: ReadonlySet<string> = new Set([
   ...(['crashed', 'restarted', 'left', 'paused', 'resumed', 'partitioned', 'healed'] satisfies KernelEntryKind[]),
-  ...(['linkCut', 'linkSlowed', 'linkMended', 'commanded'] satisfies KernelEntryKind[]),
+  ...(['linkCut', 'linkSlowed', 'linkMended', 'commanded', 'terminated'] satisfies KernelEntryKind[]),
   ...['outageBegan', 'outageEnded'],
 ]);
 
@@ -37,11 +37,23 @@ export function getFaultFacts(
       case 'commanded':
         if (entry.data.command.do === 'stop') stopping.add(process);
         break;
+      case 'terminated':
+        if (entry.data.graceMicros)
+          periods.begin(`grace ${process}`, atMicros, () => ({
+            kind: 'draining',
+            process,
+            label: 'grace period',
+            tone: 'suspect',
+            shape: 'bracket',
+          }));
+        break;
       case 'crashed': {
+        periods.end(`grace ${process}`, atMicros);
         const isPlanned = stopping.delete(process) || entry.data.stop !== undefined;
         const tone = isPlanned ? 'waiting' : 'failed';
         const label = isPlanned ? 'stops' : 'crashes';
-        moments.push({ kind: 'crash', process, label, tone, shape: 'cross', fromMicros: atMicros });
+        const cross: ResultFact = { kind: 'crash', process, label, tone, shape: 'cross', fromMicros: atMicros };
+        moments.push(entry.data.stop === 'killed' ? { ...cross, label: 'is killed', tone: 'failed' } : cross);
         periods.begin(process, atMicros, () => ({
           kind: 'down',
           process,
@@ -62,8 +74,11 @@ export function getFaultFacts(
           shape: 'dashed',
         }));
         break;
-      case 'restarted':
       case 'left':
+        periods.end(`grace ${process}`, atMicros);
+        periods.end(process, atMicros);
+        break;
+      case 'restarted':
       case 'resumed':
         periods.end(process, atMicros);
         break;

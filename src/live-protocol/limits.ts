@@ -6,7 +6,7 @@ export const LIVE_LIMITS = {
   maxPresenterMessageLength: 64 * 1024,
   /** Maximum length of anyone else's message, in characters. */
   maxParticipantMessageLength: 32 * 1024,
-  /** Maximum length of one participant's bets, sentences and results together, as JSON. */
+  /** Maximum length of one participant's bets, sentences, results and programs together, as JSON. */
   maxSubmissionLength: 31 * 1024,
   /** Token bucket per participant: its capacity and refill rate. */
   rateLimitBurst: 20,
@@ -20,6 +20,11 @@ export const LIVE_LIMITS = {
   maxStressTestRuns: 100,
   /** Maximum number of solved dares per participant. */
   maxSolvedDares: 64,
+  /** Maximum number of programs per participant, and of levels in each. */
+  maxPrograms: 8,
+  maxLevels: 16,
+  /** Maximum length of a program's code, in characters. A longer program is submitted without it. */
+  maxProgramLength: 10_000,
   maxQueuedActions: 20,
   /** Maximum number of commands in one action, such as the links that a swipe cuts. */
   maxGestureCommands: 50,

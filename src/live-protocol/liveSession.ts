@@ -5,6 +5,7 @@ import type {
   ParticipantUpdate,
   PresenterUpdate,
   PresenterVotes,
+  ProgramBoardEntry,
   QueuedAction,
   Refusal,
   RemoteAction,
@@ -67,6 +68,7 @@ const TOPIC_ROLES: { readonly [topic in Topic]?: readonly Role[] } = {
   counts: ['wall', 'notes'],
   sentences: ['wall', 'notes'],
   board: ['wall', 'notes'],
+  programBoard: ['wall', 'notes'],
   people: ['wall'],
   total: ['wall'],
   presenterSinceMs: ['wall'],
@@ -299,7 +301,9 @@ export class LiveSession {
       connected.map(({ name }) => name).filter((name) => name !== ''),
     );
     this.setIfChanged('sentences', collectSentences(submissions));
-    this.setIfChanged('board', createBoard(all));
+    const authors = listAuthors(this.participants);
+    this.setIfChanged('board', authors.flatMap(toScoreboardEntries));
+    this.setIfChanged('programBoard', authors.flatMap(toProgramBoardEntries));
     this.broadcast();
   }
 
@@ -468,15 +472,23 @@ const isOnline = ({ connections, disconnectedAtMs }: Participant): boolean =>
 const isPresent = (participant: Participant): boolean =>
   isOnline(participant) || !isEmptySubmission(participant.submission);
 
-/** Each participant's latest result. The record has no names, so a restored participant has none until they return. */
-function createBoard(participants: readonly Participant[]): ScoreboardEntry[] {
+type Author = Participant & { readonly id: string };
+
+/** Everyone with a rule or a program. The record has no names, so a restored participant has none until they return. */
+function listAuthors(participants: ReadonlyMap<string, Participant>): Author[] {
   let unnamed = 0;
-  return participants.flatMap(({ name, submission, resultAtMs }) =>
-    submission.results
-      .slice(-1)
-      .map((result) => ({ ...result, name: name || `Locked phone ${++unnamed}`, atMs: resultAtMs })),
-  );
+  return [...participants]
+    .filter(([, { submission }]) => submission.results.length > 0 || submission.programs !== undefined)
+    .map(([id, participant]) => ({ ...participant, id, name: participant.name || `Locked phone ${++unnamed}` }));
 }
+
+/** Only the latest result. */
+const toScoreboardEntries = ({ name, submission, resultAtMs }: Author): ScoreboardEntry[] =>
+  submission.results.slice(-1).map((result) => ({ ...result, name, atMs: resultAtMs }));
+
+/** Without code, because the whole board is sent again whenever one entry changes. */
+const toProgramBoardEntries = ({ id, name, submission: { programs = [] } }: Author): ProgramBoardEntry[] =>
+  programs.map(({ program, passed, code }) => ({ id, name, program, passed, hasCode: code !== undefined }));
 
 const toReply = ({ name, cooldownEndsAtMs }: Participant, nowMs: number): ParticipantReply => ({
   name,

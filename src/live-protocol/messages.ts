@@ -145,6 +145,14 @@ const exerciseResult = v.pipe(
   v.check(({ held, runs }) => (held === undefined || runs === undefined ? held === runs : held <= runs)),
 );
 
+/** The levels that a participant's program has ever passed in this session, and the code that ran last. It has no tape. */
+const submittedProgram = v.strictObject({
+  program: name,
+  passed: v.pipe(v.array(name), v.maxLength(LIVE_LIMITS.maxLevels), v.readonly()),
+  /** Absent if it is too long. */
+  code: v.optional(v.pipe(v.string(), v.maxLength(LIVE_LIMITS.maxProgramLength))),
+});
+
 /** A set-up's preset and one of its dares: `preset/dare`. */
 export const DARE_ID_PATTERN = /^[\w-]{1,40}\/[\w-]{1,40}$/;
 
@@ -155,6 +163,8 @@ const submission = v.strictObject({
   sentences: textAnswers,
   /** One result for each exercise, the latest last. */
   results: v.array(exerciseResult),
+  /** One entry for each program, the latest last. Absent if there are none, as in releases up to 1.6.0. */
+  programs: v.optional(v.pipe(v.array(submittedProgram), v.maxLength(LIVE_LIMITS.maxPrograms))),
   /** The solved dares. Absent if there are none. */
   dares: v.optional(
     v.pipe(v.array(v.pipe(v.string(), v.regex(DARE_ID_PATTERN))), v.maxLength(LIVE_LIMITS.maxSolvedDares)),
@@ -208,6 +218,7 @@ export type ParticipantUpdate = v.InferOutput<typeof participantUpdate>;
 export type Submission = v.InferOutput<typeof submission>;
 export type Submissions = { readonly [id: string]: Submission };
 export type ExerciseScore = v.InferOutput<typeof exerciseResult>;
+export type SubmittedProgram = v.InferOutput<typeof submittedProgram>;
 export type RemoteAction = v.InferOutput<typeof remoteAction>;
 
 /** The reply to a participant: their assigned name and remaining cooldown. */
@@ -224,6 +235,13 @@ export type TextAnswers = { readonly [field: string]: readonly string[] };
 
 /** Presenter only: a participant's or pair's latest result, with the server time of the change. */
 export type ScoreboardEntry = ExerciseScore & { readonly name: string; readonly atMs: number };
+
+/** Presenter only: a participant's progress with a program. The code is in the submission with this `id`. */
+export type ProgramBoardEntry = Omit<SubmittedProgram, 'code'> & {
+  readonly id: string;
+  readonly name: string;
+  readonly hasCode: boolean;
+};
 
 /** One line of the update stream: the latest value of each topic that the listener has not received. */
 export type SessionUpdate = {
@@ -258,6 +276,7 @@ export type SessionUpdate = {
   readonly sentences?: TextAnswers;
   /** Presenter only: the scoreboard. */
   readonly board?: readonly ScoreboardEntry[];
+  readonly programBoard?: readonly ProgramBoardEntry[];
   /** Presenter's page only: the addresses at which to join (best first), and the key for the presenter's phone. */
   readonly ways?: { readonly addresses: readonly string[]; readonly notesKey: string };
   /** Presenter's page only: unacknowledged actions. */

@@ -1,5 +1,12 @@
 import { LIVE_LIMITS } from './limits.ts';
-import type { ExerciseScore, ParticipantUpdate, Submission, Submissions, TextAnswers } from './messages.ts';
+import type {
+  ExerciseScore,
+  ParticipantUpdate,
+  Submission,
+  Submissions,
+  SubmittedProgram,
+  TextAnswers,
+} from './messages.ts';
 
 /*
  * A submission is everything that one participant has handed in. The participant, the server and the presenter each
@@ -8,14 +15,15 @@ import type { ExerciseScore, ParticipantUpdate, Submission, Submissions, TextAns
 
 export const EMPTY_SUBMISSION: Submission = { bets: {}, sentences: {}, results: [] };
 
-export const isEmptySubmission = ({ bets, sentences, results, dares = [] }: Submission): boolean =>
-  Object.keys(bets).length + Object.keys(sentences).length + results.length + dares.length === 0;
+export const isEmptySubmission = ({ bets, sentences, results, dares = [], programs = [] }: Submission): boolean =>
+  Object.keys(bets).length + Object.keys(sentences).length + results.length + dares.length + programs.length === 0;
 
 /** An entry of `newer` replaces the one for the same question, text field or exercise. A solved dare stays solved. */
 export function mergeSubmissions(older: Submission, newer: Partial<Submission>): Submission {
   const { bets, sentences, results = [] } = newer;
   const isReplaced = (old: ExerciseScore) => results.some(({ exercise }) => exercise === old.exercise);
   const dares = [...new Set([...(older.dares ?? []), ...(newer.dares ?? [])])].slice(0, LIVE_LIMITS.maxSolvedDares);
+  const programs = (newer.programs ?? []).reduce(addProgram, older.programs ?? []);
   return limitSize({
     bets: { ...older.bets, ...bets },
     sentences: Object.fromEntries(
@@ -23,8 +31,32 @@ export function mergeSubmissions(older: Submission, newer: Partial<Submission>):
     ),
     results: [...older.results.filter((old) => !isReplaced(old)), ...results],
     ...(dares.length > 0 && { dares }),
+    ...(programs.length > 0 && { programs }),
   });
 }
+
+/** The newer code replaces the older, but a passed level stays passed. */
+function addProgram(programs: SubmittedProgram[], { program, passed, code }: SubmittedProgram): SubmittedProgram[] {
+  const older = findSubmittedProgram({ programs }, program);
+  const merged = {
+    program,
+    passed: [...new Set([...(older?.passed ?? []), ...passed])].slice(0, LIVE_LIMITS.maxLevels),
+    ...(code !== undefined && code.length <= LIVE_LIMITS.maxProgramLength && { code }),
+  };
+  return [...programs.filter((entry) => entry !== older), merged].slice(-LIVE_LIMITS.maxPrograms);
+}
+
+export const findSubmittedProgram = (
+  submission: Pick<Submission, 'programs'> | undefined,
+  id: string,
+): SubmittedProgram | undefined => submission?.programs?.find(({ program }) => program === id);
+
+export const collectPrograms = (submissions: readonly Submission[]): SubmittedProgram[] =>
+  submissions.flatMap(({ programs = [] }) => programs);
+
+/** The number of participants who have passed a level. */
+export const countPassed = (programs: readonly SubmittedProgram[], programId: string, levelId: string): number =>
+  programs.filter(({ program, passed }) => program === programId && passed.includes(levelId)).length;
 
 /** Merges a participant's message, which may also name a single bet or result. */
 export function applyUpdate(submission: Submission, { bet, tried, ...lists }: ParticipantUpdate): Submission {
@@ -34,10 +66,14 @@ export function applyUpdate(submission: Submission, { bet, tried, ...lists }: Pa
   });
 }
 
-/** Drops the longest results, and then the oldest bets, until the submission fits into one message. */
+/** Drops the oldest programs' code, the longest results, and then the oldest bets, until it all fits into one message. */
 function limitSize(submission: Submission): Submission {
   const fits = (candidate: Submission) => JSON.stringify(candidate).length <= LIVE_LIMITS.maxSubmissionLength;
   let limited = submission;
+  for (const [index, { program, passed }] of (submission.programs ?? []).entries()) {
+    if (fits(limited)) return limited;
+    limited = { ...limited, programs: limited.programs?.with(index, { program, passed }) };
+  }
   for (const longest of submission.results.toSorted((a, b) => b.link.length - a.link.length)) {
     if (fits(limited)) return limited;
     limited = { ...limited, results: limited.results.filter((result) => result !== longest) };

@@ -1,7 +1,7 @@
 import { type ComponentType, createContext, useContext } from 'react';
 import type { GradedTestCase } from '../grader/gradeVersion.ts';
 import type { StressTestProgress } from '../grader/messages.ts';
-import type { Poll } from '../live-protocol/messages.ts';
+import type { Poll, SubmittedProgram } from '../live-protocol/messages.ts';
 import type { Session } from '../playback/session.ts';
 import type { AnswerOption, Scenario } from '../simulation/scenarios/types.ts';
 
@@ -26,6 +26,8 @@ export type PresenterSession = LiveSessionBase & {
   readonly GoalCount: ComponentType;
   /** How many participants have solved a dare, whose `id` is `preset/dare`. */
   readonly DareCount: ComponentType<{ readonly id: string }>;
+  /** How many participants have passed each of a program's first `reachedCount` levels, and a way to show their code. */
+  readonly LevelCounts: ComponentType<{ readonly programId: string; readonly reachedCount: number }>;
   /** How many participants have voted on the step's choice. */
   readonly VoteCount: ComponentType;
   /** Replaces a lesson's text field with the participants' sentences that the presenter has chosen to show. */
@@ -45,6 +47,10 @@ export type ParticipantSession = LiveSessionBase & {
   readonly reportChecks: (exerciseId: string, testCases: readonly GradedTestCase[]) => void;
   /** Reports how the same rule did in many random runs. */
   readonly reportAttack: (exerciseId: string, result: StressTestProgress) => void;
+  /** Reports the participant's own code, once it runs, and the levels that it passes. */
+  readonly reportProgram: (program: SubmittedProgram) => void;
+  /** Stands in for `FollowingBar` beside a program. With `programId`, it says where the participant's code goes. */
+  readonly ProgramBar: ComponentType<{ readonly programId: string | undefined }>;
   /** Replaces the transport while the participant is following. */
   readonly FollowingBar: ComponentType;
   /** The vote card, while the participant's server is asked for its vote. */

@@ -24,5 +24,7 @@ export function saveOpenLevel(programId: string, levelId: string): void {
   writeStored(getProgramKey(programId, 'level'), levelId);
 }
 
-export const hasDraft = (programId: string): boolean =>
-  readStored(getProgramKey(programId, 'code'), isString) !== undefined;
+export const readDraft = (programId: string): string | undefined =>
+  readStored(getProgramKey(programId, 'code'), isString);
+
+export const hasDraft = (programId: string): boolean => readDraft(programId) !== undefined;

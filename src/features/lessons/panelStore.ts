@@ -49,6 +49,9 @@ export const usePanelStore = create<
   }
 >(() => NO_CONTROLS);
 
+/** A program has a session of its own. Nobody sees the page's run meanwhile, so it is not played, bet on or recorded. */
+export const isProgramShown = (): boolean => usePanelStore.getState().layout === 'program';
+
 const setControls = (controls: PanelControls) =>
   usePanelStore.setState(({ uncover }) => ({ ...controls, uncover }), true);
 

@@ -13,6 +13,7 @@ import {
   FollowButton,
   FollowingBar,
   ParticipantClientContext,
+  ProgramBar,
   SendTask,
   TakeHome,
   Vote,
@@ -75,6 +76,8 @@ function createParticipantSession(client: ParticipantClient): ParticipantSession
       const { tried } = client.store.getState();
       if (tried?.exercise === exercise) client.submit({ tried: { ...tried, held, runs } });
     },
+    reportProgram: client.submitProgram,
+    ProgramBar,
     Badge: FollowButton,
     FollowingBar,
     SendTask,

@@ -2,6 +2,7 @@ import { type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { LiveSessionContext, type PresenterSession, RoomVotesContext } from '../../state/liveSession.ts';
 import { LiveNotesContext } from '../presenter/notesContext.ts';
+import { LevelCounts } from './LevelCounts.tsx';
 import { DareCount, GoalCount, VoteCount } from './pollComponents.tsx';
 import type { PresenterClient } from './presenterClient.ts';
 import {
@@ -29,6 +30,7 @@ export function PresenterProvider({ client, children }: PresenterProviderProps) 
       Bets,
       GoalCount,
       DareCount,
+      LevelCounts,
       VoteCount,
       Sentences,
       RecentActions,

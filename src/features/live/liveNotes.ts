@@ -1,4 +1,5 @@
 import type { StoreApi } from 'zustand';
+import { findSubmittedProgram } from '../../live-protocol/submissions.ts';
 import type { Session } from '../../playback/session.ts';
 import type { LiveHost } from '../../state/absoluteUrl.ts';
 import { LOAD_FAILED_NOTICE, loadCatalogue } from '../../state/catalogues.ts';
@@ -15,6 +16,7 @@ import { isFromLink, readLessons } from '../../state/savedLessons.ts';
 import { CAST_VOTE } from '../../worlds/replicated-queue/model/protocol/rules.ts';
 import { openCard } from '../authoring/lessons/customCards.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
+import { showProgram } from '../presenter/shownProgram.ts';
 import type { PresenterState } from './presenterState.ts';
 import { savePresenterSummary } from './presenterSummary.ts';
 import { getAskedKey } from './questionKey.ts';
@@ -37,6 +39,14 @@ export function createLiveNotes(
     store.setState({ shownSentences: isShown ? [...others, text] : others });
   }
 
+  function openProgram(id: string, programId: string): void {
+    const { code, passed = [] } = findSubmittedProgram(recorder.read().submissions[id], programId) ?? {};
+    const author = store.getState().programBoard.find((entry) => entry.id === id)?.name;
+    const session = getSession();
+    if (code !== undefined && author !== undefined && session !== undefined)
+      showProgram(session, { programId, author, code, passed });
+  }
+
   function openLesson(id: string): void {
     const customLesson = readLessons().find(({ key }) => toCustomLessonId(key) === id);
     if (customLesson === undefined) location.hash = `#/learn/${id}`;
@@ -57,6 +67,7 @@ export function createLiveNotes(
         sentences,
         shownSentences,
         board,
+        programBoard,
         joinUrls,
         notesKey,
       } = store.getState();
@@ -66,6 +77,7 @@ export function createLiveNotes(
         isOpen: areActionsAllowed,
         sentences,
         board,
+        programBoard,
         areBetsShown: revealedQuestion !== undefined && revealedQuestion === getCurrentQuestion(),
         shown: shownSentences,
         lessons: readLessons()
@@ -85,6 +97,8 @@ export function createLiveNotes(
           return showSentence(command.text, command.isShown);
         case 'watch':
           return openParticipantRun(command.link);
+        case 'showProgram':
+          return openProgram(command.id, command.program);
         case 'goTo':
           return openLesson(command.lesson);
         case 'keep':

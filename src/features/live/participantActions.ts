@@ -11,6 +11,7 @@ import { isRound } from '../../state/gameRound.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { getPlayground } from '../../state/worldModules.ts';
+import { isProgramShown } from '../lessons/panelStore.ts';
 import { describeParticipantAction } from './actionDescriptions.ts';
 import { findHelpGesture, findPlaygroundGesture, type Gesture, getProcessCommands } from './playgroundGestures.ts';
 
@@ -30,7 +31,7 @@ function isReservedForPoll(): boolean {
 /** Whether participants may act on the run now. They may not in the past, where an action would discard later ones. */
 export function acceptsParticipantActions(session: Session): boolean {
   const state = session.getState();
-  return state.viewMicros >= state.frontierMicros && isBreakableRun(state) && !isReservedForPoll();
+  return state.viewMicros >= state.frontierMicros && isBreakableRun(state) && !isReservedForPoll() && !isProgramShown();
 }
 
 /** Decides both whether a participant's action is performed, and whether the presenter's page invites one. */

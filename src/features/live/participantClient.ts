@@ -15,9 +15,10 @@ import type {
   RemoteAction,
   SessionUpdate,
   Submission,
+  SubmittedProgram,
 } from '../../live-protocol/messages.ts';
 import { DARE_ID_PATTERN, packGesture } from '../../live-protocol/messages.ts';
-import { applyUpdate, EMPTY_SUBMISSION } from '../../live-protocol/submissions.ts';
+import { applyUpdate, EMPTY_SUBMISSION, findSubmittedProgram } from '../../live-protocol/submissions.ts';
 import { getComparison } from '../../playback/comparison.ts';
 import { type EditableScenario, getEntryMicros } from '../../playback/editableScenario.ts';
 import { followPresenter } from '../../playback/followPresenter.ts';
@@ -81,6 +82,8 @@ type ParticipantState = {
   readonly sentences: NonNullable<ParticipantUpdate['sentences']>;
   /** The result of the participant's latest exercise. */
   readonly tried: ParticipantUpdate['tried'];
+  /** The programs as they were sent, so without code that was too long. */
+  readonly programs: Submission['programs'];
   /** Empty until the server has assigned one. */
   readonly name: string;
   /** Participants may act on the presenter's run. */
@@ -102,6 +105,7 @@ export type ParticipantClient = {
   readonly answerPoll: (poll: Poll, answerIndex: number) => void;
   /** Updates the store and sends the change to the server. */
   readonly submit: (change: Partial<Pick<ParticipantState, 'name' | 'sentences' | 'tried'>>) => void;
+  readonly submitProgram: (program: SubmittedProgram) => void;
   readonly vote: (number: number, isGranted: boolean) => void;
   readonly startFollowing: () => void;
   readonly stopFollowing: () => void;
@@ -137,6 +141,7 @@ const INITIAL_STATE: ParticipantState = {
   openPoll: undefined,
   sentences: {},
   tried: undefined,
+  programs: undefined,
   name: '',
   areActionsAllowed: false,
   nextActionAtMs: 0,
@@ -152,7 +157,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     post: (verb, message) => connection.post(verb, message),
     onName: (assigned) => store.setState({ name: assigned }),
   });
-  const { name: savedName, sentences = {}, tried } = submitter.read();
+  const { name: savedName, sentences = {}, tried, programs } = submitter.read();
   const { bets } = applyUpdate(EMPTY_SUBMISSION, submitter.read());
   const detachment = takeDetachment();
   const store = createStore<ParticipantState>(() => ({
@@ -162,6 +167,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     bets,
     sentences,
     tried,
+    programs,
   }));
   const sessionLog = openSessionLog(name);
   const isFollowing = () => store.getState().isFollowing;
@@ -349,6 +355,13 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     );
   }
 
+  function submitProgram(program: SubmittedProgram): void {
+    const sent = findSubmittedProgram(submitter.read(), program.program);
+    const isNew = sent?.code !== program.code || program.passed.some((id) => !sent?.passed.includes(id));
+    if (isNew) submitter.submit({ programs: [program] });
+    store.setState({ programs: submitter.read().programs });
+  }
+
   function showRefusal(session: Session, reason: RefusalReason): void {
     shownRefusal = reason;
     session.setState({ notice: REFUSAL_NOTICES[reason] });
@@ -527,6 +540,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       // The submitter merges the sentences, also those of other tabs.
       store.setState({ ...change, sentences: submitter.read().sentences ?? {} });
     },
+    submitProgram,
     vote,
     stopFollowing,
     startFollowing,

@@ -2,6 +2,7 @@ import { createContext, useContext, useEffect, useReducer, useState } from 'reac
 import { useStore } from 'zustand';
 import { PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
 import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
+import { findSubmittedProgram } from '../../live-protocol/submissions.ts';
 import { formatAddress } from '../../simulation/kernel/addresses.ts';
 import { invariant } from '../../simulation/kernel/invariant.ts';
 import { usePollStore } from '../../state/pollStore.ts';
@@ -16,9 +17,11 @@ import type { ParticipantClient } from './participantClient.ts';
 import { getQuestionKey } from './questionKey.ts';
 
 const NO_CONNECTION = 'No connection to the screen. Trying again …';
+const OUTDATED = 'The screen has another version. Reload this page.';
 const UNKNOWN_SESSION =
   'Compare the address with the one on the screen. If it is right, you come in by yourself as soon as the workshop opens.';
 const SESSION_FULL = 'You come in by yourself as soon as there is a place. Until then, you can play on your own.';
+const CODE_TOO_LONG = `Your levels count, but this code is too long to send (at most ${LIVE_LIMITS.maxProgramLength.toLocaleString('en')} characters).`;
 const POLL_STATUS = {
   goal: { open: 'Try it yourself.', answered: 'You have done it.' },
   choice: { open: 'Vote for a fix.', answered: 'Your vote is in.' },
@@ -114,7 +117,7 @@ export function FollowingBar() {
   const showsActions = areActionsAllowed && !isBetting && !openPoll;
 
   function getStatus(): string {
-    if (isOutdated) return 'The screen has another version. Reload this page.';
+    if (isOutdated) return OUTDATED;
     if (server) return `You are ${formatAddress(server)}.`;
     if (openPoll) return POLL_STATUS[openPoll.kind][openPoll.key in bets ? 'answered' : 'open'];
     if (!isBetting) return 'You follow the screen.';
@@ -129,6 +132,33 @@ export function FollowingBar() {
       {isSlowed && <span className={styles.slowMotion}>Slow motion</span>}
       <Button onClick={stopFollowing}>On my own</Button>
       {isPhone && <Vote />}
+    </section>
+  );
+}
+
+export function ProgramBar({ programId }: { readonly programId: string | undefined }) {
+  const { store, stopFollowing } = useClient();
+  const { isConnected, isFollowing, name, programs } = useStore(store);
+  const isOutdated = useNewVersion(({ isAvailable }) => isAvailable);
+  if (programId === undefined && !isFollowing) return null;
+
+  function findProblem(): string | undefined {
+    if (!isConnected) return NO_CONNECTION;
+    if (isOutdated) return OUTDATED;
+    const sent = programId === undefined ? undefined : findSubmittedProgram({ programs }, programId);
+    return sent && sent.code === undefined ? CODE_TOO_LONG : undefined;
+  }
+
+  const problem = findProblem();
+  const sharing = `The trainer gets the code that you run, and may show it${name && ` as ${name}’s`}.`;
+  return (
+    <section className={cx(styles.programBar, problem && styles.problem)} aria-label="Live workshop" data-room-bar>
+      <p role="status">{problem ?? (programId === undefined ? 'You follow the screen.' : sharing)}</p>
+      {isFollowing && (
+        <Button size="small" onClick={stopFollowing}>
+          On my own
+        </Button>
+      )}
     </section>
   );
 }
@@ -179,11 +209,11 @@ export function TakeHome() {
   const save = async () => {
     const module = await loadTakeHome().catch(() => undefined);
     setFailed(module === undefined);
-    module?.saveParticipantSummary(client.sessionLog, client);
+    module?.saveParticipantSummary(client);
   };
   return (
     <p className={styles.summaryDownload}>
-      The runs of today, your sentences and your rules, in one page:{' '}
+      The runs of today, your sentences and your code, in one page:{' '}
       <Button size="small" onClick={save}>
         Save it
       </Button>

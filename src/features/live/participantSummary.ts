@@ -1,14 +1,32 @@
-import type { LiveHost } from '../../state/absoluteUrl.ts';
+import { findSubmittedProgram } from '../../live-protocol/submissions.ts';
+import { readDraft, readPassedLevels } from '../../state/programProgress.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { exercises } from '../../worlds/registry/exercises.ts';
+import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
 import { textFields } from '../../worlds/registry/workshops/textFields.prepared.ts';
 import { readSavedRule } from '../exercises/savedRule.ts';
 import { readGuess } from '../lessons/parts/Guess.tsx';
-import type { SessionLog } from './sessionLog.ts';
-import { getSummaryFileName, groupAnswersByQuestion, renderSessionSummary } from './sessionSummary.ts';
+import type { ParticipantClient } from './participantClient.ts';
+import {
+  getSummaryFileName,
+  groupAnswersByQuestion,
+  renderSessionSummary,
+  type SessionSummary,
+} from './sessionSummary.ts';
 
-/** Downloads a summary of the runs, bets, answers and rules of this participant. */
-export function saveParticipantSummary(sessionLog: SessionLog, live: LiveHost): void {
+const listOwnPrograms = ({ store }: ParticipantClient): SessionSummary['programs'] =>
+  programList.flatMap(({ id, title, levels }) => {
+    // A browser whose storage is blocked has no draft.
+    const code = readDraft(id) ?? findSubmittedProgram(store.getState(), id)?.code;
+    if (code === undefined) return [];
+    const passed = readPassedLevels(id);
+    const lines = levels.map((level) => `${level.title}: ${passed.includes(level.id) ? 'passed' : 'not passed yet'}`);
+    return [{ title, levels: lines, versions: [{ caption: 'Your latest code:', code }] }];
+  });
+
+/** Downloads a summary of the runs, bets, answers, programs and rules of this participant. */
+export function saveParticipantSummary(client: ParticipantClient): void {
+  const { sessionLog } = client;
   const date = new Date();
   const sentences = Object.keys(textFields).map((field) => [field, [readGuess(field) ?? []].flat()] as const);
   const text = renderSessionSummary(
@@ -20,13 +38,14 @@ export function saveParticipantSummary(sessionLog: SessionLog, live: LiveHost): 
       polls: sessionLog.polls(),
       formatPeople: () => 'You',
       sentences: groupAnswersByQuestion(Object.fromEntries(sentences)),
+      programs: listOwnPrograms(client),
       rules: exercises.flatMap((exercise) => {
         const { code, hasPassed } = readSavedRule(exercise);
         const words = hasPassed ? 'Every guarantee held.' : '';
         return code === undefined ? [] : [{ question: exercise.question, words, code }];
       }),
     },
-    live,
+    client,
   );
   saveFile(getSummaryFileName(date), text, 'text/html');
 }

@@ -9,7 +9,7 @@ import type {
   QueuedAction,
   SessionUpdate,
 } from '../../live-protocol/messages.ts';
-import { collectSentences, countBets, countSolvedDares } from '../../live-protocol/submissions.ts';
+import { collectPrograms, collectSentences, countBets, countSolvedDares } from '../../live-protocol/submissions.ts';
 import { getComparison } from '../../playback/comparison.ts';
 import { startFrameLoop } from '../../playback/frameLoop.ts';
 import type { Session } from '../../playback/session.ts';
@@ -24,6 +24,7 @@ import { usePollStore } from '../../state/pollStore.ts';
 import { type LessonPlace, usePositionStore } from '../../state/positionStore.ts';
 import { getSideKeys, getTwinKeys } from '../../state/viewLink.ts';
 import { sleep } from '../../ui/sleep.ts';
+import { isProgramShown } from '../lessons/panelStore.ts';
 import { executeNotesCommand, getNotesUpdate, subscribeToWall } from '../presenter/notesChannel.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
 import type { NotesCommand, NotesUpdate as ToldNotes } from '../presenter/notesProtocol.ts';
@@ -88,6 +89,8 @@ const INITIAL_STATE: PresenterState = {
   shownSentences: [],
   dareCounts: new Map(),
   board: [],
+  programs: [],
+  programBoard: [],
   areActionsAllowed: false,
   isRunOpen: false,
   recentActions: [],
@@ -217,8 +220,11 @@ export function createPresenterClient(
     }
     // The participants stay where they are.
     if (!canFollow) return;
+    // Until the panel reports a phase, it is unknown whether a program hides this run.
+    const isRunShown = !isProgramShown() && (state.playing || phase !== undefined);
     if (
       links !== undefined &&
+      isRunShown &&
       !store.getState().isReplaced &&
       (recorded?.links !== links || recorded.isPlaying !== state.playing)
     ) {
@@ -329,13 +335,14 @@ export function createPresenterClient(
     sync();
   }
 
-  /** Bets, sentences and dares come from the record, which is complete even while a restarted server is not. */
+  /** Bets, sentences, dares and programs come from the record, which is complete even while a restarted server is not. */
   function showSubmissions(): void {
     const submissions = Object.values(recorder.read().submissions);
     store.setState({
       question: ask,
       bets: countBets(submissions, ask),
       sentences: collectSentences(submissions),
+      programs: collectPrograms(submissions),
       dareCounts: countSolvedDares(submissions),
     });
   }
@@ -362,7 +369,7 @@ export function createPresenterClient(
   }
 
   function onMessage(update: SessionUpdate): void {
-    const { counts, total, people, board, ways, presses } = update;
+    const { counts, total, people, board, programBoard, ways, presses } = update;
     // The page in control is the source of the actors, so it ignores their echo.
     if (update.actors?.length && (serverId === '' || store.getState().isReplaced)) {
       inheritedActors = unpackActors(update.actors);
@@ -375,6 +382,7 @@ export function createPresenterClient(
     if (counts !== undefined) store.setState({ participantCount: counts.here });
     if (total !== undefined) store.setState({ totalCount: total });
     if (board !== undefined) store.setState({ board });
+    if (programBoard !== undefined) store.setState({ programBoard });
     if (people !== undefined) store.setState({ participantNames: people });
     if (ways !== undefined) store.setState({ joinUrls: ways.addresses, notesKey: ways.notesKey });
     const currentServerId = getServerId(update);
@@ -441,9 +449,11 @@ function getLessonLocation({ lesson, stage, step }: LessonPlace): PresenterLocat
   return { lesson: '', stage: '', step: link ? step : '', ...(link && { own: { id: lesson, link } }) };
 }
 
-/** The server sends the sentences and the board to the presenter's phone itself. */
+/** The server sends the sentences and the boards to the presenter's phone itself. */
 const omitLongFields = (notes: ToldNotes): ToldNotes =>
-  notes.do === 'follow' && notes.room ? { ...notes, room: { ...notes.room, sentences: {}, board: [] } } : notes;
+  notes.do === 'follow' && notes.room
+    ? { ...notes, room: { ...notes.room, sentences: {}, board: [], programBoard: [] } }
+    : notes;
 
 /** Links to the run as it was opened and, if it has changed, as it is now. */
 function getRunLinks(state: SessionState): PresenterRun | undefined {

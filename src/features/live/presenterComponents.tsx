@@ -118,7 +118,7 @@ function JoinDialog({ onClose }: { readonly onClose: () => void }) {
         onChange={(isOpen) => notes.execute({ do: 'letAct', isOpen })}
       />
       <Button
-        title="Saves a page with all runs, bets, votes and sentences, without names."
+        title="Saves a page with all runs, bets, votes, sentences and programs, without names."
         onClick={() => notes.execute({ do: 'keep' })}
       >
         Keep this workshop

@@ -1,4 +1,9 @@
-import type { ScoreboardEntry, TextAnswers } from '../../live-protocol/messages.ts';
+import type {
+  ProgramBoardEntry,
+  ScoreboardEntry,
+  SubmittedProgram,
+  TextAnswers,
+} from '../../live-protocol/messages.ts';
 
 export type PresenterState = {
   readonly participantCount: number;
@@ -20,6 +25,9 @@ export type PresenterState = {
   /** The number of participants who have solved each dare, by `preset/dare`. */
   readonly dareCounts: ReadonlyMap<string, number>;
   readonly board: readonly ScoreboardEntry[];
+  /** Everyone's programs, without names. */
+  readonly programs: readonly SubmittedProgram[];
+  readonly programBoard: readonly ProgramBoardEntry[];
   /** Participants may act on the presenter's run. */
   readonly areActionsAllowed: boolean;
   /** What the participants were told: actions are allowed, and the open run takes them. */

@@ -1,11 +1,13 @@
-import { collectSentences } from '../../live-protocol/submissions.ts';
+import type { Submission } from '../../live-protocol/messages.ts';
+import { collectPrograms, collectSentences, countPassed } from '../../live-protocol/submissions.ts';
 import type { LiveHost } from '../../state/absoluteUrl.ts';
 import { toCustomLessonId } from '../../state/lessonPosition.ts';
 import { readLessons } from '../../state/savedLessons.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { exercises } from '../../worlds/registry/exercises.ts';
 import { lessons } from '../../worlds/registry/lessons.ts';
-import { formatScore, isPossibleScore } from '../presenter/scores.ts';
+import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
+import { formatLevels, formatScore, isPossibleScore } from '../presenter/scores.ts';
 import {
   getSummaryFileName,
   groupAnswersByQuestion,
@@ -19,7 +21,24 @@ export const getLessonTitle = (id: string): string =>
   readLessons().find(({ key }) => toCustomLessonId(key) === id)?.lesson.title ??
   'Lockstep';
 
-/** Sentences and rules are sorted, so that their order tells nothing about who wrote them, or when. */
+function summarizePrograms(submissions: readonly Submission[]): SessionSummary['programs'] {
+  return programList.flatMap((listing) => {
+    const submitted = collectPrograms(submissions).filter(({ program }) => program === listing.id);
+    if (submitted.length === 0) return [];
+    const levels = listing.levels.map(
+      ({ id, title }) => `${title}: passed by ${countPassed(submitted, listing.id, id)} of ${submissions.length}`,
+    );
+    const versions = submitted
+      .toSorted((a, b) => b.passed.length - a.passed.length || (a.code ?? '').localeCompare(b.code ?? '', 'en'))
+      .map(({ passed, code }) => ({
+        caption: `${formatLevels(listing, passed)} passed. ${code === undefined ? 'The code was too long to send.' : 'This code ran last:'}`,
+        code,
+      }));
+    return [{ title: listing.title, levels, versions }];
+  });
+}
+
+/** Sentences, programs and rules are sorted, so that their order tells nothing about who wrote them, or when. */
 export function summarizeRecord(record: WorkshopRecord): SessionSummary {
   const submissions = Object.values(record.submissions);
   return {
@@ -33,6 +52,7 @@ export function summarizeRecord(record: WorkshopRecord): SessionSummary {
       question,
       texts: texts.toSorted(),
     })),
+    programs: summarizePrograms(submissions),
     rules: submissions
       .flatMap(({ results }) => results)
       .filter(isPossibleScore)

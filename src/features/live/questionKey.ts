@@ -1,6 +1,7 @@
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getQuestionPreset, hasBet } from '../../state/bets.ts';
 import { usePollStore } from '../../state/pollStore.ts';
+import { isProgramShown } from '../lessons/panelStore.ts';
 
 /** By preset: the released words of a question that has since been reworded. Saved rooms hold its bets under them. */
 const RELEASED_QUESTIONS = new Map<string | undefined, string>([
@@ -16,4 +17,5 @@ export function getQuestionKey(opened: Scenario): string {
 }
 
 /** The key of what this page asks the room. A goal or a choice replaces the question of the run beside it. */
-export const getAskedKey = (opened: Scenario): string => usePollStore.getState().poll?.key ?? getQuestionKey(opened);
+export const getAskedKey = (opened: Scenario): string =>
+  isProgramShown() ? '' : (usePollStore.getState().poll?.key ?? getQuestionKey(opened));

@@ -4,7 +4,7 @@ import { openLiveConnection } from './connection.ts';
 /** Connects the notes on the presenter's phone to the projected page, through the live server. */
 export function createRemoteNotes(name: string, key: string): ConnectNotes {
   let latest: NotesUpdate | undefined;
-  let longFields: Pick<LiveSessionStatus, 'sentences' | 'board'> = { sentences: {}, board: [] };
+  let longFields: Pick<LiveSessionStatus, 'sentences' | 'board' | 'programBoard'> = { sentences: {}, board: [] };
   let listener = (_: NotesUpdate) => {};
   const emit = () => {
     if (latest === undefined) return;
@@ -12,8 +12,8 @@ export function createRemoteNotes(name: string, key: string): ConnectNotes {
   };
   const connection = openLiveConnection(
     { name, key },
-    ({ notes, sentences = longFields.sentences, board = longFields.board }) => {
-      longFields = { sentences, board };
+    ({ notes, sentences = longFields.sentences, board = longFields.board, programBoard = longFields.programBoard }) => {
+      longFields = { sentences, board, programBoard };
       latest = (notes as NotesUpdate | undefined) ?? latest;
       emit();
     },

@@ -17,6 +17,12 @@ export type SessionSummary = {
   readonly formatPeople: (count: number) => string;
   /** Free-text answers, by question. */
   readonly sentences: readonly { readonly question: string; readonly texts: readonly string[] }[];
+  readonly programs: readonly {
+    readonly title: string;
+    /** A line for each level. */
+    readonly levels: readonly string[];
+    readonly versions: readonly { readonly caption: string; readonly code: string | undefined }[];
+  }[];
   /** The rules written for exercises. */
   readonly rules: readonly {
     readonly question: string;
@@ -33,7 +39,7 @@ h2 { margin-top: 2.5rem } li { margin: .25rem 0; overflow-wrap: anywhere } pre {
 `.trim();
 
 export function renderSessionSummary(
-  { title, date, runs, formatBets: betWords, polls, formatPeople, sentences, rules }: SessionSummary,
+  { title, date, runs, formatBets: betWords, polls, formatPeople, sentences, programs, rules }: SessionSummary,
   live?: LiveHost,
 ): string {
   const baseUrl = getPermanentUrl('', live);
@@ -42,6 +48,7 @@ export function renderSessionSummary(
   const section = (heading: string, parts: readonly string[]) =>
     parts.length === 0 ? [] : [`<h2>${heading}</h2>`, ...parts];
   const list = (items: readonly string[]) => `<ul>\n${items.map((item) => `<li>${item}</li>`).join('\n')}\n</ul>`;
+  const codeBlock = (code: string | undefined) => (code === undefined ? [] : [`<pre>${escapeHtml(code)}</pre>`]);
   const formatAnswer = ({ text, right }: PlayedRun['answers'][number], bets: number) =>
     [escapeHtml(text), right && '<strong>This was right.</strong>', bets > 0 && betWords(bets)]
       .filter(Boolean)
@@ -81,10 +88,18 @@ export function renderSessionSummary(
       sentences.flatMap(({ question, texts }) => [`<p>${escapeHtml(question)}</p>`, list(texts.map(escapeHtml))]),
     ),
     ...section(
+      'The programs',
+      programs.flatMap(({ title: name, levels, versions }) => [
+        `<h3>${escapeHtml(name)}</h3>`,
+        list(levels.map(escapeHtml)),
+        ...versions.flatMap(({ caption, code }) => [`<p>${escapeHtml(caption)}</p>`, ...codeBlock(code)]),
+      ]),
+    ),
+    ...section(
       'The rules',
       rules.flatMap(({ question, words, link: run, code }) => [
         `<p>${escapeHtml(question)} ${escapeHtml(words)}${run === undefined ? '' : ` ${link(run, 'Play it')}`}</p>`,
-        ...(code === undefined ? [] : [`<pre>${escapeHtml(code)}</pre>`]),
+        ...codeBlock(code),
       ]),
     ),
     '</body></html>',

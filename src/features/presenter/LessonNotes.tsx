@@ -1,5 +1,5 @@
 import { useContext, useLayoutEffect, useRef, useState } from 'react';
-import type { Lesson } from '../../curriculum/lesson.ts';
+import { type Lesson, PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
 import { findStep, getLessonPath, type PlacedStep } from '../../curriculum/lessonPath.ts';
 import { BREAK_MINUTES, getSchedule, type ScheduledStep } from '../../curriculum/schedule.ts';
 import { getStages } from '../../curriculum/stages.ts';
@@ -9,6 +9,7 @@ import { getLiveUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { Button, PauseIcon, PlayIcon } from '../../ui/index.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
+import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
 import { Byline } from '../authoring/Byline.tsx';
 import { INTERLUDE_TITLES } from './interludes.ts';
 import { LiveControls } from './LiveControls.tsx';
@@ -56,6 +57,7 @@ export function LessonNotes(props: LessonNotesProps) {
   );
   const goTo = (id: string) =>
     wall ? sendCommand({ do: 'goTo', step: id }) : setClock(moveClock(clock, clock.lesson, id, Date.now()));
+  const program = step.id === PLAYGROUND_STEP_ID ? undefined : programList.find(({ world }) => world === lesson.world);
   const stages = getStages(path);
   const stageTitle = stages.length > 1 ? stages.find(({ id }) => id === placed.stage)?.title : 'Step';
   return (
@@ -99,7 +101,7 @@ export function LessonNotes(props: LessonNotesProps) {
           </Button>
         ))}
       </nav>
-      {liveStatus && <Scoreboard board={liveStatus.board} sendCommand={sendCommand} />}
+      {liveStatus && <Scoreboard liveStatus={liveStatus} program={program} sendCommand={sendCommand} />}
       {liveStatus && (
         <LiveControls
           liveStatus={liveStatus}
@@ -190,6 +192,8 @@ function DisconnectedNotice({ isSecondWindow }: { readonly isSecondWindow: boole
 
 const INTERLUDE_NOTES: { readonly [interlude in Interlude]: string } = {
   vote: 'Everyone who follows the screen sees which server they are. Run it. If somebody doesn’t answer, press the answer on the screen.',
+  program:
+    'Let the room read the code. It runs only when you press “Run this code” on the screen. Then ask which process to kill, and when, and click it.',
   rule: 'The screen shows the rule beside its run, without a name. Let the room read it and say what will happen. Then run it.',
 };
 

@@ -62,7 +62,7 @@ export function LiveControls({
       )}
       <Button
         kind="plain"
-        title="The computer that projects saves a page with all runs, bets, votes and sentences, without names."
+        title="The computer that projects saves a page with all runs, bets, votes, sentences and programs, without names."
         onClick={() => sendCommand({ do: 'room', wish: { do: 'keep' } })}
       >
         Keep this workshop

@@ -1,46 +1,92 @@
+import type { ProgramBoardEntry } from '../../live-protocol/messages.ts';
 import { Button } from '../../ui/index.ts';
 import { exercises } from '../../worlds/registry/exercises.ts';
+import type { ProgramListing } from '../../worlds/registry/workshops/programList.prepared.ts';
 import styles from './LiveControls.module.css';
-import type { LiveSessionStatus, NotesCommand } from './notesProtocol.ts';
-import { formatScore, isPossibleScore } from './scores.ts';
+import type { LiveSessionCommand, LiveSessionStatus, NotesCommand } from './notesProtocol.ts';
+import { formatLevels, formatScore, isPossibleScore } from './scores.ts';
 import { useNow } from './useNow.ts';
 
-/** Each participant's exercise progress. Only the presenter sees it. */
-export function Scoreboard({
-  board,
-  sendCommand,
-}: {
-  readonly board: LiveSessionStatus['board'];
+type ScoreboardProps = {
+  readonly liveStatus: LiveSessionStatus;
+  /** The program that the wall can show now. */
+  readonly program: ProgramListing | undefined;
   readonly sendCommand: (command: NotesCommand) => void;
-}) {
+};
+
+/** Each participant's progress with the program and the exercises, for the notes. */
+export function Scoreboard({ liveStatus: { board, programBoard = [] }, program, sendCommand }: ScoreboardProps) {
   const nowMs = useNow();
-  const entries = board.filter(isPossibleScore);
-  if (entries.length === 0) return null;
+  const onCommand = (wish: LiveSessionCommand) => sendCommand({ do: 'room', wish });
+  const rules = board.filter(isPossibleScore).map((entry): Row => {
+    const { name, exercise, atMs, link } = entry;
+    const minutes = Math.floor((nowMs - atMs) / 60_000);
+    const note = `${exercises.find(({ id }) => id === exercise)?.question ?? ''} ${minutes > 0 ? `${minutes} min ago` : 'Just now'}`;
+    return { name, note, score: formatScore(entry), command: { do: 'watch', link } };
+  });
   return (
-    <section className={styles.liveSession} aria-label="Rules">
-      <h2>Their rules</h2>
-      <ul className={styles.board}>
-        {entries
-          .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
-          .map((entry) => {
-            const { name, exercise, atMs, link } = entry;
-            const minutes = Math.floor((nowMs - atMs) / 60_000);
-            return (
-              <li key={name}>
-                <div>
-                  <strong>{name}</strong>
-                  <span className={styles.muted}>
-                    {`${exercises.find(({ id }) => id === exercise)?.question ?? ''} ${minutes > 0 ? `${minutes} min ago` : 'Just now'}`}
-                  </span>
-                  <span>{formatScore(entry)}</span>
-                </div>
-                <Button size="small" onClick={() => sendCommand({ do: 'room', wish: { do: 'watch', link } })}>
-                  Put on the screen
-                </Button>
-              </li>
-            );
-          })}
-      </ul>
-    </section>
+    <>
+      {program && programBoard.some((entry) => entry.program === program.id) && (
+        <section className={styles.liveSession} aria-label="Programs">
+          <h2>Their programs</h2>
+          <ProgramScores program={program} board={programBoard} onCommand={onCommand} />
+        </section>
+      )}
+      {rules.length > 0 && (
+        <section className={styles.liveSession} aria-label="Rules">
+          <h2>Their rules</h2>
+          <Rows rows={rules} onCommand={onCommand} />
+        </section>
+      )}
+    </>
+  );
+}
+
+type CommandProps = { readonly onCommand: (command: LiveSessionCommand) => void };
+
+type ProgramScoresProps = CommandProps & {
+  readonly program: ProgramListing;
+  readonly board: readonly ProgramBoardEntry[];
+};
+
+/** The submitted versions of one program, in the notes and on the wall. */
+export function ProgramScores({ program, board, onCommand }: ProgramScoresProps) {
+  const rows = board
+    .filter((entry) => entry.program === program.id)
+    .map(({ id, name, passed, hasCode }): Row => {
+      const score = formatLevels(program, passed);
+      if (!hasCode) return { name, score, note: 'The code was too long to send.' };
+      return { name, score, command: { do: 'showProgram', id, program: program.id } };
+    });
+  return rows.length === 0 ? <p>Nobody has run code of their own yet.</p> : <Rows rows={rows} onCommand={onCommand} />;
+}
+
+type Row = {
+  readonly name: string;
+  readonly note?: string;
+  readonly score: string;
+  readonly command?: LiveSessionCommand;
+};
+
+function Rows({ rows, onCommand }: CommandProps & { readonly rows: readonly Row[] }) {
+  return (
+    <ul className={styles.board}>
+      {rows
+        .toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+        .map(({ name, note, score, command }) => (
+          <li key={name}>
+            <div>
+              <strong>{name}</strong>
+              {note && <span className={styles.muted}>{note}</span>}
+              <span>{score}</span>
+            </div>
+            {command && (
+              <Button size="small" onClick={() => onCommand(command)}>
+                Put on the screen
+              </Button>
+            )}
+          </li>
+        ))}
+    </ul>
   );
 }

@@ -10,6 +10,7 @@ import { useStepScenario } from '../lessons/stepRun.ts';
 import styles from './answerKey.module.css';
 import { describeBet } from './describeBet.ts';
 import type { NotesBet } from './notesProtocol.ts';
+import { ProgramAnswer } from './ProgramAnswer.tsx';
 import { StepMarkup } from './StepMarkup.tsx';
 
 /** What a step asks of the room, and what the facilitator needs to answer it. */
@@ -20,12 +21,19 @@ type AnswerKey = {
   readonly answer: ReactNode;
 };
 
+const PROGRAM_QUESTIONS = {
+  watch: { question: 'What does the starter need?', label: 'Answer' },
+  build: { question: 'Which change passes each level?', label: 'Solution' },
+  break: { question: 'What can still go wrong after the last level?', label: 'Answer' },
+} as const;
+
 /** Undefined if the step asks nothing. `wallBet` is the bet that the wall shows, which may not be the step's. */
 export function useAnswerKey(step: Step, wallBet?: NotesBet): AnswerKey | undefined {
   const scenario = useStepScenario(step);
   const text = (markup: string | undefined) => markup && <StepMarkup step={step}>{markup}</StepMarkup>;
   if (step.kind === 'ask') return { question: step.question, label: 'Answer', answer: text(step.answer) };
   if (step.kind === 'code') return getExerciseKey(step.exercise);
+  if (step.kind === 'program') return { ...PROGRAM_QUESTIONS[step.task], answer: <ProgramAnswer step={step} /> };
   if (!isPlayed(step)) return undefined;
   // A link to the preset of a goal or a choice opens it with its bet.
   if (wallBet?.answer === undefined) {

@@ -1,7 +1,7 @@
 import type { Session } from '../../playback/session.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
-import { getPanelButton, pressPanelButton, usePanelStore } from '../lessons/panelStore.ts';
+import { getPanelButton, isProgramShown, pressPanelButton, usePanelStore } from '../lessons/panelStore.ts';
 import { togglePlayback } from '../panels/togglePlayback.ts';
 import { describeBet } from './describeBet.ts';
 import type { LiveNotes } from './notesContext.ts';
@@ -116,7 +116,7 @@ export function getNotesUpdate(session: Session | undefined, live: LiveNotes | u
     buttons: { primary: getLabel('primary'), back: getLabel('back') },
     own: projected?.lesson.own?.notesLink,
     interlude: projected?.interlude,
-    run: session && summarizeRun(session),
+    run: isProgramShown() ? undefined : session && summarizeRun(session),
     room: live?.getState(),
   };
 }
@@ -137,7 +137,7 @@ export function executeNotesCommand(
   session: Session | undefined,
   live: LiveNotes | undefined,
 ): void {
-  if (command.do === 'playOrPause' && session) togglePlayback(session);
+  if (command.do === 'playOrPause' && session && !isProgramShown()) togglePlayback(session);
   else if (command.do === 'press') pressPanelButton(command.button);
   else if (command.do === 'goTo') getProjectedLesson()?.goTo(command.step);
   else if (command.do === 'room') live?.execute(command.wish);

@@ -1,4 +1,4 @@
-import type { Poll, ScoreboardEntry, TextAnswers } from '../../live-protocol/messages.ts';
+import type { Poll, ProgramBoardEntry, ScoreboardEntry, TextAnswers } from '../../live-protocol/messages.ts';
 import type { LessonPlace } from '../../state/positionStore.ts';
 import type { LessonClock } from './lessonClock.ts';
 
@@ -37,6 +37,8 @@ export type LiveSessionStatus = {
   readonly shown: readonly string[];
   /** The scoreboard of the participants' exercise results. */
   readonly board: readonly ScoreboardEntry[];
+  /** The participants' progress with their programs. A wall of 1.6.0 sends none. */
+  readonly programBoard?: readonly ProgramBoardEntry[] | undefined;
   /** The custom lessons saved in the presenter's browser. */
   readonly lessons: readonly { readonly id: string; readonly title: string }[];
   /** The URL that opens these notes on the presenter's phone. */
@@ -53,11 +55,13 @@ export type LiveSessionCommand =
   | { readonly do: 'letAct'; readonly isOpen: boolean }
   | { readonly do: 'goTo'; readonly lesson: string }
   | { readonly do: 'showSentence'; readonly text: string; readonly isShown: boolean }
+  /** Projects the code of the participant with this `id`, without running it. */
+  | { readonly do: 'showProgram'; readonly id: string; readonly program: string }
   /** Projects a participant's run. */
   | { readonly do: 'watch'; readonly link: string };
 
-/** A run that interrupts the lesson's steps: people vote as the servers, or a participant's rule is shown. */
-export type Interlude = 'vote' | 'rule';
+/** A run that interrupts the lesson's steps: people vote as the servers, or a participant's rule or program is shown. */
+export type Interlude = 'vote' | 'rule' | 'program';
 
 /** The labels of the panel's buttons that can be pressed now. */
 export type PanelButtons = { readonly [button in 'primary' | 'back']?: string | undefined };

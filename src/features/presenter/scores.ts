@@ -1,6 +1,7 @@
 import type { ExerciseScore } from '../../live-protocol/messages.ts';
 import { sum } from '../../utils/math.ts';
 import { exercises } from '../../worlds/registry/exercises.ts';
+import type { ProgramListing } from '../../worlds/registry/workshops/programList.prepared.ts';
 import { getAllChecks } from '../../worlds/shared/exercises/exercise.ts';
 
 /** Whether the exercise exists and has that many checks. The server knows no exercises, so it can't tell. */
@@ -16,6 +17,10 @@ export function isPossibleScore({ exercise: id, checks }: ExerciseScore): boolea
 /** “2 of 3 checks, 97 of 100 runs” */
 export const formatScore = ({ kept, checks, held, runs }: ExerciseScore): string =>
   `${kept} of ${checks} checks${runs === undefined ? '' : `, ${held} of ${runs} runs`}`;
+
+/** “3 of 5 levels”. The server knows no programs, so `passed` may hold any id. */
+export const formatLevels = ({ levels }: ProgramListing, passed: readonly string[]): string =>
+  `${levels.filter(({ id }) => passed.includes(id)).length} of ${levels.length} levels`;
 
 /** The number of bets on the question's answers. A phone may send any index. */
 export const countBets = (bets: readonly number[], answerCount: number): number => sum(bets.slice(0, answerCount));

@@ -11,14 +11,14 @@ import { FileHeading, GradingProgress } from './FileStatus.tsx';
 import { EditorHint, FileHint } from './Hint.tsx';
 import { Output } from './Output.tsx';
 import { GLOBALS, ProgramEditor } from './ProgramEditor.tsx';
-import type { PageStore } from './pageStore.ts';
-import type { StarterStore } from './starterStore.ts';
+import type { RunStore } from './pageStore.ts';
+import { RoomBar } from './RoomBar.tsx';
 import { PatternNote } from './Task.tsx';
 import { useCanType } from './useCanType.ts';
 import { findPattern } from './verdict.ts';
 
 type Props = {
-  readonly store: PageStore | StarterStore;
+  readonly store: RunStore;
   /** The task, or what takes its place. */
   readonly header: ReactNode;
   readonly showsEnding?: boolean;
@@ -36,8 +36,8 @@ export function CodePanel({ store, header, showsEnding = false, hasLevelHelp = t
   const { level, run, mistake, ranCode, file } = state;
   const editor = store.kind === 'browser' ? store : undefined;
   const canType = useCanType() || file !== undefined;
-  const isOwnCode = ranCode !== undefined && store.kind !== 'starter';
   const isCodeAtPicture = useIsPhone() && store.kind === 'starter';
+  const isOwnCode = ranCode !== undefined && (store.kind === 'browser' || store.kind === 'served');
   const canEdit = canType && isOwnCode;
   const [showsAllCalls, setShowsAllCalls] = useState(false);
 
@@ -62,6 +62,7 @@ export function CodePanel({ store, header, showsEnding = false, hasLevelHelp = t
       {canType && pattern && <PatternNote pattern={pattern} />}
       {editor && <UnsavedWarning store={editor} />}
       <div className={styles.actions}>
+        <RoomBar store={store} />
         {back}
         {file && <GradingProgress store={store} file={file} />}
         {isOwnCode && hasLevelHelp && (editor ? <EditorHint store={editor} /> : <FileHint store={store} />)}

@@ -3,9 +3,16 @@ import { CheckIcon, CrossIcon } from '../../ui/index.ts';
 import type { Level } from '../../worlds/shared/programs/program.ts';
 import styles from './Program.module.css';
 import type { PageStore } from './pageStore.ts';
+import type { SubmittedStore } from './submittedStore.ts';
 
 /** A tab for each level. A level that lies ahead shows no result, because a wrong program can pass it by luck. */
-export function LevelTabs({ store, levels }: { readonly store: PageStore; readonly levels: readonly Level[] }) {
+export function LevelTabs({
+  store,
+  levels,
+}: {
+  readonly store: PageStore | SubmittedStore;
+  readonly levels: readonly Level[];
+}) {
   const { level: current, results, passedLevels, ranCode } = useStore(store);
   return (
     <nav className={styles.levels} aria-label="Levels">

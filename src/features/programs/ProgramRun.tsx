@@ -14,15 +14,14 @@ import { LinkNotice } from './LinkNotice.tsx';
 import styles from './Program.module.css';
 import { ProgramEditor } from './ProgramEditor.tsx';
 import { ProgramTools } from './ProgramTools.tsx';
-import type { PageStore } from './pageStore.ts';
-import type { StarterStore } from './starterStore.ts';
+import type { RunStore } from './pageStore.ts';
 import { useCanType } from './useCanType.ts';
 import { useProgramKeys } from './useProgramKeys.ts';
 import { isRunCurrent } from './verdict.ts';
 
 type RunParts = { readonly [slot in 'tools' | 'stage' | 'readout' | 'time']: ReactNode };
 
-type Props = { readonly store: PageStore | StarterStore };
+type Props = { readonly store: RunStore };
 
 /** Starts the store and plays its run. `children` places the run's parts, on a page or in a workshop's step. */
 export function ProgramRun({ store, children }: Props & { readonly children: (parts: RunParts) => ReactNode }) {

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
-import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import type { ProgramStep } from '../../curriculum/step.ts';
+import { usePresenter } from '../../state/liveSession.ts';
 import { readPassedLevels } from '../../state/programProgress.ts';
 import {
   ChevronDownIcon,
@@ -15,13 +15,13 @@ import {
 } from '../../ui/index.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import type { PanelAction } from '../lessons/panelStore.ts';
-import { type SlotName, useProgramSlots } from '../panels/layout/ProgramSlot.tsx';
 import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 import { type BrowserStore, createBrowserStore } from './browserStore.ts';
 import { CatchUp } from './CatchUp.tsx';
 import { CodePanel } from './CodePanel.tsx';
 import { LevelTabs } from './LevelTabs.tsx';
 import { ActionButton, type ProgramAction, useNextAction } from './nextAction.tsx';
+import { Portal } from './Portal.tsx';
 import { ProgramRun } from './ProgramRun.tsx';
 import { programModules } from './programModules.ts';
 import { WriteCSharp } from './RunCSharp.tsx';
@@ -82,6 +82,7 @@ const WAIT_FOR_WALL: ProgramAction = { label: 'All levels pass' };
 function EditorStep(props: StepProps) {
   const { program, step, next, text } = props;
   const isProjected = useIsProjected();
+  const presenter = usePresenter();
   const [store] = useState(() => createStepStore(props, isProjected));
   const { level, code, ranCode, mistake, passedLevels } = useStore(store);
   const [firstLevel] = useState(level);
@@ -116,7 +117,12 @@ function EditorStep(props: StepProps) {
           <ShareButton store={store} />
         </>
       }
-      notice={<CatchUp store={store} earlier={earlier} />}
+      notice={
+        <>
+          {presenter && <presenter.LevelCounts programId={program.id} reachedCount={reached.length} />}
+          <CatchUp store={store} earlier={earlier} />
+        </>
+      }
     >
       {secondary && <ActionButton action={secondary} kind={isProjected ? 'quiet' : 'plain'} />}
       <ActionButton action={primary} />
@@ -198,9 +204,4 @@ function StepLayout({ store, step, text, back, detours, bar, notice, children }:
       )}
     </ProgramRun>
   );
-}
-
-function Portal({ to, children }: { readonly to: SlotName; readonly children: ReactNode }) {
-  const slot = useProgramSlots((slots) => slots[to]);
-  return slot && createPortal(children, slot);
 }

@@ -59,6 +59,13 @@ export function getShownSeed({ level, results }: ProgramState): number {
   return typeof result === 'number' ? result : 1;
 }
 
+/** The ids of the levels that the code passes together with all before them. */
+export function getPassedInOrder({ levels }: Program, results: LevelResults): readonly string[] {
+  const ids = levels.map(({ id }) => id);
+  const firstOpen = ids.findIndex((id) => results[id] !== 'passed');
+  return firstOpen < 0 ? ids : ids.slice(0, firstOpen);
+}
+
 export const getHarm = (run: ProgramRun | undefined): Harm | undefined => run?.harms.find((harm) => harm !== undefined);
 
 const mayAutoplay = (): boolean => !window.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
@@ -158,9 +165,7 @@ export function createProgramStore(program: Program, record: Recorder, initial: 
   }
 
   function setResults(results: LevelResults): void {
-    const ids = program.levels.map(({ id }) => id);
-    const firstOpen = ids.findIndex((id) => results[id] !== 'passed');
-    const passed = firstOpen < 0 ? ids : ids.slice(0, firstOpen);
+    const passed = getPassedInOrder(program, results);
     set({ results, passedLevels: [...new Set([...get().passedLevels, ...passed])] });
   }
 

@@ -3,8 +3,7 @@ import { type HelpSection, useHelpSection } from '../../ui/index.ts';
 import { matchShortcut, type ShortcutId, shortcuts } from '../panels/shortcuts.ts';
 import { areSingleKeysEnabled } from '../panels/singleKeys.ts';
 import { runTransportShortcut } from '../panels/transportKeys.ts';
-import type { PageStore } from './pageStore.ts';
-import type { StarterStore } from './starterStore.ts';
+import type { RunStore } from './pageStore.ts';
 
 const LISTED: readonly ShortcutId[] = [
   'playPause',
@@ -39,7 +38,7 @@ const EDITOR_HELP: HelpSection = {
 };
 
 /** Binds the page's shortcuts, and lists them in the help. */
-export function useProgramKeys(store: PageStore | StarterStore, canAct: boolean): void {
+export function useProgramKeys(store: RunStore, canAct: boolean): void {
   useHelpSection(store.kind === 'browser' ? EDITOR_HELP : RUN_HELP);
   useEffect(() => {
     function runCode(event: KeyboardEvent): void {

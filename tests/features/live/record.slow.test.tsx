@@ -139,6 +139,13 @@ const change: fc.Arbitrary<ParticipantUpdate> = fc.oneof(
   fc
     .tuple(fc.constantFrom(...exercises.slice(0, 2)), fc.nat(3))
     .map(([{ id }, kept]) => ({ tried: { exercise: id, kept, checks: 3, link: '#/play?s=naive' } })),
+  fc
+    .record({
+      program: fc.constant('worker'),
+      passed: fc.subarray(['failures', 'poison']),
+      code: fc.constantFrom('a', 'b'),
+    })
+    .map((program) => ({ programs: [program] })),
 );
 const fault = fc.record({
   kind: fc.constantFrom('killServer', 'startServer', 'closeWall', 'reloadWall', 'freezePhone', 'reloadPhone'),

@@ -29,6 +29,9 @@ test('escapes user text, and links to the runs', () => {
       ],
       formatPeople: String,
       sentences: groupAnswersByQuestion({ [field]: [UNSAFE_TEXT], unknown: ['asked by nobody'] }),
+      programs: [
+        { title: UNSAFE_TEXT, levels: [UNSAFE_TEXT], versions: [{ caption: UNSAFE_TEXT, code: UNSAFE_TEXT }] },
+      ],
       rules: [{ question: UNSAFE_TEXT, words: UNSAFE_TEXT, link: RUN.opened, code: UNSAFE_TEXT }],
     }),
   );
@@ -43,6 +46,7 @@ test('escapes user text, and links to the runs', () => {
     'This one. This was right. 1 bet on it.',
     `${UNSAFE_TEXT}. 4 voted for it.`,
     UNSAFE_TEXT,
+    UNSAFE_TEXT,
   ]);
   expect(page.body.textContent).toContain(question);
   expect(page.body.textContent).not.toContain('asked by nobody');
@@ -56,6 +60,7 @@ test('marks no answer as right for a changed run that an earlier release has rec
     polls: [],
     formatPeople: String,
     sentences: [],
+    programs: [],
     rules: [],
   };
   expect(renderSessionSummary({ ...summary, runs: [{ ...RUN, ask: '' }] })).not.toContain('This was right.');

@@ -24,6 +24,7 @@ import { GoalStep } from './GoalStep.tsx';
 import { InterludeRun } from './InterludeRun.tsx';
 import { PlayedStep } from './PlayedStep.tsx';
 import { PlaygroundStep } from './PlaygroundStep.tsx';
+import { ProgramInterlude } from './ProgramInterlude.tsx';
 import { ProgramStepHost } from './ProgramStepHost.tsx';
 import { ReplacedStep } from './ReplacedStep.tsx';
 import { StepMenu } from './StepMenu.tsx';
@@ -100,6 +101,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   if (isPlayground) return <StepMenu {...menu} next={<PlaygroundStep next={moves.next} onPhase={onPhase} />} />;
   const shared = { placed, scenario, moves, onPhase };
   function getContent(): ReactNode {
+    if (interlude === 'program') return <ProgramInterlude step={step} />;
     if (interlude) return <InterludeRun interlude={interlude} onLeave={moves.restart.onPress} onPhase={onPhase} />;
     if (step.kind === 'program') return <ProgramStepHost key={step.id} {...shared} step={step} />;
     if (!isPlayed(step))
@@ -123,7 +125,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   }
   return (
     <LessonHostContext value={host}>
-      <StepMenu {...menu} next={step.kind === 'program' && !interlude ? <ProgramSlot name="bar" /> : undefined} />
+      <StepMenu {...menu} next={(interlude ?? step.kind) === 'program' ? <ProgramSlot name="bar" /> : undefined} />
       {getContent()}
       {scenario && step.preview && !interlude && (
         <StepPreview key={`preview-${step.id}`} step={step} scenario={scenario} preview={step.preview} />

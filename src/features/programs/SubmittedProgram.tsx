@@ -1,0 +1,75 @@
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import type { Step } from '../../curriculum/step.ts';
+import { Button, Lazy, PlayIcon, VisuallyHidden } from '../../ui/index.ts';
+import type { Program } from '../../worlds/shared/programs/program.ts';
+import type { PanelAction } from '../lessons/panelStore.ts';
+import type { ShownProgram } from '../presenter/shownProgram.ts';
+import { CodePanel } from './CodePanel.tsx';
+import { LevelTabs } from './LevelTabs.tsx';
+import { ActionButton } from './nextAction.tsx';
+import { Portal } from './Portal.tsx';
+import { ProgramRun } from './ProgramRun.tsx';
+import { programModules } from './programModules.ts';
+import styles from './SubmittedProgram.module.css';
+import { getStepLevels } from './stepLevels.ts';
+import { createSubmittedStore } from './submittedStore.ts';
+import { Task } from './Task.tsx';
+
+type Props = { readonly shown: ShownProgram; readonly step: Step; readonly leave: PanelAction };
+
+/** A participant's code on the wall, read-only. It opens at the last level that they have passed. */
+export default function SubmittedProgram(props: Props) {
+  return (
+    <Lazy name="this program" module={programModules.get(props.shown.programId)!}>
+      {(program) => <LoadedProgram {...props} program={program} />}
+    </Lazy>
+  );
+}
+
+function LoadedProgram({ shown, step, leave, program }: Props & { readonly program: Program }) {
+  const isProgramsStep = step.kind === 'program' && step.program === program.id;
+  const levels = isProgramsStep ? getStepLevels(program, step).reached : program.levels;
+  const level = levels.findLast(({ id }) => shown.passed.includes(id)) ?? levels[0]!;
+  const [store] = useState(() => createSubmittedStore(program, level, shown.code));
+  const { ranCode, session, mistake } = useStore(store);
+  const hasRun = ranCode !== undefined;
+  // The button is away from the step's *Next*, and never takes the focus, so that no stray press runs the code.
+  const emptyStage = hasRun ? (
+    <p className={styles.notice}>{mistake ? 'This code has a mistake, so there is no run.' : 'Running this code …'}</p>
+  ) : (
+    <div className={styles.notice}>
+      <p>Read the code first. Which process would you kill, and when?</p>
+      <Button kind="primary" size="large" icon={<PlayIcon />} onClick={store.run}>
+        Run this code
+      </Button>
+    </div>
+  );
+  const header = (
+    <>
+      <h2 className={styles.title}>{`${shown.author}’s ${program.id}`}</h2>
+      <Task store={store} hasBrief={false} />
+    </>
+  );
+  return (
+    <ProgramRun store={store}>
+      {({ tools, stage, readout, time }) => (
+        <>
+          <Portal to="bar">
+            <VisuallyHidden>
+              <h1>{program.title}</h1>
+            </VisuallyHidden>
+            <LevelTabs store={store} levels={levels} />
+          </Portal>
+          <Portal to="tools">{tools}</Portal>
+          <Portal to="stage">{session ? stage : emptyStage}</Portal>
+          <Portal to="readout">{readout}</Portal>
+          <Portal to="time">{time}</Portal>
+          <CodePanel store={store} hasLevelHelp={false} header={header}>
+            <ActionButton action={{ label: leave.label, perform: leave.onPress }} kind={hasRun ? 'primary' : 'quiet'} />
+          </CodePanel>
+        </>
+      )}
+    </ProgramRun>
+  );
+}

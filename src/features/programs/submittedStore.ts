@@ -1,0 +1,44 @@
+import { allowCode } from '../../state/allowedCodeStore.ts';
+import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import { runCode } from '../exercises/runCode.ts';
+import { createProgramStore, getShownSeed, type Recorder } from './programStore.ts';
+
+export type SubmittedStore = ReturnType<typeof createSubmittedStore>;
+
+/** Holds a participant's code on the wall. Nothing runs before `run`, and it stores no draft, version or progress. */
+export function createSubmittedStore(program: Program, first: Level, code: string) {
+  let cancelGrading = () => {};
+  const record: Recorder = ({ id }, of, onRun) =>
+    runCode({ do: 'tape', exercise: program.id, level: id, code: get().ranCode, of }, (event) => {
+      if (event.kind === 'taped') onRun(event.run);
+      if (event.kind === 'mistake') set({ mistake: event.mistake });
+    });
+  const store = createProgramStore(program, record, { level: first, code });
+  const { getState: get, setState: set } = store;
+
+  return Object.assign(store, {
+    kind: 'submitted' as const,
+    run(): void {
+      allowCode(code);
+      set({ ranCode: code });
+      store.showLevel(true);
+      cancelGrading = runCode({ do: 'levels', exercise: program.id, level: first.id, code }, (event) => {
+        if (event.kind === 'mistake') set({ mistake: event.mistake });
+        if (event.kind !== 'graded') return;
+        const seed = getShownSeed(get());
+        store.setResults({ ...get().results, [event.level]: event.failedSeed ?? 'passed' });
+        if (getShownSeed(get()) !== seed) store.showLevel(true);
+      });
+    },
+    /** Returns a function that stops all work. */
+    start: () => () => {
+      store.cancelRecording();
+      cancelGrading();
+    },
+    selectLevel(level: Level): void {
+      if (get().ranCode === undefined) return;
+      set({ level, isHarmShown: false });
+      store.showLevel(true);
+    },
+  });
+}

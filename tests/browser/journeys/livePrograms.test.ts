@@ -1,0 +1,116 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright';
+import { listEdits } from '../../../src/features/programs/edits.ts';
+import { workerProgram as worker } from '../../../src/worlds/work-queue/teaching/program/program.ts';
+import { button, expect, LAPTOP, node, PHONE, PROJECTOR, panel } from '../../support/journey.ts';
+import { type LiveSessionFixture, liveTest as test } from '../../support/liveSession.ts';
+
+const STILL = { reducedMotion: 'reduce' } as const;
+const MARK = '<b>from the laptop</b>';
+const first = worker.levels[0]!;
+const markedCode = `// ${MARK}\n${first.solution}`;
+
+const editor = (page: Page) => page.getByRole('textbox', { name: 'Your program' });
+
+const openStep = (wall: Page, step: string) =>
+  wall.evaluate((hash) => location.assign(hash), `#/learn/01-work-queues?step=${step}`);
+
+const waitForCount = (wall: Page, count: string) =>
+  wall.getByRole('region', { name: 'Levels passed' }).getByText(`${first.title} ${count}`).waitFor();
+
+async function runCode(page: Page, code: string): Promise<void> {
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(code);
+  await page.keyboard.press('Control+Enter');
+}
+
+async function download(page: Page, label: string): Promise<string> {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, label).click()]);
+  return readFileSync(await file.path(), 'utf8');
+}
+
+/** Otter, at the laptop, has passed the first level. */
+async function openRoom(room: LiveSessionFixture) {
+  const wall = await room.openPresenter({ ...PROJECTOR, ...STILL });
+  await wall.getByRole('dialog').press('Escape');
+  await openStep(wall, 'build');
+  await waitForCount(wall, '0 of 0');
+  const laptop = await room.openParticipant({ ...LAPTOP, ...STILL });
+  await laptop.getByText('The trainer gets the code that you run, and may show it as Otter’s.').waitFor();
+  await runCode(laptop, markedCode);
+  await waitForCount(wall, '1 of 1');
+  return { wall, laptop };
+}
+
+test('the wall counts typed and chosen programs across a restart, and both summaries keep them', async ({ room }) => {
+  const { wall, laptop } = await openRoom(room);
+  const phone = await room.openParticipant({ ...PHONE, ...STILL });
+  await button(phone, 'Choose an edit').tap();
+  const fix = listEdits(worker, first).findIndex(({ code }) => code === first.solution);
+  await button(phone, `Run edit ${fix + 1}`).tap();
+  await waitForCount(wall, '2 of 2');
+  await button(phone, 'On my own').tap();
+  await button(phone, 'With the screen').waitFor();
+  await phone.close();
+
+  await runCode(laptop, `// ${'long '.repeat(2_000)}\n${first.solution}`);
+  await laptop.getByText('Your levels count, but this code is too long to send').waitFor();
+  await room.killServer();
+  await laptop.getByText('No connection to the screen').waitFor();
+  await runCode(laptop, `// ${MARK} regressed\n${worker.starter}`);
+  await room.startServer();
+  await wall.reload();
+  await waitForCount(wall, '2 of 2');
+  await button(wall, 'Show a program').click();
+  await expect.poll(() => wall.getByRole('button', { name: 'Put on the screen' }).count()).toBe(2);
+
+  await laptop.keyboard.insertText('// never run');
+  await openStep(wall, 'recap');
+  const kept = await download(wall, 'Keep this workshop');
+  expect(kept).toContain(`${first.title}: passed by 2 of 2`);
+  expect(kept).toContain('regressed');
+  const saved = await download(laptop, 'Save it');
+  expect(saved).toContain(`${first.title}: passed`);
+  expect(saved).toContain('// never run');
+  for (const text of [MARK, 'Otter', 'never run', 'The runs']) expect(kept).not.toContain(text);
+});
+
+test('a submitted program runs on the wall only after “Run this code”', async ({ room }) => {
+  const { wall, laptop } = await openRoom(room);
+  const notes = await room.openNotes();
+  // All code runs in workers.
+  const requests = await wall.evaluateHandle(() => {
+    const messages: string[] = [];
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (...args: [{ request?: { code?: string } }]) {
+      messages.push(args[0].request?.code ?? '');
+      Reflect.apply(postMessage, this, args);
+    };
+    return messages;
+  });
+  const getRunCode = async () => [...new Set(await requests.jsonValue())].filter((code) => code.includes(MARK));
+
+  await notes.getByText(`A solution up to “${first.title}”`).waitFor();
+  expect(await button(notes, 'Play').count()).toBe(0);
+  await button(notes, 'Put on the screen').tap();
+  await wall.getByRole('heading', { name: 'Otter’s worker' }).waitFor();
+  await panel(wall).getByText(MARK).waitFor();
+  for (const key of ['Control+Enter', 'PageDown']) await wall.keyboard.press(key);
+
+  await button(wall, 'Show a program').click();
+  await button(wall, 'Put on the screen').click();
+  await button(wall, 'Run this code').waitFor();
+  await runCode(laptop, `// ${MARK}\n${worker.levels.at(-1)!.solution}`);
+  await notes.getByText(`${worker.levels.length} of ${worker.levels.length} levels`).waitFor();
+  expect(await getRunCode()).toEqual([]);
+
+  await button(wall, 'Run this code').click();
+  await node(wall, 'worker-2').click();
+  await wall.getByText(/^Worker 2 was killed in line/).waitFor();
+  await button(notes, 'Put on the screen').tap();
+  await button(wall, 'Run this code').waitFor();
+  await button(notes, 'Back to the step').tap();
+  await waitForCount(wall, '1 of 1');
+  expect(await getRunCode()).toEqual([markedCode]);
+  expect(await wall.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('.build.')))).toEqual([]);
+});

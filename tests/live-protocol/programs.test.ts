@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { LiveSession } from '../../src/live-protocol/liveSession.ts';
+import { type ParticipantUpdate, parseParticipantUpdate } from '../../src/live-protocol/messages.ts';
+import { applyUpdate, EMPTY_SUBMISSION } from '../../src/live-protocol/submissions.ts';
+
+const merge = (...updates: ParticipantUpdate[]) => updates.reduce(applyUpdate, EMPTY_SUBMISSION);
+const run = (code: string, passed: string[], program = 'worker') => ({ programs: [{ program, passed, code }] });
+const rule = { exercise: 'rule', kept: 1, checks: 3, link: '#/play?s=naive' };
+
+test('a passed level stays passed, and counts once, while the code is replaced', () => {
+  const { programs } = merge(run('good', ['a', 'b']), run('good', ['a', 'b']), run('worse', ['a']));
+  expect(programs).toEqual([{ program: 'worker', passed: ['a', 'b'], code: 'worse' }]);
+});
+
+test.each([
+  ['at the limit', 'x'.repeat(10_000), true],
+  ['past the limit', 'x'.repeat(10_001), false],
+  ['too long as JSON', '\u0001'.repeat(10_000), false],
+])('a program that is %s counts, in a valid message', (_, code, hasCode) => {
+  const sent = parseParticipantUpdate(JSON.stringify(merge(run('old', []), run(code, ['a']))));
+  expect(sent?.programs).toEqual([{ program: 'worker', passed: ['a'], code: hasCode ? code : undefined }]);
+});
+
+test('a full submission drops the oldest code, and no rule', () => {
+  const tried = { ...rule, link: rule.link.padEnd(15_000, 'x') };
+  const code = 'x'.repeat(9_000);
+  const { results, programs } = merge({ tried }, run(code, ['a']), run(code, ['b'], 'balancer'));
+  expect(results).toEqual([tried]);
+  expect(programs).toEqual([
+    { program: 'worker', passed: ['a'] },
+    { program: 'balancer', passed: ['b'], code },
+  ]);
+});
+
+test('only the wall gets the code, and the notes get its score beside the rule’s', () => {
+  const session = new LiveSession('boot', 0);
+  session.updateParticipant('ada', { name: 'Ada', tried: rule }, 0);
+  session.updateParticipant('ada', run('her code', ['a']), 0);
+  session.tick(0);
+  const [wall, notes, phone] = (['wall', 'notes', 'phone'] as const).map((role) => {
+    const lines: string[] = [];
+    session.notify({ role, lastVersion: 0, send: (line) => lines.push(line) > 0 });
+    return lines.join('');
+  });
+  expect(wall).toContain('her code');
+  expect(notes).not.toContain('her code');
+  expect(JSON.parse(notes!)).toMatchObject({ board: [rule], programBoard: [{ name: 'Ada', passed: ['a'] }] });
+  expect(phone).toBe('');
+});

@@ -21,6 +21,7 @@ import { sideBySide } from '../../../src/simulation/scenarios/sideBySide.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getWorldModule } from '../../../src/state/worldModules.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
+import { QUESTION_SIDES } from '../../../src/worlds/registry/scenarios/questionSides.ts';
 import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
 
 beforeAll(async () => {
@@ -188,6 +189,36 @@ it('opens load balancing with both sides, and has the chart only while both are 
   await pressBoth();
   expect(getShownSides()).toEqual(['Round robin']);
   expect(screen.queryByRole('figure')).toBeNull();
+});
+
+it.each([
+  ['cosmos-session', /token|session/i, 'Token in the job'],
+  ['noisy-tenant', /fair/i, 'Fair queue'],
+  ['scale-in', /grace period/i, 'Grace period of 15 s'],
+])('%s names its sides only once the run has begun', (id, giveaway, name) => {
+  const { seek } = renderPreset(id, 0);
+  expect(screen.queryAllByText(giveaway)).toEqual([]);
+  expect(screen.queryAllByLabelText(giveaway)).toEqual([]);
+  seek(9_000);
+  getTab(name);
+});
+
+it('opens a phone on the side that the bet is about, and lets the user leave it', async () => {
+  renderPreset('dead-worker', 0, true);
+  expect(getShownSides()).toEqual(['Health checks']);
+  await userEvent.click(getTab('No health checks'));
+  expect(getShownSides()).toEqual(['No health checks']);
+});
+
+it('lists only comparisons as exceptions to a bet about the first side', () => {
+  expect(comparisons.map(({ preset }) => preset)).toEqual(expect.arrayContaining(Object.keys(QUESTION_SIDES)));
+});
+
+it('presents the tabs as a switch above one picture, and as headings above two', async () => {
+  renderPreset('dynamodb-read', 9_000);
+  screen.getByText('Showing');
+  await pressBoth();
+  expect(screen.queryByText('Showing')).toBeNull();
 });
 
 it('shows one side on a phone, even if the link asks for both', () => {

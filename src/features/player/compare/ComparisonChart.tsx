@@ -8,6 +8,7 @@ import { ChartAxes } from '../../panels/parts/ChartAxes.tsx';
 import { useElementSize } from '../../panels/parts/useElementSize.ts';
 import { SessionContext, useSession } from '../../panels/useSession.ts';
 import styles from './ComparisonChart.module.css';
+import { useSideLabels } from './openBet.ts';
 
 /** In multiples of the font size. */
 const HEIGHT = 6.25;
@@ -52,7 +53,7 @@ function getAxisEnd({ viewMicros, untilMicros }: SessionState): number {
 
 function Chart({ first }: { readonly first: ChartSeries }) {
   const second = useHeadlineSeries();
-  const sides = useSession((state) => state.scenario.compare);
+  const labels = useSideLabels();
   const untilMicros = useSession(getAxisEnd);
   const viewMicros = useSession((state) => state.viewMicros);
   const [box, { width, fontSize: text }] = useElementSize();
@@ -75,7 +76,7 @@ function Chart({ first }: { readonly first: ChartSeries }) {
             <svg className={styles.key} viewBox="0 0 28 4" aria-hidden="true">
               <path d="M0 2H28" className={styles.line} data-place={index} />
             </svg>
-            {sides?.[side].label}
+            {labels[side]}
           </span>
         ))}
       </figcaption>

@@ -2,6 +2,7 @@ import { useEffect, useId, useLayoutEffect, useRef } from 'react';
 import type { Session } from '../../../playback/session.ts';
 import { describeTargetMismatch } from '../../../playback/targets.ts';
 import { SIDES } from '../../../simulation/scenarios/compare.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { Button, cx, useMediaQuery } from '../../../ui/index.ts';
 import { getTabId } from '../../../ui/TabList.tsx';
@@ -12,6 +13,7 @@ import { Stage } from '../../panels/Stage/index.ts';
 import { SessionContext, useFrame, useSession, useSessionStore } from '../../panels/useSession.ts';
 import { ComparisonChart } from './ComparisonChart.tsx';
 import styles from './ComparisonView.module.css';
+import { findBetSide, useSideLabels } from './openBet.ts';
 import { SideTabs } from './SideTabs.tsx';
 
 export type ComparisonViewProps = {
@@ -29,7 +31,7 @@ export default function ComparisonView({ second, isPhone }: ComparisonViewProps)
   const first = useSessionStore();
   const sessions = { first, second };
   const panelId = useId();
-  const sides = useSession(({ scenario }) => scenario.compare);
+  const labels = useSideLabels();
   const selectedSide = useSession((state) => state.selectedSide);
   const fitsHalfStage = useSession(({ world }) => getWorldModule(world.id).get()?.drawing.fitsHalfStage === true);
   const hasRoomForBoth = useMediaQuery(WIDE_WINDOW) || fitsHalfStage;
@@ -38,6 +40,7 @@ export default function ComparisonView({ second, isPhone }: ComparisonViewProps)
   const isSweepOpen = useRunAnalysisQuery()?.question === 'vulnerabilities';
   const hasChart = showsBoth && fitsHalfStage && !isSweepOpen;
 
+  useBetSide(!showsBoth);
   useLayoutEffect(() => {
     first.setState({ isOneSideShown: !showsBoth });
     return () => first.setState({ isOneSideShown: false });
@@ -64,7 +67,7 @@ export default function ComparisonView({ second, isPhone }: ComparisonViewProps)
         className={cx(styles.pictures, showsBoth && styles.both)}
       >
         {(showsBoth ? SIDES : [selectedSide]).map((side) => (
-          <section key={side} className={styles.side} aria-label={sides?.[side].label}>
+          <section key={side} className={styles.side} aria-label={labels[side]}>
             <div className={styles.picture}>
               <SessionContext value={sessions[side]}>
                 <PanelBoundary name="the stage">
@@ -82,6 +85,18 @@ export default function ComparisonView({ second, isPhone }: ComparisonViewProps)
       )}
     </div>
   );
+}
+
+/** Where only one side plays, selects the one that the bet is about, once for each opened run. */
+function useBetSide(isOneSideShown: boolean): void {
+  const session = useSessionStore();
+  const { isFollowing } = useFollowing();
+  const opened = useSession((state) => state.opened);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `opened` triggers the effect for each new run.
+  useEffect(() => {
+    const state = session.getState();
+    if (isOneSideShown && !isFollowing && findBetSide(state) === 'second') state.selectSide('second');
+  }, [session, opened, isOneSideShown, isFollowing]);
 }
 
 /** Shows a notice when an action hit different targets in the two runs, once both have reached it. */

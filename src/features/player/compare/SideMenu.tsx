@@ -7,6 +7,7 @@ import { getLoadedPreset, getPairedScenarios } from '../../../state/catalogues.t
 import { useFollowing } from '../../../state/liveSession.ts';
 import { MenuButton, type MenuItem } from '../../../ui/index.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
+import { useSideLabels } from './openBet.ts';
 
 type SideMenuProps = { readonly side: SideName; readonly className?: string | undefined };
 
@@ -16,6 +17,7 @@ export function SideMenu({ side, className }: SideMenuProps) {
   const scenario = useSession((state) => state.scenario);
   const world = useSession((state) => state.world);
   const { isFollowing } = useFollowing();
+  const labels = useSideLabels();
   const sideConfig = scenario.compare?.[side];
   // The presenter decides what is compared.
   if (sideConfig === undefined || isFollowing) return null;
@@ -43,7 +45,7 @@ export function SideMenu({ side, className }: SideMenuProps) {
       kind="plain"
       size="small"
       className={className}
-      label={`Options for “${sideConfig.label}”`}
+      label={`Options for “${labels[side]}”`}
       hideLabel
       icon={<span aria-hidden="true">▾</span>}
       items={choiceItems.length === 0 ? [continueItem] : [...choiceItems, 'line', continueItem]}

@@ -7,6 +7,7 @@ import { cx } from '../../../ui/index.ts';
 import { getTabId, Tab } from '../../../ui/TabList.tsx';
 import { releasePointerFocus } from '../../panels/releasePointerFocus.ts';
 import { SessionContext, useHeadline, useSession, useSessionStore } from '../../panels/useSession.ts';
+import { useSideLabels } from './openBet.ts';
 import { SideMenu } from './SideMenu.tsx';
 import styles from './SideTabs.module.css';
 
@@ -20,8 +21,10 @@ type SideTabsProps = {
 
 /** A tab for each side of a comparison, with its name, its menu and its number. It follows the ARIA tabs pattern. */
 export function SideTabs({ sessions, panelId, children }: SideTabsProps) {
+  const isSwitch = useSession(({ isOneSideShown }) => isOneSideShown);
   return (
-    <div className={styles.tabs}>
+    <div className={cx(styles.tabs, isSwitch && styles.switch)}>
+      {isSwitch && <span className={styles.prompt}>Showing</span>}
       {/* A tab list may contain only tabs, and a menu stands between these. So it owns them by id. */}
       <div
         role="tablist"
@@ -43,10 +46,9 @@ export function SideTabs({ sessions, panelId, children }: SideTabsProps) {
 
 function SideTab({ side, panelId }: { readonly side: SideName; readonly panelId: string }) {
   const { selectSide } = useSessionStore().getState();
-  const label = useSession(({ scenario }) => scenario.compare?.[side].label);
+  const label = useSideLabels()[side];
   const current = useSession(({ selectedSide }) => selectedSide);
   const isSelected = current === side;
-  const isHidden = useSession(({ isOneSideShown }) => isOneSideShown) && !isSelected;
   const isQuestionOpen = useSession((state) => state.opened.question !== undefined && !hasBegun(state));
   const headline = useHeadline(true);
   const id = `${panelId}-${side}-number`;
@@ -55,7 +57,7 @@ function SideTab({ side, panelId }: { readonly side: SideName; readonly panelId:
     releasePointerFocus();
   };
   return (
-    <div className={cx(styles.tab, isSelected && styles.selected, isHidden && styles.hidden)}>
+    <div className={cx(styles.tab, isSelected && styles.selected)}>
       <Tab tab={side} ids={SIDES} {...{ panelId, current, onSelect }} className={styles.name} aria-describedby={id}>
         {label}
       </Tab>

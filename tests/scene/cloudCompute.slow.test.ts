@@ -60,6 +60,27 @@ describe.each(Object.entries(SCREENS))('on the %s', (_, { compared, single }) =>
     expect(find(draw('busy-scale-in', 'first', 10_000), 'worker-3')).toBeUndefined();
   });
 
+  it('the autoscaler shows its load, its target and the size that it wants', () => {
+    // Three jobs on three instances, with a target of two each.
+    const scene = draw('busy-scale-in', 'first', 4_000);
+    expect(getText(scene, 'autoscaler')).toMatch(/load 1, target 2.*wants 2/);
+    expect(getState(scene, 'dispatcher')).toContain('load 1, target 2 jobs per instance');
+    for (const id of ['cold-start', 'scale-in', 'short-rush'])
+      expect(getText(draw(id, 'first', 9_000), 'autoscaler')).toContain('target');
+    for (const id of ['sandbox-overload', 'pending-pod'])
+      expect(
+        getText(drawAt(getSide(id, 'first', { scaleEveryMs: 2_000 }), 3_000, single, false).scene, 'autoscaler'),
+      ).toContain('target');
+    expect(find(draw('short-rush', 'second', 9_000), 'autoscaler')).toBeUndefined();
+  });
+
+  it('workers that share a queue have no lanes', () => {
+    const hasLane = SIDES.map((side) =>
+      find(draw('one-queue-or-four', side, 0), 'worker-1')!.marks.some(({ tag }) => tag === 'rect'),
+    );
+    expect(hasLane).toEqual([true, false]);
+  });
+
   it('only busy lanes are protected', () => {
     expect(getText(draw('busy-scale-in', 'second', 8_000), 'worker-3')).toContain('protected');
     expect(getText(draw('busy-scale-in', 'second', 14_500), 'worker-3')).not.toContain('protected');

@@ -96,7 +96,7 @@ const slowStart = distributionScenario('slow-start', {
 
 const busyScaleIn = distributionScenario('busy-scale-in', {
   title: 'Long jobs, low load',
-  watch: 'Watch the third job.',
+  watch: 'Watch the autoscaler, and the third job.',
   untilMs: 21_000,
   headline: 'failed',
   parameters: {

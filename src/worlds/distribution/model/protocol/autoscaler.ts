@@ -1,6 +1,6 @@
 import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Env, Micros } from '../../../../simulation/kernel/types.ts';
-import { clamp } from '../../../../utils/math.ts';
+import { clamp, round1 } from '../../../../utils/math.ts';
 import { type Params, restartsWorkers } from '../parameters.ts';
 
 /*
@@ -22,6 +22,10 @@ export const needsWarmUp = (params: Params): boolean =>
 /** The workers that a run has at time 0 are ready at once. The worker and the load balancer must agree on this. */
 export const needsWarmUpNow = ({ elapsedMicros, parameters }: Env<Params>): boolean =>
   elapsedMicros > 0 && needsWarmUp(parameters);
+
+/** The load as it is shown beside the target. An empty pool counts as one worker. */
+export const getLoadPerWorker = (unfinished: number, workers: number): number =>
+  round1(unfinished / Math.max(1, workers));
 
 /** ⌈workers · load ÷ target⌉, within the limits. */
 export function getDesiredWorkers(

@@ -40,6 +40,19 @@ export class Periods {
     this.#open.delete(key);
   }
 
+  /** Ends work that didn't succeed, so that it isn't drawn like finished work. `outcome` follows its label: "killed". */
+  fail(key: string, atMicros: Micros, outcome: string): void {
+    if (!this.isOpen(key)) return;
+    this.end(key, atMicros);
+    const { shape: _, ...fact } = this.#closed.pop()!;
+    this.#closed.push({
+      ...fact,
+      label: `${fact.label} ${outcome}`,
+      shortLabel: fact.shortLabel ?? outcome,
+      tone: 'failed',
+    });
+  }
+
   getFacts(untilMicros: Micros): ResultFact[] {
     const open = [...this.#open.values()].map(({ fromMicros, describe }) => ({
       ...describe(formatLength({ fromMicros }, untilMicros)),

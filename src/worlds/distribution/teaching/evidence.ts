@@ -55,7 +55,10 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
     'noWorker',
     'ejection',
   ]),
-  'short-rush': showQueues('The queues grow while the new workers start.'),
+  'short-rush': {
+    ...showQueues('The queues grow while the new workers start.'),
+    kinds: ['poolStart', 'queue'],
+  },
   'sticky-connections': { ...showQueues('Only new connections relieve the old workers.'), kinds: ['setting', 'queue'] },
   'broken-worker': showFailures('The broken worker looks idle, so it gets more jobs.'),
   breaker: showFailures('While the breaker is open, only a test job fails.'),
@@ -90,23 +93,28 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
     'stopError',
   ]),
   'scale-in': showWorkers('failedCount', 'The short grace period ends during the video.', [
+    'scaleIn',
+    'gracePeriod',
     'down',
     'work',
     'video',
     'stopError',
   ]),
   'cold-start': showWorkers('longestWait', 'With no instance left, a request waits for a start.', [
+    'scaleIn',
     'emptyPool',
     'start',
     'work',
     'wait',
   ]),
   'slow-start': showWorkers('restartCount', 'Without a grace period, no start is ever finished.', [
+    'failedCheck',
+    'healthGrace',
     'start',
     'work',
     'restart',
   ]),
-  'busy-scale-in': showWorkers('failedCount', 'Without protection, each scale-in cuts a job short.', [
+  'busy-scale-in': showWorkers('failedCount', 'The autoscaler kills unprotected jobs.', [
     'scaleIn',
     'work',
     'stopError',

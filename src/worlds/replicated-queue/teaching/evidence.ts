@@ -1,7 +1,18 @@
 import type { Evidence } from '../../../scene/result/evidence.ts';
 
 const ROLES = ['crash', 'down', 'pause', 'partition', 'linkFault', 'follower', 'candidate', 'leader'];
-const OPERATIONS = ['partition', 'heal', 'newLeader', 'write', 'read', 'staleRead', 'unansweredRead', 'truncation'];
+const OPERATIONS = [
+  'partition',
+  'heal',
+  'newLeader',
+  'write',
+  'read',
+  'staleRead',
+  'unansweredRead',
+  'truncation',
+  'slowClock',
+  'lease',
+];
 
 const STALE_MINORITY = 'The minority side reads old data, and can’t write.';
 
@@ -59,13 +70,14 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   },
   'split-vote': showRoles('lostTerms', 'Each candidate gets only its own vote.', [], 600),
   'too-tight': showRoles('lostTerms', 'Short timeouts cause election after election.', ['timeoutChange']),
-  'tune-elections': showRoles('leaderless', 'The leader has not been replaced.'),
+  'tune-elections': showRoles('leaderless', 'The leader has not been replaced.', ['timeout', 'vote']),
   disruptive: showRoles('stepDown', 'The leader has not stepped down.'),
   'disruptive-with-pre-vote': {
     ...showRoles('leader', 'S5 starts no new term, so S1 keeps leading.', ['timeout', 'stepDown']),
     before: 'disruptive',
   },
   'cloudflare-2020': showRoles('stepDown', 'The leader has not stepped down.'),
+  transfer: showRoles('transfer', 'Only the crash has to wait for a timeout.', ['leaderless', 'timeout']),
   'minority-writes': showOperations('truncation', 'x=1 had no quorum, so it got no OK.'),
   'three-continents': {
     form: 'lanes',
@@ -84,7 +96,17 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'stale-read-index': showOperations('unansweredRead', 'S1 has no quorum, so the read waits.'),
   'stale-read-lease': showOperations('unansweredRead', 'S1’s lease has run out, so it refuses the read.'),
   'stale-read-lease-drift': staleReads,
-  'cap-consistent': showAnswers('unavailable', 'Only the majority side gets answers.', ['available']),
+  'cap-consistent': showAnswers('unavailable', 'Only the majority side gets answers.', [
+    'available',
+    'wait',
+    'newLeader',
+  ]),
   'cap-stale': showAnswers('minorityStaleAnswer', STALE_MINORITY, ['confirmedWrites']),
+  'cap-wait': {
+    form: 'lanes',
+    rows: 'process',
+    kinds: ['partition', 'answer', 'wait', 'newLeader'],
+    title: 'Clients wait until a leader has a quorum.',
+  },
   'cap-two-sides': { form: 'ledger', kinds: OPERATIONS, title: STALE_MINORITY },
 };

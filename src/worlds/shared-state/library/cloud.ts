@@ -49,7 +49,7 @@ const dynamodbRead = sharedStateScenario('dynamodb-read', {
 const cosmosSession = sharedStateScenario('cosmos-session', {
   ...replicaRead,
   title: 'Two Cosmos DB clients',
-  watch: 'Watch what travels with each job.',
+  watch: 'Watch which copy answers the worker.',
   parameters: { ...READ_AFTER_WRITE, service: 'cosmosDb' },
   compare: {
     first: { label: 'Separate sessions', parameters: { readFrom: 'anyReplica' } },

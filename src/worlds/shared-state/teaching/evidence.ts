@@ -33,12 +33,13 @@ const showLanes = (point: string, title: string, kinds: readonly string[]): Evid
 });
 
 const showReads = (title: string): Evidence => ({
-  form: 'ledger',
-  kinds: ['crash', 'copyRead', 'emptyRead'],
+  form: 'lanes',
+  rows: 'process',
+  kinds: ['crash', 'lag', 'copyRead', 'emptyRead', 'refusedRead', 'work', 'drop'],
   title,
 });
 
-const FAILOVER = ['likeCommit', 'duplicateLike', 'failover', 'lostLike', 'droppedCommit'];
+const FAILOVER = ['likeCommit', 'copiedLike', 'lostReply', 'duplicateLike', 'failover', 'lostLike', 'droppedCommit'];
 const RERUN = ['work', 'repeatedWork', 'products'];
 const CLAIM = ['check', 'claim', 'runsInsert', 'result', 'repeat'];
 const UPLOAD = ['photosInsert', 'outboxInsert', 'commit', 'send', 'missingRow', 'drop', 'unsent', 'result'];
@@ -67,8 +68,13 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'relay-crashes': showOrder('repeat', 'No job was done twice.', RELAY),
   inbox: showOrder('skippedRepeat', 'The worker had no job to skip.', RELAY),
   'dynamodb-read': showReads('Only the leader is sure to have the item.'),
-  'cosmos-session': showReads('With the token, a replica that is behind can’t answer.'),
-  'geo-failover': showLanes('failover', 'A failover keeps only what the geo-secondary has.', FAILOVER),
+  'cosmos-session': showReads('With the token, a lagging replica can’t answer.'),
+  'geo-failover': {
+    form: 'lanes',
+    rows: 'process',
+    kinds: ['crash', 'down', ...FAILOVER],
+    title: 'A failover keeps only what was copied.',
+  },
   'rds-failover': showLanes('existingKey', 'Without a key, the retry counts the like again.', [
     ...FAILOVER,
     'retry',

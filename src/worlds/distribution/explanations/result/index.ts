@@ -66,6 +66,8 @@ export const facts: WorldFacts = {
   spanMs: 16_000,
   defaultKinds: {
     process: [
+      'scaleIn',
+      'scaleOut',
       'start',
       'work',
       'video',

@@ -1,19 +1,27 @@
 import type { ResultFact } from '../../../../scene/result/fact.ts';
 import { Periods } from '../../../../scene/result/periods.ts';
 import { parseAddress } from '../../../../simulation/kernel/addresses.ts';
+import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../../simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
-import { needsWarmUp } from '../../model/protocol/autoscaler.ts';
+import { getLoadPerWorker, needsWarmUp, usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import { getPlatform } from '../../model/services.ts';
 import type { AnyEntry } from '../../model/types.ts';
+import { LANES } from './names.ts';
 
 /** How workers joined and left the pool. */
-export const getPoolFacts = (trace: readonly AnyEntry[], untilMicros: Micros, parameters: Params): ResultFact[] => [
-  ...getStarts(trace, untilMicros, parameters),
-  ...getEmptyPeriods(trace, untilMicros, parameters),
-  ...getScaleIns(trace),
-  ...(getPlatform(parameters).routing === 'dns' ? getCachedPeriods(trace, untilMicros) : []),
-];
+export function getPoolFacts(trace: readonly AnyEntry[], untilMicros: Micros, parameters: Params): ResultFact[] {
+  const starts = getStarts(trace, untilMicros, parameters);
+  return [
+    ...starts,
+    ...(usesAutoscaler(parameters) ? mergeStarts(starts) : []),
+    ...getHealthGracePeriods(starts, parameters),
+    ...getScalings(trace, parameters),
+    ...getEmptyPeriods(trace, untilMicros, parameters),
+    ...getGracePeriods(trace, untilMicros),
+    ...(getPlatform(parameters).routing === 'dns' ? getCachedPeriods(trace, untilMicros) : []),
+  ];
+}
 
 function getStarts(trace: readonly AnyEntry[], untilMicros: Micros, initial: Params): ResultFact[] {
   const periods = new Periods();
@@ -42,7 +50,7 @@ function getEmptyPeriods(trace: readonly AnyEntry[], untilMicros: Micros, { work
     else
       periods.begin('empty', atMicros, () => ({
         kind: 'emptyPool',
-        label: '0 workers',
+        label: atMicros === 0 ? '0 workers' : 'scaled to 0 workers',
         shortLabel: 'none',
         tone: 'waiting',
       }));
@@ -53,10 +61,63 @@ function getEmptyPeriods(trace: readonly AnyEntry[], untilMicros: Micros, { work
   return periods.getFacts(untilMicros);
 }
 
-const getScaleIns = (trace: readonly AnyEntry[]): ResultFact[] =>
-  trace
-    .filter(({ kind, data }) => kind === 'scaled' && data.to < data.from)
-    .map(({ atMicros }) => ({ kind: 'scaleIn', label: 'scale-in', tone: 'delayed', fromMicros: atMicros }));
+/** Each decision of the autoscaler, with the load that it measured. */
+function getScalings(trace: readonly AnyEntry[], { jobsPerWorker }: Params): ResultFact[] {
+  const facts: ResultFact[] = [];
+  let target = jobsPerWorker;
+  for (const { kind, data, atMicros } of trace) {
+    if (kind === 'parameterChanged' && data.name === 'jobsPerWorker') target = data.value;
+    if (kind !== 'scaled') continue;
+    const isScaleIn = data.to < data.from;
+    const shortLabel = isScaleIn ? 'scale-in' : 'scale-out';
+    const label = `${shortLabel}: load ${getLoadPerWorker(data.unfinished, data.from)}, target ${target}`;
+    facts.push({ kind: isScaleIn ? 'scaleIn' : 'scaleOut', label, shortLabel, tone: 'delayed', fromMicros: atMicros });
+  }
+  return facts;
+}
+
+/** From the signal to stop until the worker exits or is killed. */
+function getGracePeriods(trace: readonly AnyEntry[], untilMicros: Micros): ResultFact[] {
+  const periods = new Periods();
+  for (const { kind, address, atMicros } of trace) {
+    if (kind === 'crashed' || kind === 'left') periods.end(address, atMicros);
+    if (kind === 'terminated')
+      periods.begin(address, atMicros, () => ({ kind: 'gracePeriod', label: 'grace period', tone: 'suspect' }));
+  }
+  return periods.getFacts(untilMicros);
+}
+
+/** For a chart, which has no lanes: the periods in which any worker starts. */
+function mergeStarts(starts: readonly ResultFact[]): ResultFact[] {
+  const merged: { fromMicros: Micros; toMicros: Micros }[] = [];
+  for (const { fromMicros, toMicros = fromMicros } of starts.toSorted((a, b) => a.fromMicros - b.fromMicros)) {
+    const last = merged.at(-1);
+    if (last !== undefined && fromMicros <= last.toMicros) last.toMicros = Math.max(last.toMicros, toMicros);
+    else merged.push({ fromMicros, toMicros });
+  }
+  return merged.map((period) => ({
+    ...period,
+    kind: 'poolStart',
+    label: 'scale-out: new workers start',
+    shortLabel: 'starting',
+    tone: 'delayed',
+  }));
+}
+
+/** The part of each start in which failed health checks don't count. */
+function getHealthGracePeriods(starts: readonly ResultFact[], parameters: Params): ResultFact[] {
+  const { healthCheckMs, checksDuringStart, healthGraceMs } = parameters;
+  if (healthCheckMs === 0 || !checksDuringStart || healthGraceMs === 0) return [];
+  return starts.map(({ fromMicros, toMicros = fromMicros }) => ({
+    kind: 'healthGrace',
+    process: LANES.checks,
+    label: 'ignored in the grace period',
+    shortLabel: 'ignored',
+    tone: 'active',
+    fromMicros,
+    toMicros: Math.min(toMicros, fromMicros + msToMicros(healthGraceMs)),
+  }));
+}
 
 /** How long the caller kept the address of a worker that was told to stop. */
 function getCachedPeriods(trace: readonly AnyEntry[], untilMicros: Micros): ResultFact[] {

@@ -12,8 +12,9 @@ export function getWorkerFacts(trace: readonly AnyEntry[], untilMicros: Micros, 
   const moments = trace.flatMap(({ kind, data, address, atMicros }): ResultFact | ResultFact[] => {
     const at = (process: Address) => ({ process, fromMicros: atMicros });
     if (kind === 'itemCreated' && data.isVideo) videos.add(data.itemId);
-    if (kind === 'workFinished' || kind === 'workFailed' || kind === 'crashed' || kind === 'left')
-      periods.end(address, atMicros);
+    if (kind === 'workFinished') periods.end(address, atMicros);
+    if (kind === 'workFailed') periods.fail(address, atMicros, 'failed');
+    if (kind === 'crashed' || kind === 'left') periods.fail(address, atMicros, 'killed');
     switch (kind) {
       case 'workStarted':
         if (data.cpus !== undefined) return [];

@@ -4,6 +4,7 @@ import type { Params } from '../../model/parameters.ts';
 import type { RaftEntryKind, RaftTraceEntry } from '../../model/types.ts';
 import { getJobFacts } from './jobs.ts';
 import { getLeadershipFacts } from './leadership.ts';
+import { getLeaseFacts } from './leases.ts';
 import { getName, isClient } from './names.ts';
 import { getOperationFacts } from './operations.ts';
 import { readRequests } from './requests.ts';
@@ -18,6 +19,7 @@ const RELEVANT_KINDS: ReadonlySet<string> = new Set<RaftEntryKind>([
   'entriesDiscarded',
   'committed',
   'configurationChanged',
+  'skewed',
   'diskHung',
   'diskFreed',
   'parameterChanged',
@@ -54,6 +56,7 @@ export const facts: WorldFacts = {
     const requests = readRequests(trace);
     const ofProcesses = [
       ...getLeadershipFacts(trace, untilMicros),
+      ...getLeaseFacts(trace, requests, parameters),
       ...getOperationFacts(trace, requests, untilMicros, parameters),
     ];
     return [

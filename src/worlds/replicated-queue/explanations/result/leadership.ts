@@ -57,6 +57,7 @@ function getRoleFacts(trace: readonly RaftTraceEntry[], untilMicros: Micros): Re
         const { term, isPreVote, isTransfer } = entry.data;
         if (followers.delete(process) && !isTransfer)
           moments.push({ ...moment, kind: 'timeout', label: 'times out', tone: 'suspect' });
+        if (isTransfer) moments.push({ ...moment, kind: 'transfer', label: 'told to take over', tone: 'active' });
         if (isPreVote) break;
         const votes = new Set([process]);
         voters.set(`${process} ${term}`, votes);
@@ -228,10 +229,9 @@ function getRemovals(trace: readonly RaftTraceEntry[]): ResultFact[] {
       ? (data.outgoing ?? [])
           .filter((server) => !data.voters.includes(server))
           .map(
-            (process): ResultFact => ({
+            (server): ResultFact => ({
               kind: 'removal',
-              process,
-              label: 'removed',
+              label: `${getName(server)} removed`,
               tone: 'neutral',
               fromMicros: atMicros,
             }),

@@ -23,6 +23,7 @@ const twoServers: Step = {
   id: 'two-servers',
   title: 'Are two servers enough?',
   preset: 'two-servers',
+  showsLogs: true,
   minutes: 3,
   say: 'One server is a single point of failure, and five are expensive. So try two.\n\nBoth stay healthy, but the network between them fails. Watch the ends of their logs.',
   notes:

@@ -154,6 +154,7 @@ export const operations: Detour = {
       id: 'snapshot',
       title: 'Back after a long absence',
       preset: 'snapshot',
+      showsLogs: true,
       minutes: 2,
       say: 'A log can’t grow for ever. After every {snapshotEveryEntries} entries, a server saves a **snapshot** and deletes the entries that led to it. S5 was isolated for so long that the entries it needs are gone.',
       sections: ['snapshot'],
@@ -163,6 +164,7 @@ export const operations: Detour = {
       id: 'membership',
       title: 'Changing the members',
       preset: 'membership',
+      showsLogs: true,
       minutes: 3,
       say: 'During a membership change, some servers count their quorum with the old list, and some with the new one. Here S1 adds S5, and the next leader removes S1. Watch the logs.',
       notes:
@@ -174,6 +176,7 @@ export const operations: Detour = {
       id: 'membership-safe',
       title: 'Commit first, then change',
       preset: 'membership-safe',
+      showsLogs: true,
       minutes: 2,
       sections: ['membership'],
     },

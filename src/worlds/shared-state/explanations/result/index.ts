@@ -7,7 +7,7 @@ import { getOrphanedClaimFacts } from './claims.ts';
 import { getJobFacts, getProductTotal } from './jobs.ts';
 import { getLikeFacts } from './likes.ts';
 import { getPeriodFacts } from './periods.ts';
-import { getReadFacts } from './reads.ts';
+import { COPIES, getReplicaFacts } from './replica.ts';
 import { getStatementFacts } from './statements.ts';
 
 const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
@@ -22,6 +22,7 @@ const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
   'likeStarted',
   'programRestarted',
   'replicaRead',
+  'replicaApplied',
   'failedOver',
   'exited',
 ]);
@@ -44,14 +45,24 @@ export const facts: WorldFacts = {
     return [
       ...getStatementFacts(trace, parameters),
       ...(isCounting(parameters) ? getLikeFacts(trace) : getJobFacts(trace, product, parameters)),
-      ...(hasReplica(parameters) ? getReadFacts(trace) : []),
+      ...(hasReplica(parameters) ? getReplicaFacts(trace, untilMicros) : []),
       ...getProductTotal(trace, untilMicros, product),
       ...getPeriodFacts(trace, untilMicros, parameters),
       ...getOrphanedClaimFacts(trace, untilMicros),
     ];
   },
   getProcessName: (address) => NAMES[address] ?? address.replace('-', ' '),
-  processKinds: ['producer', 'web-app', 'app', 'database', 'relay', 'broker', 'worker', 'result-store'],
+  processKinds: [
+    'producer',
+    'web-app',
+    'app',
+    'database',
+    ...Object.values(COPIES),
+    'relay',
+    'broker',
+    'worker',
+    'result-store',
+  ],
   spanMs: 10_000,
   defaultKinds: {
     process: [
@@ -66,6 +77,7 @@ export const facts: WorldFacts = {
       'claimExpiry',
       'orphanedClaim',
       'failover',
+      'lostReply',
       'duplicateLike',
       'exit',
     ],

@@ -15,8 +15,10 @@ export function getJobFacts(trace: readonly AnyEntry[], product: string, paramet
   const facts = trace.flatMap((entry): ResultFact | ResultFact[] => {
     const fromMicros = entry.atMicros;
     if (entry.kind === 'jobSkipped') return describeSkip(entry, sends.get(entry.data.itemId) ?? 0, parameters);
-    if (entry.kind === 'exited')
-      return { kind: 'exit', process: entry.address, fromMicros, label: 'exit 0', tone: 'neutral' };
+    if (entry.kind === 'exited') {
+      const label = `exit 0, ${entry.data.isRestarted ? 'restarts' : 'stays stopped'}`;
+      return { kind: 'exit', process: entry.address, fromMicros, label, shortLabel: 'exit 0', tone: 'neutral' };
+    }
     if (entry.kind !== 'jobQueued' && entry.kind !== 'effectApplied') return [];
     const { by: process, itemId: job } = entry.data;
     const at = { process, job, fromMicros };

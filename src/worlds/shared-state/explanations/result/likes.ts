@@ -1,6 +1,6 @@
 import { formatCounted } from '../../../../format/format.ts';
 import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { DATABASE } from '../../model/protocol/constants.ts';
 import type { DroppedCommit } from '../../model/protocol/facts.ts';
 import type { AnyEntry, Entry } from '../../model/types.ts';
@@ -12,7 +12,7 @@ type Commit = Entry<'rowCommitted'>;
 export function getLikeFacts(trace: readonly AnyEntry[]): ResultFact[] {
   const repeats = findRepeatedCommits(trace);
   const dropped = findDroppedCommits(trace);
-  return trace.flatMap((entry): ResultFact | ResultFact[] => {
+  const moments = trace.flatMap((entry): ResultFact | ResultFact[] => {
     const at = { process: entry.address, fromMicros: entry.atMicros };
     switch (entry.kind) {
       case 'rowCommitted':
@@ -32,6 +32,32 @@ export function getLikeFacts(trace: readonly AnyEntry[]): ResultFact[] {
         return [];
     }
   });
+  return [...moments, ...getLostReplies(trace)];
+}
+
+/** An app that retries a committed like never got the reply. The period lasts from the failover, or else the commit, to the retry. */
+function getLostReplies(trace: readonly AnyEntry[]): ResultFact[] {
+  const facts: ResultFact[] = [];
+  const sinceMicros = new Map<Address, Micros>();
+  for (const entry of trace) {
+    const { kind, address, atMicros } = entry;
+    if (entry.kind === 'rowCommitted' && isLikeCommit(entry)) sinceMicros.set(entry.data.by, atMicros);
+    if (kind === 'failedOver') for (const app of sinceMicros.keys()) sinceMicros.set(app, atMicros);
+    const fromMicros = sinceMicros.get(address);
+    if (kind === 'programRestarted' && fromMicros !== undefined)
+      facts.push({
+        kind: 'lostReply',
+        process: address,
+        label: 'reply to COMMIT lost',
+        shortLabel: 'reply lost',
+        tone: 'failed',
+        shape: 'dashed',
+        fromMicros,
+        toMicros: atMicros,
+      });
+    if (kind === 'programRestarted' || kind === 'likeStarted' || kind === 'crashed') sinceMicros.delete(address);
+  }
+  return facts;
 }
 
 function getExistingKey({ atMicros, data: { by, statement, result } }: Entry<'statementExecuted'>): ResultFact[] {
@@ -91,14 +117,14 @@ const describeCommit = ({ data: { by, row }, atMicros }: Commit): ResultFact => 
 const describeRepeat = (commit: Commit): ResultFact => ({
   ...describeCommit(commit),
   kind: 'duplicateLike',
-  label: 'commits again',
+  label: 'again',
   tone: 'duplicate',
   sentence: 'The retry counted the same like again.',
   severity: FACT_SEVERITY.serious,
 });
 
 function describeFailover(failover: Entry<'failedOver'>): ResultFact {
-  const at = { process: DATABASE, fromMicros: failover.atMicros, label: 'fails over', shape: 'cross' } as const;
+  const at = { fromMicros: failover.atMicros, label: 'failover' };
   const lost = countConfirmedLosses(failover);
   if (lost === 0) return { ...at, kind: 'failover', tone: 'suspect' };
   const sentence = `The failover lost ${formatCounted(lost, 'confirmed like')}.`;

@@ -9,14 +9,18 @@ import type { AnyEntry } from '../../model/types.ts';
 /** When each app works or waits for a lock, and how long all jobs took. */
 export function getPeriodFacts(trace: readonly AnyEntry[], untilMicros: Micros, parameters: Params): ResultFact[] {
   const periods = new Periods();
+  const waiting = new Set<Address>();
   const firsts = trace.filter((entry) => entry.kind === 'effectApplied' && entry.data.times === 1);
   const repeats = findRepeatedWorkIds(trace);
   for (const { id, kind, data, address, atMicros } of trace) {
-    if (kind === 'crashed' || kind === 'left') periods.end(address, atMicros);
-    else if (kind === 'effectApplied' || kind === 'duplicateRecognised') periods.end(data.by, atMicros);
+    if (kind === 'crashed' || kind === 'left') {
+      if (waiting.has(address)) periods.end(address, atMicros);
+      else periods.fail(address, atMicros, 'cut short');
+    } else if (kind === 'effectApplied' || kind === 'duplicateRecognised') periods.end(data.by, atMicros);
     else if (kind === 'programRestarted') periods.end(address, atMicros);
     else if (kind === 'workStarted') {
       const { itemId } = data;
+      waiting.delete(address);
       const bar = { process: address, label: `job ${itemId}`, shortLabel: String(itemId) };
       const repeat = {
         kind: 'repeatedWork',
@@ -31,6 +35,7 @@ export function getPeriodFacts(trace: readonly AnyEntry[], untilMicros: Micros, 
       }));
     } else if (kind === 'statementExecuted') {
       const process = data.by;
+      if (data.result.status === 'blocked') waiting.add(process);
       if (data.result.status !== 'blocked') periods.end(process, atMicros);
       // A blocked statement appears again when the lock passes to another app.
       else if (!periods.isOpen(process))

@@ -2,8 +2,10 @@ import { isString, readStored, writeStored } from './storage.ts';
 
 const NONE: readonly string[] = [];
 
-export const getProgramKey = (programId: string, name: 'code' | 'versions' | 'unsaved' | 'level' | 'passed'): string =>
-  `lockstep.build.${programId}.${name}`;
+export const getProgramKey = (
+  programId: string,
+  name: 'code' | 'versions' | 'unsaved' | 'level' | 'passed' | 'faults',
+): string => `lockstep.build.${programId}.${name}`;
 
 const isIdList = (value: unknown): value is readonly string[] => Array.isArray(value) && value.every(isString);
 

@@ -13,7 +13,16 @@ import { collectTakeaways, type FixSection, type Mistake, type Takeaways, type T
 import { getFixesHeading, HEADINGS, LINK_LABEL, toMarkdown } from './markdown.ts';
 import styles from './Takeaways.module.css';
 
-type TakeawaysPageProps = TakeawaysSource & {
+/** The learner's program. It is passed in, so that a workshop without one loads none. */
+type ProgramPart = {
+  readonly view: ReactNode;
+  readonly printout?: ReactNode;
+  readonly markdown?: string;
+  readonly isGrading?: boolean;
+};
+
+export type TakeawaysPageProps = TakeawaysSource & {
+  readonly programPart?: ProgramPart;
   /** False on the wall, which must not show the trainer's own bets and notes. */
   readonly isPrivate: boolean;
   /** Saves a live session's record. Only its presenter has one. */
@@ -21,7 +30,7 @@ type TakeawaysPageProps = TakeawaysSource & {
 };
 
 /** The rest of a workshop's last page, below its checklist. */
-export default function TakeawaysPage({ isPrivate, onKeep, ...source }: TakeawaysPageProps) {
+export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...source }: TakeawaysPageProps) {
   const stack = useTechStack();
   const siteUrl = getPermanentUrl('', useLiveSession());
   const isPlainWall = useIsPlainWall();
@@ -43,6 +52,7 @@ export default function TakeawaysPage({ isPrivate, onKeep, ...source }: Takeaway
           ))}
         </ul>
       </Section>
+      {programPart?.printout}
       <Section heading={getFixesHeading(stack)}>
         {sections.map((section) => (
           <Fixes key={section.title} section={section} siteUrl={siteUrl}>
@@ -67,24 +77,31 @@ export default function TakeawaysPage({ isPrivate, onKeep, ...source }: Takeaway
             </ul>
           </Section>
         </div>
+        {programPart?.view}
         <div>{keepButton}</div>
         {createPortal(printout, document.body)}
       </>
     );
   return (
     <div className={styles.page}>
+      {programPart?.view}
       <div className={styles.tools}>
         <StackSwitch stack={stack} />
         <div className={styles.buttons}>
           <Button size="small" icon={<DownloadIcon />} onClick={() => window.print()}>
             Save or print
           </Button>
-          <CopyButton size="small" text={toMarkdown(takeaways, { stack, siteUrl })}>
+          <CopyButton size="small" text={toMarkdown(takeaways, { stack, siteUrl, program: programPart?.markdown })}>
             Copy as Markdown
           </CopyButton>
           {keepButton}
         </div>
-        {stack === undefined && <p className={styles.muted}>Choose a stack first, or your copy has no code.</p>}
+        {stack === undefined && (
+          <p className={styles.muted}>Choose a stack first, or your copy has no code for the fixes.</p>
+        )}
+        {programPart?.isGrading && (
+          <p className={styles.muted}>Until grading ends, your copy has only the results so far.</p>
+        )}
       </div>
       <Section heading={HEADINGS.fixes}>
         {sections.map((section) => (
@@ -161,9 +178,21 @@ function Reason({ because }: Mistake['right']) {
   return because && <span className={styles.reason}>{` ${because}`}</span>;
 }
 
-function PersonalSections({ mistakes, notes }: Takeaways) {
+function PersonalSections({ rules, mistakes, notes }: Takeaways) {
   return (
     <>
+      {rules.length > 0 && (
+        <Section heading={HEADINGS.rules}>
+          {rules.map(({ title, code }) => (
+            <div key={title} className={styles.item}>
+              <h4>{title}</h4>
+              <pre className={styles.note} translate="no">
+                {code}
+              </pre>
+            </div>
+          ))}
+        </Section>
+      )}
       {mistakes.length > 0 && (
         <Section heading={HEADINGS.mistakes}>
           {mistakes.map(({ question, wrong, right }) => (

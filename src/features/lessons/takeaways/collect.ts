@@ -12,6 +12,8 @@ import type { Parameters, Scenario } from '../../../simulation/scenarios/types.t
 import { readBet } from '../../../state/bets.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { readChoice } from '../../../state/choices.ts';
+import { isString, readStored } from '../../../state/storage.ts';
+import { isObject } from '../../../utils/values.ts';
 import { lessons } from '../../../worlds/registry/lessons.ts';
 import { readGuess } from '../parts/Guess.tsx';
 import { getCloudLinks, type ProviderLinks } from './cloudLinks.ts';
@@ -20,6 +22,7 @@ type Answer = { readonly text: string; readonly because?: string | undefined };
 
 export type Mistake = { readonly question: string; readonly wrong: readonly Answer[]; readonly right: Answer };
 export type Note = { readonly question: string; readonly text: string };
+export type Rule = { readonly title: string; readonly code: string };
 
 export type FixSection = {
   readonly title: string;
@@ -36,6 +39,7 @@ export type Takeaways = {
   readonly checklist: readonly string[];
   readonly sections: readonly FixSection[];
   readonly cloud: readonly ProviderLinks[];
+  readonly rules: readonly Rule[];
   readonly mistakes: readonly Mistake[];
   readonly notes: readonly Note[];
 };
@@ -117,6 +121,14 @@ const getNotes = (steps: readonly Step[]): readonly Note[] =>
     }),
   );
 
+/** An exercise stores no code until its starter is edited. */
+const getRules = (steps: readonly Step[]): readonly Rule[] =>
+  steps.flatMap((step) => {
+    if (step.kind !== 'code') return [];
+    const code = readStored(`lockstep.rule.${step.exercise}`, isObject)?.code;
+    return isString(code) && code.trim() !== '' ? { title: step.title, code: code.trimEnd() } : [];
+  });
+
 export type TakeawaysSource = { readonly title: string; readonly step: ReadStep; readonly content: WorkshopContent };
 
 /** Reads this device's storage, unless the page is shown to a room. The workshop's world must be loaded. */
@@ -128,6 +140,7 @@ export function collectTakeaways({ title, step, content }: TakeawaysSource, isPr
     checklist: toPlainLines(step.say, getLoadedPreset(step.preset)),
     sections: getSections(content, step),
     cloud: workshop ? getCloudLinks(workshop.number) : [],
+    rules: getRules(steps),
     mistakes: getMistakes(steps),
     notes: getNotes(steps),
   };

@@ -1,12 +1,13 @@
 import { formatFixCode } from '../../../recipes/markdown.ts';
 import { TECH_STACK_NAMES, type TechStack } from '../../../recipes/techStack.ts';
 import { escapeMarkdown, toFencedBlock } from '../../../utils/markdown.ts';
-import type { FixSection, Mistake, Note, Takeaways } from './collect.ts';
+import type { FixSection, Mistake, Note, Rule, Takeaways } from './collect.ts';
 
 export const HEADINGS = {
   checklist: 'Check on Monday',
   fixes: 'The fixes',
   cloud: 'See it in your cloud',
+  rules: 'Your rules',
   mistakes: 'Where you were wrong',
   notes: 'Your notes',
 };
@@ -23,11 +24,13 @@ type MarkdownOptions = {
   readonly stack: TechStack | undefined;
   /** The notes are read elsewhere, so their links start with the site's URL. */
   readonly siteUrl: string;
+  /** The section about the learner's program. */
+  readonly program?: string | undefined;
 };
 
 export const LINK_LABEL = 'In an incident, see';
 
-const formatLink = ({ title, address }: NonNullable<FixSection['link']>, siteUrl: string): string =>
+export const formatLink = ({ title, address }: NonNullable<FixSection['link']>, siteUrl: string): string =>
   `[${escapeMarkdown(title)}](<${siteUrl}${address}>)`;
 
 function formatFixes({ title, fixes, code, link }: FixSection, { stack, siteUrl }: MarkdownOptions): readonly string[] {
@@ -55,11 +58,17 @@ const formatNote = ({ question, text }: Note): readonly string[] => [
   toFencedBlock(text, 'text'),
 ];
 
+const formatRule = ({ title, code }: Rule): readonly string[] => [
+  `**${escapeMarkdown(title)}**`,
+  toFencedBlock(code, 'ts'),
+];
+
 export function toMarkdown(takeaways: Takeaways, options: MarkdownOptions): string {
-  const { title, checklist, sections, cloud, mistakes, notes } = takeaways;
+  const { title, checklist, sections, cloud, rules, mistakes, notes } = takeaways;
   const paragraphs = [
     `# ${escapeMarkdown(title)}`,
     ...toSection(HEADINGS.checklist, [toList(checklist)]),
+    ...(options.program ? [options.program] : []),
     ...toSection(
       getFixesHeading(options.stack),
       sections.flatMap((section) => formatFixes(section, options)),
@@ -70,6 +79,7 @@ export function toMarkdown(takeaways: Takeaways, options: MarkdownOptions): stri
         ({ provider, links }) => `${provider}: ${links.map((link) => formatLink(link, options.siteUrl)).join(', ')}`,
       ),
     ),
+    ...toSection(HEADINGS.rules, rules.flatMap(formatRule)),
     ...toSection(HEADINGS.mistakes, mistakes.flatMap(formatMistake)),
     ...toSection(HEADINGS.notes, notes.flatMap(formatNote)),
   ];

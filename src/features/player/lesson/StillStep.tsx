@@ -1,4 +1,4 @@
-import { useContext, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { type ComponentProps, useContext, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { PLAYGROUND_STEP_ID } from '../../../curriculum/lesson.ts';
 import type { AskStep, CodeStep, ReadStep } from '../../../curriculum/step.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
@@ -7,6 +7,8 @@ import { setPastStepText, updateStepState, useStepState } from '../../../state/l
 import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { Button, lazyComponent, useIsPhone } from '../../../ui/index.ts';
+import { findForWorld } from '../../../worlds/registry/ids.ts';
+import { PROGRAM_IDS } from '../../../worlds/registry/programIds.ts';
 import { Exercise } from '../../exercises/lazyExercises.ts';
 import { LessonHostContext, useLessonHost } from '../../lessons/lessonContext.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';
@@ -26,6 +28,12 @@ import { BACK_TO_STEP } from './useStepMoves.tsx';
 import { WallDares } from './WallDares.tsx';
 
 const TakeawaysPage = lazyComponent('the fixes', () => import('../../lessons/takeaways/TakeawaysPage.tsx'));
+const ProgramTakeaways = lazyComponent('your program', () => import('../../programs/recap/ProgramTakeaways.tsx'));
+
+function Takeaways({ world, ...page }: ComponentProps<typeof TakeawaysPage> & { readonly world: string }) {
+  const programId = findForWorld(PROGRAM_IDS, world);
+  return programId ? <ProgramTakeaways {...page} id={programId} /> : <TakeawaysPage {...page} />;
+}
 
 type StillStepProps = StepProps<ReadStep | AskStep | CodeStep> & {
   readonly content: WorkshopContent;
@@ -156,7 +164,8 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
               </Exercise>
             )}
             {isRecap && scenario && (
-              <TakeawaysPage
+              <Takeaways
+                world={scenario.world}
                 step={step}
                 content={content}
                 title={lessonTitle}

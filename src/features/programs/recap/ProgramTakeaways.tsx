@@ -1,0 +1,105 @@
+import { useEffect, useMemo, useState } from 'react';
+import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
+import { useLiveSession } from '../../../state/liveSession.ts';
+import { to } from '../../../state/route.ts';
+import { saveFile } from '../../../state/saveFile.ts';
+import { useStored } from '../../../state/storage.ts';
+import { Button, DownloadIcon, Lazy, LinkButton } from '../../../ui/index.ts';
+import type { ProgramId } from '../../../worlds/registry/programIds.ts';
+import type { Program } from '../../../worlds/shared/programs/program.ts';
+import { Editor } from '../../exercises/lazyEditor.ts';
+import TakeawaysPage, { type TakeawaysPageProps } from '../../lessons/takeaways/TakeawaysPage.tsx';
+import { programModules } from '../programModules.ts';
+import { hasUnsavedCode, readSavedCode } from '../savedCode.ts';
+import { type DraftGrade, gradeDraft, UNGRADED } from './gradeDraft.ts';
+import styles from './Report.module.css';
+import { ReportView } from './ReportView.tsx';
+import { createReport, getExtraLevels } from './report.ts';
+import { formatReport } from './reportMarkdown.ts';
+
+type PageProps = TakeawaysPageProps & { readonly program: Program };
+
+/** The last page of a workshop that builds a program. */
+export default function ProgramTakeaways({ id, ...page }: TakeawaysPageProps & { readonly id: ProgramId }) {
+  const Page = page.isPrivate ? LearnerPage : WallPage;
+  return (
+    <Lazy name="your program" module={programModules.get(id)!}>
+      {(program) => <Page {...page} program={program} />}
+    </Lazy>
+  );
+}
+
+/** It reads no draft, and runs no code. */
+function WallPage({ program, ...page }: PageProps) {
+  const extra = getExtraLevels(program, page.content).map(({ title }) => `“${title}”`);
+  const view = (
+    <p className={styles.wall}>
+      Your own device shows your {program.id} here, and what it still gets wrong.
+      {extra.length > 0 && ` Try ${extra.join(', ')} next.`}
+    </p>
+  );
+  return <TakeawaysPage {...page} programPart={{ view }} />;
+}
+
+/** Another tab can change the draft, so a grade counts only for the request that it answers. */
+function useDraftGrade(program: Program, code: string | undefined) {
+  const [attempt, setAttempt] = useState(0);
+  const request = useMemo(() => ({ program, code, attempt }), [program, code, attempt]);
+  const [answer, setAnswer] = useState<{ readonly request: typeof request; readonly grade: DraftGrade }>();
+  useEffect(() => {
+    if (request.code === undefined) return;
+    return gradeDraft(request.program, request.code, (grade) => setAnswer({ request, grade }));
+  }, [request]);
+  return { grade: answer?.request === request ? answer.grade : UNGRADED, retry: () => setAttempt(attempt + 1) };
+}
+
+function LearnerPage({ program, ...page }: PageProps) {
+  const { id } = program;
+  const siteUrl = getPermanentUrl('', useLiveSession());
+  const draft = useStored(() => readSavedCode(id).code);
+  const code = draft?.trim() ? draft : undefined;
+  const { grade, retry } = useDraftGrade(program, code);
+  const report = createReport(program, getExtraLevels(program, page.content), code, grade);
+  const errorLine = grade.mistake?.line;
+  const view = (
+    <ReportView report={report}>
+      {code && (
+        <>
+          <Editor
+            label={`${id}.ts`}
+            language="typescript"
+            value={code.trimEnd()}
+            errorLine={errorLine}
+            revealedLine={errorLine}
+          />
+          <div className={styles.buttons}>
+            <LinkButton size="small" href={to.build(id)}>
+              Keep building
+            </LinkButton>
+            <Button size="small" icon={<DownloadIcon />} onClick={() => saveFile(`${id}.ts`, code, 'text/plain')}>
+              Download {id}.ts
+            </Button>
+            {grade.mistake && errorLine === undefined && (
+              <Button size="small" onClick={retry}>
+                Grade again
+              </Button>
+            )}
+          </div>
+          {hasUnsavedCode(id) && (
+            <p role="alert">Your browser can’t save this code. Download it before you close this tab.</p>
+          )}
+        </>
+      )}
+    </ReportView>
+  );
+  // The editor renders only the lines in view.
+  const printout = (
+    <ReportView report={report} siteUrl={siteUrl}>
+      <pre>{code}</pre>
+      <p>Keep building: {siteUrl + to.build(id)}</p>
+    </ReportView>
+  );
+  const isGrading = code !== undefined && !grade.isOver;
+  const markdown = formatReport(report, siteUrl);
+  return <TakeawaysPage {...page} programPart={{ view, printout, markdown, isGrading }} />;
+}

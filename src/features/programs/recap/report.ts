@@ -1,0 +1,118 @@
+import { getLessonPath } from '../../../curriculum/lessonPath.ts';
+import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import type { CodeError } from '../../../grader/ruleCodeError.ts';
+import { to } from '../../../state/route.ts';
+import { capitalize } from '../../../utils/text.ts';
+import { type Level, type Program, SEEDS_PER_LEVEL } from '../../../worlds/shared/programs/program.ts';
+import type { DraftGrade, Failure } from './gradeDraft.ts';
+
+export const HEADINGS = {
+  failures: 'What it still gets wrong',
+  offered: 'Levels to try',
+  limitations: 'What passing every level doesn’t guarantee',
+};
+
+export const STATUS_TEXTS = { passed: 'passes', failed: 'fails', open: 'not graded' };
+
+/** Both addresses are fragments. */
+export type ReportItem = {
+  readonly title: string;
+  readonly sentence: string;
+  readonly address: string;
+  /** For the notes, which may be read in a browser that doesn't have the draft. */
+  readonly portableAddress: string;
+};
+
+type LevelStatus = { readonly title: string; readonly address: string; readonly status: keyof typeof STATUS_TEXTS };
+
+/** What a workshop's last page, its printout and its Markdown say about the learner's program. */
+export type ProgramReport = {
+  readonly title: string;
+  readonly summary: string;
+  readonly code: string | undefined;
+  readonly levels: readonly LevelStatus[];
+  readonly failures: readonly ReportItem[];
+  readonly offered: readonly ReportItem[];
+  readonly limitations: readonly string[];
+};
+
+/** The levels that no step of the main path builds. */
+export function getExtraLevels({ levels }: Program, content: WorkshopContent): readonly Level[] {
+  const built = getLessonPath(content).main.flatMap(({ step }) =>
+    step.kind === 'program' && step.task === 'build' ? step.levels : [],
+  );
+  return levels.filter(({ id }) => !built.includes(id));
+}
+
+/** Undefined for any code but ours. Nothing tells who wrote that, so the report doesn't say. */
+function describeOrigin({ starter, levels }: Program, code: string): string | undefined {
+  const isSame = (other: string) => other.replace(/\s/g, '') === code.replace(/\s/g, '');
+  if (isSame(starter)) return 'This is still the starter.';
+  const solved = levels.findLast(({ solution }) => isSame(solution));
+  if (solved !== undefined) return `This code matches our solution up to “${solved.title}”.`;
+  const edited = levels.find(({ wrongEdits }) => wrongEdits.some(isSame));
+  return edited && `This code matches one of our edits for “${edited.title}”.`;
+}
+
+const describeMistake = ({ line, sentence }: CodeError): string =>
+  line === undefined ? capitalize(sentence) : `Line ${line}: ${sentence}`;
+
+function describeGrade({ levels }: Program, { passed, failures, mistake, isOver }: DraftGrade): string {
+  if (mistake !== undefined) return `Grading has stopped. ${describeMistake(mistake)}`;
+  if (!isOver) return 'Grading hasn’t finished, so these results are incomplete.';
+  if (passed.length < levels.length) return `It passes ${passed.length} of ${levels.length} levels.`;
+  const all = `It passes all ${levels.length} levels, in ${levels.length * SEEDS_PER_LEVEL} runs`;
+  return failures.length > 0 ? `${all}, but your own faults break it.` : `${all}.`;
+}
+
+/** `code` is undefined without a draft. */
+export function createReport(
+  program: Program,
+  extraLevels: readonly Level[],
+  code: string | undefined,
+  grade: DraftGrade,
+): ProgramReport {
+  const { id, levels, limitations } = program;
+  const getAddress = (level: Level) => `${to.build(id)}?level=${level.id}`;
+  const getTitle = (level: Level) => (extraLevels.includes(level) ? `${level.title} (extra level)` : level.title);
+
+  function toOffer(level: Level): ReportItem {
+    const address = getAddress(level);
+    return { title: getTitle(level), sentence: level.brief, address, portableAddress: address };
+  }
+
+  function toFailure({ level, sentence, hasOwnFaults, links }: Failure): ReportItem {
+    return {
+      title: hasOwnFaults ? `${level.title}, with your own faults` : getTitle(level),
+      sentence,
+      // A level opens at its failing run anyway, and there the user's edits change the draft.
+      address: hasOwnFaults && links ? links.full : getAddress(level),
+      portableAddress: links?.short ?? getAddress(level),
+    };
+  }
+
+  function getStatus(level: Level): LevelStatus['status'] {
+    if (grade.passed.includes(level)) return 'passed';
+    return grade.failures.some((failure) => failure.level === level) ? 'failed' : 'open';
+  }
+
+  if (code === undefined)
+    return {
+      title: program.title,
+      summary: `This browser has no ${id} of yours. If you built one in a file or on another device, keep it with these notes.`,
+      code,
+      levels: [],
+      failures: [],
+      offered: levels.map(toOffer),
+      limitations: [],
+    };
+  return {
+    title: `Your ${id}`,
+    summary: [describeOrigin(program, code), describeGrade(program, grade)].filter(Boolean).join(' '),
+    code,
+    levels: levels.map((level) => ({ title: level.title, address: getAddress(level), status: getStatus(level) })),
+    failures: grade.failures.map(toFailure),
+    offered: extraLevels.filter((level) => getStatus(level) !== 'failed').map(toOffer),
+    limitations,
+  };
+}

@@ -1,0 +1,71 @@
+import { readFileSync } from 'node:fs';
+import { waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { createBrowserStore } from '../../../src/features/programs/browserStore.ts';
+import { programModules } from '../../../src/features/programs/programModules.ts';
+import { getHarm } from '../../../src/features/programs/programStore.ts';
+import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { open, panel, press, setUpPlayer } from './player.tsx';
+
+const program = await programModules.get('worker')!.load();
+const { solution } = program.levels[0]!;
+const RECAP = 'lesson=01-work-queues&step=recap';
+
+beforeAll(() => loadCatalogue('work-queue'));
+setUpPlayer();
+beforeEach(() => {
+  vi.stubGlobal('fetch', async () => new Response(readFileSync('node_modules/quickjs-wasi/quickjs.wasm')));
+});
+
+const store = (key: string, value: unknown) => localStorage.setItem(`lockstep.${key}`, JSON.stringify(value));
+
+async function openGraded() {
+  open(RECAP);
+  const report = await panel().findByRole('region', { name: 'Your worker' });
+  await waitFor(() => expect(report).toHaveTextContent(/It passes \d of 5 levels/));
+  return within(report);
+}
+
+it('grades the current draft, whatever has passed before, and copies it with the recipes and the rules', async () => {
+  userEvent.setup();
+  store('stack', 'aws');
+  store('build.worker.code', program.starter);
+  store('build.worker.passed', ['failures', 'poison']);
+  store('rule.on-result', { code: '// My rule' });
+  const report = await openGraded();
+  expect(report.getByRole('link', { name: 'Failures' })).toHaveAttribute('href', '#/build/worker?level=failures');
+  await press('Copy as Markdown');
+  const markdown = await navigator.clipboard.readText();
+  expect(markdown).toContain(program.starter.trimEnd());
+  expect(markdown).toMatch(/^- \[Failures\]\(<http.*#\/build\/worker\?level=failures&r=1&.*&d=.*>\): .*[Jj]ob \d/m);
+  expect(markdown).toMatch(/## Your worker.*## The fixes, for \.NET on AWS.*## Your rules.*\/\/ My rule/s);
+});
+
+it('tries the faults that broke the code again, also after an edit', async () => {
+  store('build.worker.code', solution);
+  const editor = createBrowserStore(program, null, undefined);
+  const stop = editor.start();
+  await expect.poll(() => editor.getState().session).toBeDefined();
+  const session = editor.getState().session!.getState();
+  session.pause();
+  session.seek(3_000_000);
+  session.perform({ do: 'crash', target: 'queue' });
+  await expect.poll(() => getHarm(editor.getState().run)).toBeDefined();
+  editor.edit(`${solution}// A comment`);
+  stop();
+
+  const link = (await openGraded()).getByRole('link', { name: 'Failures, with your own faults' });
+  expect(link.parentElement).toHaveTextContent(getHarm(editor.getState().run)!.sentence);
+  expect(link.getAttribute('href')).toContain('&tape=');
+});
+
+it('shows no draft and no rule on a wall', async () => {
+  store('build.worker.code', '// Private draft');
+  store('rule.on-result', { code: '// Private rule' });
+  document.documentElement.dataset.theme = 'projector';
+  onTestFinished(() => void delete document.documentElement.dataset.theme);
+  open(RECAP);
+  await panel().findByText(/Your own device shows your worker/);
+  expect(document.body).not.toHaveTextContent(/Private|Grading/);
+});

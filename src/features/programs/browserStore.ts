@@ -6,6 +6,7 @@ import { subscribeToStorage } from '../../state/storage.ts';
 import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import { runCode } from '../exercises/runCode.ts';
 import { openDraft, openWallDraft } from './draft.ts';
+import { trackOwnFaults } from './ownFaults.ts';
 import { createProgramStore, findLevel, type Recorder } from './programStore.ts';
 
 export type BrowserStore = ReturnType<typeof createBrowserStore>;
@@ -87,8 +88,10 @@ export function createBrowserStore(
       if (link === undefined) runAll(true);
       else if (link.scenario.rule !== undefined) showLinkedRun(link);
       const unsubscribe = subscribeToStorage(() => set(draft.getStatus()));
+      const stopTracking = isOwn ? trackOwnFaults(store) : undefined;
       return () => {
         unsubscribe();
+        stopTracking?.();
         store.cancelRecording();
         cancelGrading();
       };

@@ -1,3 +1,4 @@
+import { sortedJson } from '../../simulation/scenarios/json.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { createProgramLinks, readProgramLink } from '../../state/programLink.ts';
@@ -5,6 +6,7 @@ import { getProgramKey } from '../../state/programProgress.ts';
 import { splitFragment } from '../../state/route.ts';
 import { isString, readStored, writeStored } from '../../state/storage.ts';
 import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import { getHarm, type ProgramStore } from './programStore.ts';
 
 /*
  * For each level, the last run that the user's own faults made fail. It is stored as a link without code, so that it is
@@ -13,9 +15,28 @@ import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 
 const getKey = (program: Program, level: Level): string => `${getProgramKey(program.id, 'faults')}.${level.id}`;
 
-export function saveOwnFaults(program: Program, level: Level, scenario: Scenario): void {
+function saveOwnFaults({ program, getState }: ProgramStore): void {
+  const { run, stagedLevel: level, results } = getState();
+  if (run === undefined || level === undefined || getHarm(run) === undefined) return;
+  const { rule: _, ...scenario } = run.scenario;
+  const failsAnyway = typeof results[level.id] === 'number';
+  if (failsAnyway || sortedJson(scenario.script) === sortedJson(level.getScript(scenario.seed))) return;
   const links = createProgramLinks(getLoadedWorld(program.world)!, program, { level, scenario, code: '' });
   if (links.ok) writeStored(getKey(program, level), links.value.short);
+}
+
+/**
+ * Saves a run once its harm is shown, or when the returned function ends the tracking. Until then, the user's next action can
+ * still prevent the harm, such as a restart after a kill.
+ */
+export function trackOwnFaults(store: ProgramStore): () => void {
+  const unsubscribe = store.subscribe((state, before) => {
+    if (state.isHarmShown && !before.isHarmShown) saveOwnFaults(store);
+  });
+  return () => {
+    unsubscribe();
+    saveOwnFaults(store);
+  };
 }
 
 export function readOwnFaults(program: Program, level: Level): Scenario | undefined {

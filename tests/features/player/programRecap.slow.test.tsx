@@ -3,6 +3,7 @@ import { waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { createBrowserStore } from '../../../src/features/programs/browserStore.ts';
+import { readOwnFaults } from '../../../src/features/programs/ownFaults.ts';
 import { programModules } from '../../../src/features/programs/programModules.ts';
 import { getHarm } from '../../../src/features/programs/programStore.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
@@ -42,16 +43,29 @@ it('grades the current draft, whatever has passed before, and copies it with the
   expect(markdown).toMatch(/## Your worker.*## The fixes, for \.NET on AWS.*## Your rules.*\/\/ My rule/s);
 });
 
-it('tries the faults that broke the code again, also after an edit', async () => {
+/** An outage that never ends leaves the jobs in the queue. */
+async function startOutage() {
   store('build.worker.code', solution);
   const editor = createBrowserStore(program, null, undefined);
   const stop = editor.start();
   await expect.poll(() => editor.getState().session).toBeDefined();
   const session = editor.getState().session!.getState();
   session.pause();
-  session.seek(3_000_000);
-  session.perform({ do: 'crash', target: 'queue' });
+  session.perform({ do: 'outage' });
   await expect.poll(() => getHarm(editor.getState().run)).toBeDefined();
+  return { editor, session, stop };
+}
+
+it('doesn’t count a harm that the user’s next action has prevented', async () => {
+  const { editor, session, stop } = await startOutage();
+  session.perform({ do: 'recover' });
+  await expect.poll(() => getHarm(editor.getState().run)).toBeUndefined();
+  stop();
+  expect(readOwnFaults(program, program.levels[0]!)).toBeUndefined();
+});
+
+it('tries the faults that broke the code again, also after an edit', async () => {
+  const { editor, stop } = await startOutage();
   editor.edit(`${solution}// A comment`);
   stop();
 

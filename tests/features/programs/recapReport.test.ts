@@ -16,7 +16,7 @@ test.each<[string, string, DraftGrade, RegExp]>([
   ['a phone’s wrong edit', poison.wrongEdits[0], FAILED, /our edits for “Poison”/],
   ['other code', 'code', FAILED, /^It passes 1 of 5 levels/],
   ['a full pass', 'code', PASSED, /^It passes all 5 levels, in 100 runs\.$/],
-  ['own faults', 'code', { ...PASSED, failures: [{ ...failure, hasOwnFaults: true }] }, /your own faults break it/],
+  ['own faults', 'code', { ...PASSED, failures: [{ ...failure, hasOwnFaults: true }] }, /but fails a check/],
   ['unfinished grading', 'code', { ...PASSED, isOver: false }, /incomplete/],
   ['a mistake', 'code', { ...FAILED, mistake: { line: 3, sentence: 'a typo.' } }, /stopped\. Line 3: a typo/],
 ])('summarises %s', (_, code, grade, expected) => {

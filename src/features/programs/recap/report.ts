@@ -62,7 +62,7 @@ function describeGrade({ levels }: Program, { passed, failures, mistake, isOver 
   if (!isOver) return 'Grading hasn’t finished, so these results are incomplete.';
   if (passed.length < levels.length) return `It passes ${passed.length} of ${levels.length} levels.`;
   const all = `It passes all ${levels.length} levels, in ${levels.length * SEEDS_PER_LEVEL} runs`;
-  return failures.length > 0 ? `${all}, but your own faults break it.` : `${all}.`;
+  return failures.length > 0 ? `${all}, but fails a check with your own faults.` : `${all}.`;
 }
 
 /** `code` is undefined without a draft. */

@@ -33,7 +33,7 @@ export const workerProgram: Program<WorkQueue> = {
   ],
   backgroundCalls: ['queue.extend'],
   limitations: [
-    'Only the album ignores a repeat. Any other effect, such as an email, can still happen twice.',
+    'A key protects only the album. Any other effect, such as an email, can still happen twice.',
     'A resize here is 2 s of work. Work that outlasts the visibility timeout needs `queue.extend` while it runs.',
     'No level needs jitter. Without it, thousands of jobs that failed together retry together.',
     'A real good job can also fail after an outage has used up its deliveries, so someone must watch the dead letters.',

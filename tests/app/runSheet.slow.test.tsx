@@ -19,14 +19,19 @@ async function openSheet(id: string) {
   };
 }
 
-test('the run sheet gives the answer to each bet, goal, choice, question and exercise', async () => {
+test('the run sheet gives the answer to each bet, goal and exercise', async () => {
   const { main, getRow } = await openSheet('04-consensus');
   const { question, answers } = preset(main.find(({ step }) => step.id === 'kill-the-leader')!.step.preset);
   expect(getRow('kill-the-leader')).toContain(question);
   expect(getRow('kill-the-leader')).toContain(answers!.find(({ right }) => right)!.text);
-  expect(getRow('retries')).toMatch(/Get a job done twice\.SolutionPress Lose a reply/);
-  expect(getRow('idempotency-key')).toMatch(/4 of 6 done.*1 duplicate.*6 done, none twice\. This fixes it\./);
+  expect(getRow('stale-read')).toMatch(/Make client 1 read an old value\.Solution.{20}/);
   expect(getRow('grant-vote')).toMatch(/Version [A-D] passes every check/);
+});
+
+test('the run sheet gives the answer to each choice and question', async () => {
+  const { main, getRow } = await openSheet('01-work-queues');
+  for (const text of ['Give each job ten attempts:', 'Share the jobs among eight workers:', 'This fixes it.'])
+    expect(getRow('exponential')).toContain(text);
   const answered = main.filter(({ step }) => step.kind === 'ask' && step.answer);
   expect(answered).not.toHaveLength(0);
   for (const { step } of answered) expect(getRow(step.id)).toMatch(/Answer.{20}/);

@@ -66,7 +66,7 @@ test('Page Down runs the value that the trainer has chosen for a tuned goal, and
   await pageDown('Run it', SKIP);
   await panel().findByText('1 false alarm');
   await pageDown('Show a solution', SKIP);
-  await expectPrimary('Next');
+  await expectPrimary('Back to the step');
 });
 
 test('Page Down doesn’t skip a verdict that has just appeared', async () => {

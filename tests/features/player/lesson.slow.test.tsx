@@ -79,7 +79,7 @@ async function playStep(): Promise<void> {
 }
 
 describe('the primary button', () => {
-  it('leads through reading, bet, run and verdict to the fix', async () => {
+  it('leads through reading, bet, run and verdict, and back from an optional fix', async () => {
     open(WORKSHOP);
     await expectStep('naive');
     expect(steps()).toHaveTextContent(`Context · 1 of ${path.main.length}`);
@@ -94,29 +94,31 @@ describe('the primary button', () => {
     expect(getPanel()).not.toHaveTextContent('At-most-once');
     await playToEnd();
     await heading('At-most-once delivery');
-    await pressPrimary('Try the fix');
+    await press(/^Try the fix/);
 
     await expectStep('delete-after');
-    expect(steps()).toHaveTextContent('2 of');
+    expect(steps()).toHaveTextContent('optional');
     await pressPrimary('Run it');
     await playToEnd();
     await heading('At-least-once delivery');
+    await pressPrimary('Back to the step');
+    await heading('At-most-once delivery');
     await pressPrimary('Next');
     await expectStep('two-grab-one');
   });
 
   it('starts a fix with its bet', async () => {
-    openStep('poison');
+    open('lesson=03-leader-election&step=storage-restarts');
     await playStep();
     await pressPrimary('Try the fix');
-    await heading(preset('poison-with-limit').question!);
+    await heading(preset('fence-remembered').question!);
   });
 
-  it('leads from a second failed policy to the choice, without naming the fix', async () => {
-    openStep('requeue');
-    await pressPrimary('Run it');
+  it('leads from a failed policy to the choice, without naming the fix', async () => {
+    open(`${WORKSHOP}&step=retry-at-once&s=retry-at-once`);
+    await heading(preset('retry-at-once').question!);
+    await betAndRun();
     await playToEnd();
-    await heading('Requeue without delay');
     await expectPrimary('Choose a fix');
     expect(getPanel()).not.toHaveTextContent('Wait longer');
   });
@@ -161,7 +163,7 @@ describe('the primary button', () => {
   });
 
   it.each([
-    ['read-index', false],
+    ['partition', false],
     ['recap', true],
     ['sandbox', true],
   ])('at the step %s, counts the workshop as finished: %s', async (step, isFinished) => {
@@ -181,8 +183,6 @@ describe('going back', () => {
     await press('Restart this step');
     await expectStep('two-grab-one');
     expect(getRun().viewMicros).toBe(0);
-    await press('Previous step');
-    await expectStep('delete-after');
     await press('Previous step');
     await expectStep('naive');
     expect(panel().queryByRole('button', { name: 'Previous step' })).toBeNull();
@@ -267,6 +267,7 @@ describe('another run', () => {
 describe('a link', () => {
   it.each([
     ['stage=observe', 'retry-at-once'],
+    ['stage=implement', 'your-worker'],
     ['stage=discuss&s=poison', 'poison'],
     ['stage=context&s=poison', 'poison'],
     ['step=poison', 'poison'],
@@ -284,6 +285,12 @@ describe('a link', () => {
     await expectStep('poison');
     expect(getRun().scenario.seed).toBe(99);
     await expectPrimary('Run it');
+  });
+
+  it('with a stage and a seed plays the pinned run, and not the program', async () => {
+    open(`${WORKSHOP}&stage=implement&r=99`);
+    await expectPrimary('Run it');
+    expect(getRun().scenario).toMatchObject({ preset: 'retry-at-once', seed: 99 });
   });
 
   it('with an unknown step says so, and opens its stage', async () => {
@@ -330,15 +337,15 @@ describe('a learner alone', () => {
 });
 
 describe('an exercise', () => {
-  it('stops the primary button, and the step menu skips it', async () => {
+  it('stops the primary button, and the step menu leaves it', async () => {
     openStep('rule');
     await expectStep('rule');
     await panel().findByRole('radio', { name: 'Sliders' });
     await pressPrimary('Run checks');
     await expectPrimary('Run checks');
     await heading(titleOf('rule'));
-    await chooseInMenu('Skip this step');
-    await expectStep('visibility-too-short');
+    await chooseInMenu('Back to the step');
+    await expectStep('build');
     await chooseInMenu(new RegExp(`${titleOf('poison')}$`), 'menuitemradio');
     await expectStep('poison');
   });
@@ -348,7 +355,7 @@ describe('an exercise', () => {
     openStep('rule');
     await expectPrimary('Stress-test with 100 runs');
     await userEvent.click(screen.getByRole('button', { name: 'Skip' }));
-    await expectStep('visibility-too-short');
+    await expectStep('build');
   });
 
   it('opens from a link to its former stress test step', async () => {
@@ -364,7 +371,7 @@ describe('an exercise', () => {
     await userEvent.click(await panel().findByRole('radio', { name: 'Sliders' }));
     await pressPrimary('Run 4 seeds');
     await panel().findByText('8 runs finished.');
-    await expectPrimary('Next');
+    await expectPrimary('Back to the step');
   });
 
   it('can be solved with sliders, whose settings are then tested over many seeds', async () => {

@@ -45,7 +45,7 @@ it('the C# tab doesn’t lead on until the learner’s rule passes', async () =>
   const passes = await panel().findByRole('checkbox', { name: 'My C# rule passes all checks' });
   await waitFor(() => expect(getPrimary()).toHaveTextContent('Copy the command'));
   await userEvent.click(passes);
-  expect(getPrimary()).toHaveTextContent('Next');
+  expect(getPrimary()).toHaveTextContent('Back to the step');
 });
 
 describe('a workshop’s last page', () => {

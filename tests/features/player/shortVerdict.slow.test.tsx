@@ -30,8 +30,8 @@ setUpPlayer();
 
 const queryButton = (name: string | RegExp) => panel().queryByRole('button', { name });
 
-async function playBet(step: string, isRight: boolean): Promise<void> {
-  open(`lesson=01-work-queues&step=${step}`);
+async function playBet(step: string, isRight: boolean, lesson = '01-work-queues'): Promise<void> {
+  open(`lesson=${lesson}&step=${step}`);
   await pressPrimary('Place your bet');
   await betAndRun(isRight);
   await skipToResult();
@@ -47,13 +47,12 @@ async function playOption(query: string, option: string): Promise<void> {
 describe('a lesson’s verdict on a phone', () => {
   it('gives the answer after a wrong bet, and the fix that the primary button tries', async () => {
     emulatePhone();
-    await playBet('naive', false);
-    await heading('At-most-once delivery');
+    await playBet('poison-message', false, '05-streams');
     await expectPrimary('Try the fix');
     panel().getByText('Wrong');
     expect(panel().getByText('The answer:').parentElement).toHaveTextContent(getAnswer(true));
-    expect(getPanel()).toHaveTextContent('The fix: Delete a job only after its work.');
-    expect(getPanel()).not.toHaveTextContent(preset('naive').question!);
+    expect(getPanel()).toHaveTextContent(/The fix: .*retry topic/);
+    expect(getPanel()).not.toHaveTextContent(preset('poison-record').question!);
     expect(queryButton(/^Why/)).toBeNull();
   });
 
@@ -78,7 +77,7 @@ describe('a lesson’s verdict on a phone', () => {
     expect(panel().getByText('Wrong')).toBeVisible();
 
     await press('More');
-    await pressPrimary('Try the fix');
+    await pressPrimary('Next');
     await waitFor(() => expect(queryButton(/^(More|Less)$/)).toBeNull());
     expect(getPanel().querySelector('[data-panel-content]')).toBeVisible();
   });

@@ -66,19 +66,16 @@ describe('a link to a step that names no scenario', () => {
 
 it('saves the step that the learner goes to, also an earlier one, but nothing for a link', async () => {
   const getPlace = () => renderHook(() => useWorkshopPlaces(workshops)).result.current['01-work-queues'];
-  // An exercise opens its own run once it is graded, which saves the place.
   open(`${WORKSHOP}&step=naive`);
   await heading('Where is wedding-1.jpg?');
   expect(getPlace()).toBeUndefined();
-  open(`${WORKSHOP}&step=rule`);
-  await heading('After a failed attempt');
+  open(`${WORKSHOP}&step=poison`);
+  await heading('A job that always fails');
   await userEvent.click(screen.getByRole('button', { name: /^Steps/ }));
   await userEvent.click(await screen.findByRole('menuitem', { name: 'Skip this step' }));
-  await waitFor(() =>
-    expect(getPlace()).toMatchObject({ stage: 'test', step: 'visibility-too-short', isFinished: false }),
-  );
+  await waitFor(() => expect(getPlace()).toMatchObject({ stage: 'implement', step: 'your-worker', isFinished: false }));
   await userEvent.click(await screen.findByRole('button', { name: 'Previous step' }));
-  await waitFor(() => expect(getPlace()).toMatchObject({ stage: 'implement', step: 'rule' }));
+  await waitFor(() => expect(getPlace()).toMatchObject({ stage: 'discuss', step: 'poison' }));
 });
 
 describe('a run differs from its step’s', () => {

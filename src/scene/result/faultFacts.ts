@@ -26,6 +26,7 @@ export function getFaultFacts(
   const periods = new Periods();
   const moments: ResultFact[] = [];
   const stopping = new Set<Address>();
+  const signalledAt = new Map<Address, Micros>();
   const firstLinks = new Map<string, { isAlone: boolean }>();
   for (const entry of trace) {
     const { address: process, atMicros } = entry;
@@ -38,17 +39,17 @@ export function getFaultFacts(
         if (entry.data.command.do === 'stop') stopping.add(process);
         break;
       case 'terminated':
-        if (entry.data.graceMicros)
-          periods.begin(`grace ${process}`, atMicros, () => ({
-            kind: 'draining',
-            process,
-            label: 'grace period',
-            tone: 'suspect',
-            shape: 'bracket',
-          }));
+        if (entry.data.graceMicros) signalledAt.set(process, atMicros);
         break;
       case 'crashed': {
-        periods.end(`grace ${process}`, atMicros);
+        const signalMicros = signalledAt.get(process);
+        signalledAt.delete(process);
+        if (entry.data.stop === 'killed' && signalMicros !== undefined) {
+          const describe = () =>
+            ({ kind: 'expiredGrace', process, label: 'grace period', tone: 'suspect', shape: 'bracket' }) as const;
+          periods.begin(`grace ${process}`, signalMicros, describe);
+          periods.end(`grace ${process}`, atMicros);
+        }
         const isPlanned = stopping.delete(process) || entry.data.stop !== undefined;
         const tone = isPlanned ? 'waiting' : 'failed';
         const label = isPlanned ? 'stops' : 'crashes';
@@ -74,11 +75,8 @@ export function getFaultFacts(
           shape: 'dashed',
         }));
         break;
-      case 'left':
-        periods.end(`grace ${process}`, atMicros);
-        periods.end(process, atMicros);
-        break;
       case 'restarted':
+      case 'left':
       case 'resumed':
         periods.end(process, atMicros);
         break;

@@ -27,8 +27,6 @@ export const showAnswers = showChart(
   'inTimeCount',
 );
 
-const showEjections = (title: string) => showWorkers('takenOutCount', title, ['work', 'decisiveCheck', 'takenOut']);
-
 /** By preset. The other verdicts keep the picture. */
 export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'one-slow-worker': showQueues('Only round robin lets the slow worker’s queue grow.'),
@@ -68,7 +66,12 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
     'failedCheck',
     'ejection',
   ]),
-  'busy-or-dead': showEjections('One failed check, a dot, takes out a busy worker.'),
+  'busy-or-dead': showWorkers('takenOutCount', 'Busy workers fail checks, drawn as dots.', [
+    'work',
+    'decisiveCheck',
+    'otherFailedCheck',
+    'takenOut',
+  ]),
   'tune-checks': showWorkers('takenOutCount', 'Only the crashed worker was taken out.', [
     'work',
     'decisiveCheck',
@@ -126,5 +129,9 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
     'stopError',
   ]),
   'aws-2015': showAnswers('The link is back, but the timeouts go on.'),
-  'gmail-2009': showEjections('Each worker that is taken out overloads the rest.'),
+  'gmail-2009': showWorkers('takenOutCount', 'Each worker that is taken out overloads the rest.', [
+    'work',
+    'decisiveCheck',
+    'takenOut',
+  ]),
 };

@@ -73,7 +73,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'dead-letters': showJobs('redrivenJob', 'No dead letter was done.'),
   'several-at-once': repeats,
   'whole-batch': showJobs('deadJob', 'There are no dead letters.'),
-  'deploy-mid-job': { ...redelivery, kinds: [...redelivery.kinds, 'draining'] },
+  'deploy-mid-job': { ...redelivery, kinds: [...redelivery.kinds, 'expiredGrace'] },
   'defaults-sqs': redelivery,
   'defaults-pub-sub': redelivery,
   'square-2017': showCalls('The retries flood a store that was only slow.'),

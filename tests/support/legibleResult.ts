@@ -23,6 +23,17 @@ function getTextBox({ attributes, text = '' }: Mark): Box {
   return { x: Number(attributes.x) - offset, y: Number(attributes.y) - 0.85 * size, width, height: 1.05 * size };
 }
 
+/** The jobs that the headline names by number, and that no card, row or label below it has. */
+function getUndrawnJobs(drawing: ResultDrawing): string[] {
+  const getJobs = (text: string) =>
+    [...text.matchAll(/\b(?:job|record|email)s? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(([, list]) =>
+      list!.split(/\D+/),
+    );
+  const words = getWords(drawing);
+  const drawn = [...words, ...getJobs(words.join(' ').replace(drawing.headline, ''))];
+  return getJobs(drawing.headline).filter((job) => !drawn.includes(job));
+}
+
 /** Draws a still on each stage, and checks its text. */
 export function drawLegibly(still: Still): ResultDrawing[] {
   return STAGES.map((stage) => {
@@ -40,6 +51,7 @@ export function drawLegibly(still: Still): ResultDrawing[] {
     expect(problems, `${stage.size.width} px`).toEqual([]);
     expect(JSON.stringify(drawing)).not.toMatch(/NaN|Infinity|undefined|null/);
     expect(getWords(drawing).join(' ')).toContain(drawing.headline);
+    expect(getUndrawnJobs(drawing), `${drawing.headline} (${stage.size.width} px)`).toEqual([]);
     return drawing;
   });
 }

@@ -2,7 +2,7 @@ import { capitalize } from '../../utils/text.ts';
 import { getCentre, type Size } from '../parts/box.ts';
 import { fitText } from '../parts/text.ts';
 import type { Mark } from '../scene.ts';
-import { type ActionSummary, getSummaryHeadline } from './actionSummary/actionSummary.ts';
+import { type ActionSummary, findHeadlineFact, getSummaryHeadline } from './actionSummary/actionSummary.ts';
 import { drawCountChart } from './actionSummary/countChart.ts';
 import { drawChart } from './chart.ts';
 import type { Evidence } from './evidence.ts';
@@ -61,7 +61,9 @@ export function drawResult({
 }: ResultInput): ResultDrawing {
   const scale = Math.max(minFontPx / FONT, Math.min(size.width / FULL_SIZE.width, size.height / FULL_SIZE.height));
   const sheet = new Sheet({ width: size.width / scale, height: size.height / scale }, scale);
-  const evidence = authored ?? getDefaultEvidence(world, findWorst(runs.at(-1)!.facts) ?? findWorst(runs[0]!.facts));
+  const worst =
+    (summary && findHeadlineFact(summary, runs)) ?? findWorst(runs.at(-1)!.facts) ?? findWorst(runs[0]!.facts);
+  const evidence = authored ?? getDefaultEvidence(world, worst);
   const selections = runs.map((run) => select(run, evidence, isDecided));
   const title = isDecided ? evidence.title : getNeutralTitle(evidence);
   const stated = authored

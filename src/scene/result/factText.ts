@@ -1,7 +1,7 @@
 import { formatCounted } from '../../format/format.ts';
 import { formatList } from '../../utils/text.ts';
 
-const MAX_NAMED = 3;
+export const MAX_NAMED = 3;
 
 /** "job 3", "jobs 2 and 5", or "7 jobs". */
 export function nameOrCount(ids: readonly number[], noun = 'job'): string {

@@ -1,15 +1,22 @@
-import { greatest, sum } from 'd3-array';
-import { clamp } from '../../utils/math.ts';
+import { greatest } from 'd3-array';
 import { getTextColour } from '../painter.ts';
 import { type Box, centredBox, inflate, overlap, union } from '../parts/box.ts';
 import type { ResultFact } from './fact.ts';
 import { getLineColour, getOutlinedStyle, LINE, measure, type Sheet, type TextStyle } from './sheet.ts';
-
-/** A fact with its horizontal extent on the sheet. */
-type PlacedFact = { readonly fact: ResultFact; readonly left: number; readonly right: number };
+import {
+  type Emphasis,
+  getCardWidth,
+  getPriority,
+  isOrdinary,
+  isPoint,
+  type Overflow,
+  type PlacedFact,
+  POINT_SIZE,
+} from './stacks.ts';
 
 export type Lane = {
   readonly facts: readonly PlacedFact[];
+  readonly overflows: readonly Overflow[];
   /** The lane's centre line. */
   readonly y: number;
   readonly barHeight: number;
@@ -17,56 +24,33 @@ export type Lane = {
   readonly labelRoom: 'beside' | 'above' | 'aboveAndBelow';
 };
 
-const POINT_SIZE = 9;
 const MIN_BAR_WIDTH = 3;
-const MIN_CARD_WIDTH = 13;
 
 const isBar = ({ shape, toMicros }: ResultFact) =>
   shape === 'solid' || shape === 'dashed' || shape === 'card' || (shape === undefined && toMicros !== undefined);
-const isPoint = ({ shape, toMicros }: ResultFact) =>
-  shape === 'cross' || (shape === undefined && toMicros === undefined);
 
 /** A harmful card stands out from the ordinary ones. */
 const isFilled = ({ shape, tone }: ResultFact) =>
   shape === 'solid' || (shape === 'card' && (tone === 'duplicate' || tone === 'failed'));
 
-const getCardWidth = ({ shortLabel = '' }: ResultFact) =>
-  Math.max(MIN_CARD_WIDTH, measure(shortLabel, { isStrong: true }) + 4);
-
-/**
- * Gives cards their width. One that a later card or cross would cover moves aside, by up to three times its width. If the
- * axis is too short for all of them, they stay thin ticks.
- */
-export function spreadCards(facts: readonly PlacedFact[], axisLeft: number, axisRight: number): readonly PlacedFact[] {
-  const neededWidth = sum(facts, ({ fact }) => (fact.shape === 'card' ? getCardWidth(fact) : 0));
-  if (neededWidth > axisRight - axisLeft) return facts;
-  let limit = Infinity;
-  const spread = facts.toReversed().map((placed) => {
-    const { fact, left: at } = placed;
-    if (fact.shape === 'cross') limit = Math.min(limit, at - POINT_SIZE / 2);
-    if (fact.shape !== 'card') return placed;
-    const width = getCardWidth(fact);
-    const right = Math.max(clamp(limit, at - 2.5 * width, at + width / 2), axisLeft + width / 2);
-    limit = right - width;
-    return { fact, left: limit, right };
-  });
-  return spread.reverse();
+/** From back to front. A fault covers what its process believes that it is doing. */
+function getLayer({ fact, isTick }: PlacedFact): number {
+  if (isPoint(fact)) return 4;
+  if (fact.shape === 'card' && !isTick) return 3;
+  if (fact.shape === 'dashed' || isTick) return 2;
+  return isBar(fact) ? 1 : 0;
 }
 
-/** From back to front. A fault covers what its process believes that it is doing. */
-const getLayer = (fact: ResultFact) =>
-  isPoint(fact) ? 3 : fact.shape === 'dashed' || fact.shape === 'card' ? 2 : isBar(fact) ? 1 : 0;
-
-/** The label of an ordinary fact is written once in a drawing, and any other once in a lane. */
 const HIGHLIGHT_MARGIN = 4;
-
-const isOrdinary = ({ tone }: ResultFact) => tone === 'working' || tone === 'waiting' || tone === 'soft';
 
 /** A number or a symbol, such as a tick, fills a bar but doesn't explain it. */
 const isWord = (text: string | undefined): text is string => text !== undefined && /[a-z]{2}/i.test(text);
 
-function getBox({ fact, left, right }: PlacedFact, { y, barHeight }: Lane): Box {
-  if (isPoint(fact)) return centredBox({ x: left, y }, POINT_SIZE, POINT_SIZE);
+function getBox({ fact, left, right, slot, isTick }: PlacedFact, { y, barHeight }: Lane): Box {
+  const centre = { x: left, y: y + (slot?.down ?? 0) };
+  if (isPoint(fact)) return centredBox(centre, POINT_SIZE, POINT_SIZE);
+  if (fact.shape === 'card')
+    return centredBox(centre, isTick ? MIN_BAR_WIDTH : getCardWidth(fact), slot?.height ?? barHeight);
   const height = isBar(fact) ? barHeight : POINT_SIZE;
   const down = fact.shape === 'bracket' ? barHeight / 2 + 4 : 0;
   const minWidth = fact.shape === 'solid' ? POINT_SIZE : MIN_BAR_WIDTH;
@@ -86,13 +70,14 @@ export function highlightFacts(sheet: Sheet, lane: Lane, highlighted: ReadonlySe
 }
 
 export function drawShapes(sheet: Sheet, lane: Lane): void {
-  const { y } = lane;
+  const solidBars = lane.facts.filter(({ fact }) => fact.shape === 'solid');
   const drawn = new Set<string>();
-  for (const placed of [...lane.facts].sort((a, b) => getLayer(a.fact) - getLayer(b.fact))) {
+  for (const placed of [...lane.facts].sort((a, b) => getLayer(a) - getLayer(b))) {
     const { fact, left, right } = placed;
     const { shape, tone } = fact;
+    const y = lane.y + (placed.slot?.down ?? 0);
     // A long run has many facts for each pixel.
-    const key = `${fact.kind} ${tone} ${Math.round(left / 2)} ${Math.round(right / 2)}`;
+    const key = `${fact.kind} ${tone} ${y} ${placed.isTick} ${Math.round(left / 2)} ${Math.round(right / 2)}`;
     if (drawn.has(key)) continue;
     drawn.add(key);
     const colour = getLineColour(tone);
@@ -107,8 +92,11 @@ export function drawShapes(sheet: Sheet, lane: Lane): void {
     } else if (shape === 'bracket') {
       const down = lane.barHeight / 2 + 3;
       sheet.line([at(left, down), at(left, down + 3), at(right, down + 3), at(right, down)], colour, { width: 1.3 });
-    } else if (isPoint(fact)) sheet.dot(at(left), 4, colour);
-    else if (isFilled(fact)) sheet.rect(box, { fill: getTextColour(tone), stroke: colour });
+    } else if (isPoint(fact)) {
+      // Without a rim, a dot would vanish in a solid bar.
+      if (solidBars.some((bar) => bar.left < left && left < bar.right)) sheet.dot(at(left), 5.5, 'var(--surface)');
+      sheet.dot(at(left), 4, colour);
+    } else if (isFilled(fact)) sheet.rect(box, { fill: getTextColour(tone), stroke: colour });
     else sheet.rect(box, getOutlinedStyle(tone), { isDashed: shape === 'dashed' });
   }
 }
@@ -116,10 +104,10 @@ export function drawShapes(sheet: Sheet, lane: Lane): void {
 /** The widest part of a bar that no other shape covers. */
 function getClearPart(placed: PlacedFact, lane: Lane): readonly [left: number, right: number] {
   let parts: (readonly [number, number])[] = [[placed.left, placed.right - 1]];
-  const layer = getLayer(placed.fact);
+  const layer = getLayer(placed);
   const index = lane.facts.indexOf(placed);
   for (const [otherIndex, other] of lane.facts.entries()) {
-    if ((getLayer(other.fact) - layer || otherIndex - index) <= 0) continue;
+    if ((getLayer(other) - layer || otherIndex - index) <= 0) continue;
     const { x, width } = getBox(other, lane);
     if (x >= placed.right || x + width <= placed.left) continue;
     parts = parts
@@ -132,12 +120,15 @@ function getClearPart(placed: PlacedFact, lane: Lane): readonly [left: number, r
 /** Writes into a bar what fits. Returns the label that it used. */
 function writeInside(sheet: Sheet, placed: PlacedFact, lane: Lane): string | undefined {
   const { label, shortLabel, result, tone } = placed.fact;
-  if (!isBar(placed.fact) || lane.barHeight < LINE || placed.right - placed.left < POINT_SIZE) return undefined;
-  const [left, right] = getClearPart(placed, lane);
+  if (!isBar(placed.fact) || placed.isTick || lane.barHeight < LINE) return undefined;
+  const isCard = placed.fact.shape === 'card';
+  if (!isCard && placed.right - placed.left < POINT_SIZE) return undefined;
+  const box = getBox(placed, lane);
+  const [left, right] = isCard ? [box.x, box.x + box.width] : getClearPart(placed, lane);
   const style: TextStyle = { tone, isStrong: true, isInverse: isFilled(placed.fact), anchor: 'middle' };
   const fits = (text: string | undefined): text is string => text !== undefined && measure(text, style) <= right - left;
   const write = (text: string, down = 0, isStrong = true) =>
-    sheet.write(text, { x: (left + right) / 2, y: lane.y + down }, { ...style, isStrong });
+    sheet.write(text, { x: (left + right) / 2, y: box.y + box.height / 2 + down }, { ...style, isStrong });
   // A label such as "records" names a whole row of bars, and only their numbers tell them apart.
   const needsNumber = shortLabel !== undefined && /^\d+$/.test(shortLabel) && !label.includes(shortLabel);
   const name = (needsNumber ? [shortLabel] : [label, shortLabel]).find(fits);
@@ -145,7 +136,7 @@ function writeInside(sheet: Sheet, placed: PlacedFact, lane: Lane): string | und
     if (fits(result)) write(result);
     return undefined;
   }
-  const hasTwoLines = fits(result) && lane.barHeight >= 2 * LINE;
+  const hasTwoLines = fits(result) && box.height >= 2 * LINE;
   if (hasTwoLines) write(result, LINE / 2, false);
   const inOneLine = [`${name}: ${result}`].find((text) => result !== undefined && fits(text)) ?? name;
   return (hasTwoLines ? write(name, -LINE / 2) : write(inOneLine)) ? name : undefined;
@@ -167,22 +158,27 @@ function writeOutside(sheet: Sheet, placed: PlacedFact, lane: Lane, texts: reado
   return texts.some((text) => heights.some((y) => sheet.writeNear(text, { x: getX(text), y }, style)));
 }
 
+/** Writes "+5" beside a stack that has five more cards than it shows. */
+function writeOverflows(sheet: Sheet, { overflows, y }: Lane): void {
+  for (const { count, left, right } of overflows) {
+    const write = (x: number, anchor: 'start' | 'end') =>
+      sheet.write(`+${count}`, { x, y }, { tone: 'soft', isStrong: true, anchor });
+    if (!write(left - HIGHLIGHT_MARGIN, 'end')) write(right + HIGHLIGHT_MARGIN, 'start');
+  }
+}
+
 /**
  * Labels the facts of all lanes: the focus first, then the other highlighted facts, and ordinary facts last. Of a series
  * such as "term 2", "term 3", only the first in the drawing and the last in each lane get a label outside their bars.
  */
-export function writeLabels(
-  sheet: Sheet,
-  lanes: readonly Lane[],
-  { highlighted, focus }: { readonly highlighted: ReadonlySet<ResultFact>; readonly focus: ResultFact | undefined },
-): void {
-  const getPriority = (fact: ResultFact) =>
-    fact === focus ? 0 : highlighted.has(fact) ? 1 : fact.tone === 'failed' ? 2 : isOrdinary(fact) ? 4 : 3;
+export function writeLabels(sheet: Sheet, lanes: readonly Lane[], emphasis: Emphasis): void {
+  const { highlighted } = emphasis;
   const queue = lanes
     .flatMap((lane, index) => {
       const lastOfKind = new Map(lane.facts.map(({ fact }) => [fact.kind, fact]));
       return lane.facts.map((placed) => {
         const { fact } = placed;
+        // The label of an ordinary fact is written once in a drawing, and any other once in a lane.
         const scope = isOrdinary(fact) && !highlighted.has(fact) ? 'all' : index;
         const series = isBar(fact) && /\d/.test(fact.label) ? fact.kind : undefined;
         return {
@@ -196,7 +192,7 @@ export function writeLabels(
         };
       });
     })
-    .sort((a, b) => getPriority(a.fact) - getPriority(b.fact));
+    .sort((a, b) => getPriority(a.fact, emphasis) - getPriority(b.fact, emphasis));
   const written = new Set<string | undefined>();
   const numbered = new Set<ResultFact>();
   for (const { placed, lane, fact, key, series } of queue) {
@@ -207,6 +203,7 @@ export function writeLabels(
   }
   for (const { placed, lane, fact } of queue)
     if (lane.labelRoom === 'beside' && isBar(fact)) sheet.reserve(getBox(placed, lane));
+  for (const lane of lanes) writeOverflows(sheet, lane);
   const tried = new Set<string>();
   for (const { placed, lane, fact, index, key, series, isLast } of queue) {
     const isFollowUp = series !== undefined && written.has(series);

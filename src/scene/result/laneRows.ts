@@ -7,6 +7,7 @@ import { ACTION_KIND, type ActionLane } from './actionSummary/actionLanes.ts';
 import { type AxisRange, getPlayingPeriod, getRoundedPeriod } from './axis.ts';
 import type { Evidence } from './evidence.ts';
 import type { ResultFact, WorldFacts } from './fact.ts';
+import { MAX_NAMED } from './factText.ts';
 import { FAULT_KINDS, isFaultOf } from './faultFacts.ts';
 import { type FactSelection, getEnd, isBackground, isRunTotal, isTotal, keepCheapest } from './selection.ts';
 
@@ -117,13 +118,21 @@ export function keepNearestRows(
   return keepCheapest(rows, count, (row, index) => (index === focusIndex ? -1 : getCost(row)));
 }
 
+/** A headline may name the cards that share its sentence, so the axis reaches back to the first of them. */
+function getHeadlineStart({ highlighted }: FactSelection, focus: ResultFact): Micros {
+  if (focus.shape !== 'card' || focus.sentence === undefined) return focus.fromMicros;
+  const cards = [...highlighted].filter(({ sentence }) => sentence === focus.sentence);
+  return (cards.length <= MAX_NAMED ? (cards[0] ?? focus) : focus).fromMicros;
+}
+
 function getNeededPeriod(run: FactSelection, rows: readonly Row[], evidence: LanesEvidence): AxisRange | undefined {
   const { focus, untilMicros } = run;
   if (evidence.lastMs !== undefined) {
     const span = msToMicros(evidence.lastMs);
     if (focus === undefined || isTotal(focus)) return [Math.max(0, untilMicros - span), untilMicros];
     const to = Math.min(untilMicros, getEnd(focus) + span / 2);
-    return [Math.max(0, Math.min(to - span, focus.fromMicros - LEAD_IN * (to - focus.fromMicros))), to];
+    const from = getHeadlineStart(run, focus);
+    return [Math.max(0, Math.min(to - span, from - LEAD_IN * (to - from))), to];
   }
   const times = rows.flatMap(({ facts, zeroMicros }) =>
     facts.filter((fact) => !isTotal(fact)).flatMap((fact) => [fact.fromMicros - zeroMicros, getEnd(fact) - zeroMicros]),

@@ -1,4 +1,4 @@
-import { max } from 'd3-array';
+import { max, sum } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { formatCounted } from '../../format/format.ts';
 import { clamp } from '../../utils/math.ts';
@@ -17,7 +17,7 @@ import {
   writeRowName,
   writeRunTotal,
 } from './form.ts';
-import { drawShapes, highlightFacts, type Lane, spreadCards, writeLabels } from './lane.ts';
+import { drawShapes, highlightFacts, type Lane, writeLabels } from './lane.ts';
 import {
   getAxisPeriod,
   getRows,
@@ -31,6 +31,7 @@ import {
 } from './laneRows.ts';
 import { type FactSelection, getEnd, isBackground, isTotal } from './selection.ts';
 import { LINE, measure, type Sheet } from './sheet.ts';
+import { type Emphasis, getStackHeight, type PlacedFact, stackMarks } from './stacks.ts';
 
 const MAX_ROWS = { oneRun: 6, twoRuns: 4 } as const;
 const MIN_ROW_HEIGHT = 18;
@@ -38,6 +39,10 @@ const MIN_ROW_HEIGHT = 18;
 const LABELLED_ROW_HEIGHT = 30;
 /** From this height on, a row has its name and total above the lane, which then gets the whole width. */
 const TALL_ROW_HEIGHT = 72;
+const HEADING_HEIGHT = 24;
+/** The line of labels above a row's bars, and the gaps around them. */
+const LABELS_HEIGHT = LINE + 6;
+const MIN_BAR_HEIGHT = 16;
 /** The strip above the rows, for the bands' labels and the totals' heading. */
 const STRIP_HEIGHT = LINE + 2;
 const GAP = 10;
@@ -121,7 +126,7 @@ function describeHiddenRows({ world, runs }: FormInput, panel: Panel, { rows }: 
 function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: LanesEvidence): string[] {
   const { sheet, isDecided } = input;
   const { run, rows, box, hidden } = panel;
-  const { x, period, rowHeight, isTall } = layout;
+  const { x, period, isTall } = layout;
   const top = box.y + STRIP_HEIGHT;
   const rest = hidden > 0 ? [describeHiddenRows(input, panel, evidence)] : [];
   const runTotal = writeRunTotal(input, box, run);
@@ -133,9 +138,13 @@ function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: Lan
   const bandBox = { ...box, height: box.height - getFooterHeight(input.runs, hidden) };
   drawBands(sheet, bands, run, bandBox, x);
 
+  const contents = rows.map((row) => placeFacts(row, layout, run));
+  // While the run plays, rows keep their places.
+  const heights = isDecided ? getRowHeights(contents, layout) : rows.map(() => layout.rowHeight);
   const lanes = rows.map((row, index) => {
-    const rowBox = { ...box, y: top + index * rowHeight, height: rowHeight };
-    const lane = getLane(row, rowBox, layout);
+    const rowHeight = heights[index]!;
+    const rowBox = { ...box, y: top + sum(heights.slice(0, index)), height: rowHeight };
+    const lane = getLane(contents[index]!, rowBox, layout, run);
     const total = getTotal(row);
     const isHighlighted = (fact: ResultFact) =>
       run.highlighted.has(fact) && (!evidence.fromStart || fact === run.focus);
@@ -178,27 +187,44 @@ function drawPanel(input: FormInput, panel: Panel, layout: Layout, evidence: Lan
 
 const getFullName = ({ name, note }: Row) => (note === undefined ? name : `${name}, ${note}`);
 
+type RowContent = { readonly placed: readonly PlacedFact[]; readonly stackHeight: number };
+
+function placeFacts({ facts, zeroMicros }: Row, { x, period }: Layout, emphasis: Emphasis): RowContent {
+  const placed = facts
+    .filter((fact) => !isTotal(fact) && isInPeriod(fact, period, zeroMicros))
+    .map((fact) => ({ fact, left: x(fact.fromMicros - zeroMicros), right: x(getEnd(fact) - zeroMicros) }));
+  return { placed, stackHeight: getStackHeight(placed, emphasis) };
+}
+
+/** Rows whose stacks need more than an equal share take what the others can spare. */
+function getRowHeights(rows: readonly RowContent[], { rowHeight, isTall }: Layout): number[] {
+  const room = rowHeight - LABELS_HEIGHT - (isTall ? HEADING_HEIGHT : 0);
+  const needs = rows.map(({ stackHeight }) => (stackHeight > 0 ? Math.max(0, stackHeight - room) : 0));
+  const spares = rows.map(({ stackHeight }) => Math.max(0, room - Math.max(stackHeight, LINE)));
+  const moved = Math.min(sum(needs), sum(spares));
+  if (moved === 0) return rows.map(() => rowHeight);
+  return rows.map((_, index) => rowHeight + moved * (needs[index]! / sum(needs) - spares[index]! / sum(spares)));
+}
+
 /** A row has its heading if it is tall, then a line of labels, the bars, and perhaps more labels. A low one has only bars. */
-function getLane({ facts, zeroMicros }: Row, box: Box, { x, period, isTall }: Layout): Lane {
-  const placed = spreadCards(
-    facts
-      .filter((fact) => !isTotal(fact) && isInPeriod(fact, period, zeroMicros))
-      .map((fact) => ({ fact, left: x(fact.fromMicros - zeroMicros), right: x(getEnd(fact) - zeroMicros) })),
-    x(period[0]),
-    x(period[1]),
-  );
+function getLane({ placed, stackHeight }: RowContent, box: Box, { isTall }: Layout, emphasis: Emphasis): Lane {
   if (box.height < LABELLED_ROW_HEIGHT) {
     // A faint line would only strike through the labels.
     const shown = placed.filter(({ fact }) => fact.shape !== 'line' || fact.tone !== 'soft');
-    return { y: box.y + box.height / 2, barHeight: box.height - 4, labelRoom: 'beside', facts: shown };
+    const barHeight = box.height - 4;
+    return { y: box.y + box.height / 2, barHeight, labelRoom: 'beside', ...stackMarks(shown, barHeight, emphasis) };
   }
-  const heading = isTall ? 24 : 0;
+  const heading = isTall ? HEADING_HEIGHT : 0;
   const free = box.height - heading - LINE - 2;
-  const barHeight = clamp(free - 4, Math.min(free, 16), isTall ? 36 : 30);
+  const barHeight = clamp(
+    free - 4,
+    Math.min(free, Math.max(MIN_BAR_HEIGHT, stackHeight)),
+    Math.max(isTall ? 36 : 30, stackHeight),
+  );
   const spare = free - barHeight;
   const labelRoom = spare >= LINE + 8 ? 'aboveAndBelow' : 'above';
   const y = box.y + heading + LINE + 1 + barHeight / 2 + (isTall || labelRoom !== 'above' ? 0 : spare / 3);
-  return { y, barHeight, labelRoom, facts: placed };
+  return { y, barHeight, labelRoom, ...stackMarks(placed, barHeight, emphasis) };
 }
 
 function writeRowHeading(sheet: Sheet, row: Row, box: Box): void {

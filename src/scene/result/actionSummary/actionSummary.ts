@@ -6,7 +6,7 @@ import type { Micros, Parameters } from '../../../simulation/kernel/types.ts';
 import { type Harm, SEVERITY } from '../../../simulation/scenarios/harm.ts';
 import { capitalize, uncapitalize } from '../../../utils/text.ts';
 import type { AxisRange } from '../axis.ts';
-import { FACT_SEVERITY } from '../fact.ts';
+import { FACT_SEVERITY, type ResultFact } from '../fact.ts';
 import { findWorst, getEnd, type ResultRun } from '../selection.ts';
 import type { ActionLane } from './actionLanes.ts';
 
@@ -97,10 +97,17 @@ function describeHarm(summary: ActionSummary, runs: readonly ResultRun[]): strin
     return latestAction ? describeCountSinceAction(count, runs) : counted;
   // A mild count, such as one retry, would distract from a long wait or a lost quorum.
   const otherwise = latestAction === undefined ? counted : describeHeadlines(summary, runs);
-  if (runs.length > 1) return otherwise;
-  // Some harms have no count, such as two leaders at once.
+  return findHeadlineFact(summary, runs)?.sentence ?? otherwise;
+}
+
+/** The worst serious fact since the latest action. Some harms have no count, such as two leaders at once. */
+export function findHeadlineFact(
+  { latestAction, period }: ActionSummary,
+  runs: readonly ResultRun[],
+): ResultFact | undefined {
+  if (runs.length > 1) return undefined;
   const worst = findWorst(runs[0]!.facts.filter((fact) => getEnd(fact) >= (latestAction?.atMicros ?? period[0])));
-  return (worst?.severity ?? 0) >= FACT_SEVERITY.serious ? (worst?.sentence ?? otherwise) : otherwise;
+  return (worst?.severity ?? 0) >= FACT_SEVERITY.serious ? worst : undefined;
 }
 
 function describeHeadlines({ headlines, period }: ActionSummary, runs: readonly ResultRun[]): string {

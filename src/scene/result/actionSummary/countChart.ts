@@ -15,6 +15,7 @@ import { drawShapes, type Lane, writeLabels } from '../lane.ts';
 import { isInPeriod } from '../laneRows.ts';
 import { getEnd } from '../selection.ts';
 import { getLineColour, LINE, measure, type Sheet } from '../sheet.ts';
+import { type Emphasis, stackMarks } from '../stacks.ts';
 import type { ActionSummary, CountSample, HarmCount } from './actionSummary.ts';
 
 type Row = { readonly name: string; readonly facts: readonly ResultFact[] };
@@ -36,6 +37,7 @@ const MAX_NAMES_SHARE = 0.35;
 const GAP = 8;
 const SWATCH = 16;
 const MAX_FACTS_READ_OUT = 12;
+const NO_EMPHASIS: Emphasis = { highlighted: new Set(), focus: undefined };
 const OUTCOME_TONES = { lost: 'failed', failed: 'failed', duplicate: 'duplicate' } as const;
 
 /** The lanes of the user's actions, and below them the worst harm as it adds up. Returns the text form. */
@@ -134,11 +136,12 @@ function writeLegend(sheet: Sheet, title: string, lines: readonly Line[], box: B
 function drawRows(sheet: Sheet, rows: readonly Row[], first: Box, x: Scale, period: AxisRange): void {
   const lanes = rows.map(({ name, facts }, index): Lane => {
     const y = first.y + (index + 1) * first.height - BAR_HEIGHT / 2 - 2;
+    const placed = facts.map((fact) => ({ fact, left: x(fact.fromMicros), right: x(getEnd(fact)) }));
     const lane: Lane = {
       y,
       barHeight: BAR_HEIGHT,
       labelRoom: first.height === ROW_HEIGHT ? 'above' : 'beside',
-      facts: facts.map((fact) => ({ fact, left: x(fact.fromMicros), right: x(getEnd(fact)) })),
+      ...stackMarks(placed, BAR_HEIGHT, NO_EMPHASIS),
     };
     writeRowName(sheet, name, { ...first, y: y - first.height / 2, width: x(period[0]) - GAP - first.x });
     sheet.line(
@@ -148,7 +151,7 @@ function drawRows(sheet: Sheet, rows: readonly Row[], first: Box, x: Scale, peri
     drawShapes(sheet, lane);
     return lane;
   });
-  writeLabels(sheet, lanes, { highlighted: new Set(), focus: undefined });
+  writeLabels(sheet, lanes, NO_EMPHASIS);
 }
 
 /** Each line ends in its count. A count that would cover the other one moves away from it. */

@@ -1,5 +1,5 @@
 import type { Choice } from '../../../curriculum/choice.ts';
-import { duplicates, overlapBesideDrift, staleWrite } from './evidence.ts';
+import { duplicates, overlapBesideDrift, staleWrite, staleWriteAfterDeadline } from './evidence.ts';
 
 const twoLeadersFor = 'Two led for {metric.splitBrainMs}';
 const jobsAssignedTwice = { figure: 'jobsAssignedTwice', min: 3 } as const;
@@ -93,7 +93,7 @@ export const refuseStaleWrites: Choice = {
       because:
         'A paused process can’t step down, because it doesn’t run. It resumes in the middle of its write, and sees its deadline only afterwards.',
       rightWhen: 'This change helps when a leader’s clock is slow.',
-      evidence: staleWrite,
+      evidence: staleWriteAfterDeadline,
     },
   ],
 };

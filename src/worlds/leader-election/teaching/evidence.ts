@@ -10,36 +10,34 @@ const show = (point: string, title: string, kinds: readonly string[]): Evidence 
   title,
 });
 
-const showTokens = (point: string, title: string): Evidence => show(point, title, ['leaderWithToken', 'token']);
+const showGap = (...kinds: string[]) => show('leaderless', 'Somebody always led.', ['leader', ...kinds]);
+const showOverlap = (...kinds: string[]) => show('twoLeaders', 'There were never two leaders.', ['leader', ...kinds]);
+const showFailover = (...kinds: string[]) => showGap('stepDown', 'renewal', 'expiry', 'lockDelay', ...kinds);
+const showDuplicates = (...kinds: string[]) =>
+  show('secondAssignment', 'No job was assigned twice.', ['leader', 'assignment', 'staleWrite', ...kinds]);
+const showStaleWrite = (...kinds: string[]) =>
+  show('staleWrite', 'No stale write reached storage.', ['leader', 'assignment', 'slowWrite', ...kinds]);
+const showTokens = (point: string, title: string) => show(point, title, ['leaderWithToken', 'token']);
+/** Leaves out the crash, whose cross would crowd the tokens. */
+const withRestart = (evidence: Evidence): Evidence => ({
+  ...evidence,
+  kinds: ['pause', 'leaderWithToken', 'token', 'storageRestart'],
+});
 
-const failover = show('leaderless', 'Somebody always led.', ['leader', 'stepDown', 'renewal', 'expiry', 'lockDelay']);
-const gap = show('leaderless', 'Somebody always led.', ['leader', 'stepDown', 'wrongClock']);
+const failover = showFailover();
+const stepDown = showFailover('deadline', 'wrongClock');
 const refusedToken = showTokens('refusedToken', 'Storage had no write to refuse.');
-const overlap = show('twoLeaders', 'There were never two leaders.', ['leader', 'stepDown', 'wrongClock']);
 
-const leaseOverlap = show('twoLeaders', 'There were never two leaders.', [
-  'leader',
-  'stepDown',
-  'wrongClock',
-  'renewal',
-  'expiry',
-]);
-export const overlapBesideDrift: Evidence = {
-  ...show('twoLeaders', 'There were never two leaders.', ['leader']),
-  before: 'drift',
-};
-export const duplicates = show('secondAssignment', 'No job was assigned twice.', [
-  'leader',
-  'assignment',
-  'staleWrite',
-]);
-export const staleWrite = show('staleWrite', 'No stale write reached storage.', ['leader', 'assignment', 'slowWrite']);
+export const overlapBesideDrift: Evidence = { ...showOverlap('deadline', 'expiry'), before: 'drift' };
+export const duplicates = showDuplicates('heartbeat', 'falseAlarm', 'silence');
+export const staleWrite = showStaleWrite();
+export const staleWriteAfterDeadline = showStaleWrite('deadline');
 
 /** By preset. The other verdicts keep the picture. */
 export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'kill-the-coordinator': failover,
   'kill-the-coordinator-scripted': failover,
-  'different-views': duplicates,
+  'different-views': showDuplicates(),
   'naive-heartbeat': duplicates,
   'cut-off-with-lease': failover,
   'timeout-too-short': show('falseAlarm', 'Each late heartbeat replaced a healthy leader.', [
@@ -47,42 +45,42 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
     'heartbeat',
     'lateHeartbeat',
   ]),
-  'timeout-too-long': show('leaderless', 'Somebody always led.', ['leader', 'heartbeat', 'silence']),
+  'timeout-too-long': showGap('heartbeat', 'silence'),
   'tune-timeout': {
     form: 'lanes',
     rows: 'process',
-    kinds: [...FAULTS, 'leader', 'heartbeat', 'lateHeartbeat', 'falseAlarm', 'silence'],
+    kinds: [...FAULTS, 'leader', 'heartbeat', 'lateHeartbeat', 'falseAlarm', 'silence', 'longestSilence'],
     title: 'Only the crashed leader was replaced.',
   },
-  'one-way-cut': failover,
-  'one-way-cut-back': failover,
-  'drift-offset': gap,
-  'drift-safe': gap,
-  drift: leaseOverlap,
-  'drift-long-lease': { ...show('leaderless', 'Somebody always led.', ['leader', 'twoLeaders']), before: 'drift' },
-  'paused-zombie': staleWrite,
+  'one-way-cut': stepDown,
+  'one-way-cut-back': showFailover('lostAnswer'),
+  'drift-offset': stepDown,
+  'drift-safe': stepDown,
+  drift: showOverlap('stepDown', 'wrongClock', 'deadline', 'renewal', 'expiry'),
+  'drift-long-lease': { ...showGap('twoLeaders', 'deadline', 'expiry'), before: 'drift' },
+  'paused-zombie': showStaleWrite('expiry'),
   'check-before-write': staleWrite,
   'paused-zombie-fenced': refusedToken,
-  'fence-forgotten': showTokens('staleToken', 'Storage accepted no stale write.'),
-  'fence-remembered': refusedToken,
-  'two-leaders': duplicates,
-  bully: overlap,
+  'fence-forgotten': withRestart(showTokens('staleToken', 'Storage accepted no stale write.')),
+  'fence-remembered': withRestart(refusedToken),
+  'two-leaders': showDuplicates('expiry'),
+  bully: showOverlap('stepDown', 'side'),
   'lock-delay': failover,
   'lock-delay-clean-stop': failover,
   'hand-over': {
     form: 'lanes',
     rows: 'process',
     fromStart: true,
-    kinds: ['gap'],
+    kinds: ['gap', 'gapCause'],
     point: 'gapLength',
     title: 'How long it takes until the next leader',
   },
-  'defaults-kubernetes': failover,
+  'defaults-kubernetes': showFailover('poll'),
   'defaults-consul': failover,
   'defaults-etcd': failover,
-  'defaults-zookeeper': failover,
+  'defaults-zookeeper': showFailover('notice'),
   'fencing-off-chaos': staleWrite,
   'fencing-on-chaos': refusedToken,
-  'github-2018': overlap,
+  'github-2018': showOverlap('stepDown'),
   'aws-2025': staleWrite,
 };

@@ -1,21 +1,48 @@
+import { greatest, group, pairs } from 'd3-array';
 import { formatMs } from '../../../../format/duration.ts';
 import type { ResultFact } from '../../../../scene/result/fact.ts';
 import { Periods } from '../../../../scene/result/periods.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import type { Params } from '../../model/parameters.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import type { Entry } from '../../model/types.ts';
 
 /** How the others notice that a leader is gone: heartbeats that stop, or a lease that runs out. */
-export const getDetectionFacts = (trace: readonly Entry[], untilMicros: Micros): ResultFact[] => [
+export const getDetectionFacts = (trace: readonly Entry[], untilMicros: Micros, parameters: Params): ResultFact[] => [
   ...getHeartbeatFacts(trace),
-  ...getLeaseFacts(trace, untilMicros),
+  ...getLeaseFacts(trace, untilMicros, parameters),
+  ...trace.flatMap(getLockServiceNews),
 ];
+
+/** What a coordinator hears from the lock service, or doesn't. */
+function getLockServiceNews(entry: Entry): ResultFact[] {
+  const at = { process: entry.address, fromMicros: entry.atMicros };
+  if (entry.kind === 'messageDropped' && entry.data.message.kind === 'renewed')
+    return [{ ...at, kind: 'lostAnswer', lane: 'receives', label: 'answers lost', tone: 'failed', shape: 'cross' }];
+  if (entry.kind !== 'messageDelivered') return [];
+  if (entry.data.message.kind === 'record' && entry.data.message.holder !== null)
+    return [{ ...at, kind: 'poll', label: 'looks at the lease', tone: 'waiting' }];
+  return entry.data.message.kind === 'watchFired'
+    ? [{ ...at, kind: 'notice', label: 'is notified', tone: 'suspect' }]
+    : [];
+}
+
+/** The longest time between two heartbeats, if no standby has raised a false alarm. Its length would give a goal's answer away. */
+function getLongestSilence(facts: readonly ResultFact[]): ResultFact[] {
+  if (facts.some(({ kind }) => kind === 'falseAlarm')) return [];
+  const neighbours = [...group(facts, ({ process }) => process).values()].flatMap((own) => pairs(own));
+  const silences = neighbours.filter((pair) => pair.every(({ kind }) => kind === 'heartbeat'));
+  const longest = greatest(silences, ([from, to]) => to.fromMicros - from.fromMicros);
+  if (longest === undefined) return [];
+  const [from, { fromMicros: toMicros }] = longest;
+  return [{ ...from, toMicros, kind: 'longestSilence', label: 'longest silence while healthy', tone: 'delayed' }];
+}
 
 function getHeartbeatFacts(trace: readonly Entry[]): ResultFact[] {
   const lastHeard = new Map<string, Micros>();
   const down = new Set<Address>();
   const suspected = new Set<string>();
-  return trace.flatMap((entry): ResultFact | ResultFact[] => {
+  const facts = trace.flatMap((entry): ResultFact | ResultFact[] => {
     const { address: process, atMicros } = entry;
     if (entry.kind === 'crashed') down.add(process);
     if (entry.kind === 'restarted') down.delete(process);
@@ -33,9 +60,16 @@ function getHeartbeatFacts(trace: readonly Entry[]): ResultFact[] {
     const label = `silence for ${formatMs((atMicros - fromMicros) / 1_000)}`;
     return { ...silence, kind: down.has(entry.data.who) ? 'silence' : 'falseAlarm', label, shortLabel: 'silence' };
   });
+  return [...facts, ...getLongestSilence(facts)];
 }
 
-function getLeaseFacts(trace: readonly Entry[], untilMicros: Micros): ResultFact[] {
+function describeExpiry({ strategy, sessionGraceFactor }: Params): Pick<ResultFact, 'label' | 'shortLabel'> {
+  if (strategy === 'lease') return { label: 'the lease runs out', shortLabel: 'lease' };
+  const label = sessionGraceFactor === 1 ? 'the session runs out' : `${sessionGraceFactor} × the session’s TTL`;
+  return { label, shortLabel: 'session' };
+}
+
+function getLeaseFacts(trace: readonly Entry[], untilMicros: Micros, parameters: Params): ResultFact[] {
   const process = LOCK_SERVICE;
   const delays = new Periods();
   const lastRenewals = new Map<Address, Micros>();
@@ -55,7 +89,7 @@ function getLeaseFacts(trace: readonly Entry[], untilMicros: Micros): ResultFact
         if (fromMicros === undefined) return [];
         lastRenewals.delete(entry.data.holder);
         const period = { process, fromMicros, toMicros: atMicros };
-        return { ...period, kind: 'expiry', label: 'the lease runs out', shortLabel: 'lease', tone: 'suspect' };
+        return { ...period, kind: 'expiry', ...describeExpiry(parameters), tone: 'suspect' };
       }
       case 'lockDelayBegan':
         delays.begin(process, atMicros, () => ({ kind: 'lockDelay', process, label: 'lock delay', tone: 'delayed' }));

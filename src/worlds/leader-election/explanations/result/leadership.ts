@@ -2,21 +2,25 @@ import { formatDuration } from '../../../../format/duration.ts';
 import { formatShare } from '../../../../format/format.ts';
 import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
 import { Periods } from '../../../../scene/result/periods.ts';
+import { getEnd } from '../../../../scene/result/selection.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { formatList } from '../../../../utils/text.ts';
+import { isCoordinator } from '../../model/protocol/actingLeaders.ts';
 import type { Entry } from '../../model/types.ts';
 import { getName } from './names.ts';
 
-const PPM = 1_000_000;
+export const PPM = 1_000_000;
 
 /** Who leads, and the periods in which nobody does or several do. */
 export const getLeadershipFacts = (trace: readonly Entry[], untilMicros: Micros): ResultFact[] => [
   ...getTerms(trace, untilMicros),
   ...getGapsAndOverlaps(trace, untilMicros),
   ...trace.flatMap(getMoment),
+  ...getSides(trace),
 ];
 
-const endsLeadership = ({ kind }: Entry) => kind === 'leadershipEnded' || kind === 'crashed' || kind === 'left';
+export const endsLeadership = ({ kind }: Entry): boolean =>
+  kind === 'leadershipEnded' || kind === 'crashed' || kind === 'left';
 
 /** Each time in office twice, so that evidence can leave out the fencing token until it has been explained. */
 function getTerms(trace: readonly Entry[], untilMicros: Micros): ResultFact[] {
@@ -109,6 +113,41 @@ function splitOffTotal(gap: ResultFact): ResultFact[] {
     bar,
     { ...total, kind: 'gapLength', label: 'jobs wait', tone: 'neutral', shape: 'total', fromMicros: toMicros },
   ];
+}
+
+/** For each coordinator that ever leads, the others on its side of a network partition. */
+function getSides(trace: readonly Entry[]): ResultFact[] {
+  const leaders = new Set(trace.flatMap(({ kind, address }) => (kind === 'leadershipBegan' ? address : [])));
+  return trace.flatMap((entry) => {
+    if (entry.kind !== 'partitioned') return [];
+    return entry.data.sides.flatMap((side) => {
+      const label = `its side: ${formatList(side.filter(isCoordinator).map(getName))}`;
+      const fact = { kind: 'side', label, tone: 'neutral', fromMicros: entry.atMicros } as const;
+      return side.filter((process) => leaders.has(process)).map((process) => ({ ...fact, process }));
+    });
+  });
+}
+
+/** What the standbys waited for in the latest gap of each kind: the rest of the lease, and then their next try. */
+export function getGapCauses(trace: readonly Entry[], facts: readonly ResultFact[]): ResultFact[] {
+  const gaps = new Map(facts.filter(({ kind }) => kind === 'gap').map((gap) => [gap.episode?.name, gap]));
+  return [...gaps.values()].flatMap((gap) => {
+    const isInGap = ({ atMicros }: Entry) => gap.fromMicros <= atMicros && atMicros <= getEnd(gap);
+    const expiry = trace.find((entry) => entry.kind === 'leaseExpired' && isInGap(entry));
+    const grant = trace.find((entry) => entry.kind === 'leaseGranted' && isInGap(entry));
+    const cause = { kind: 'gapCause', episode: gap.episode };
+    const causes: (ResultFact | undefined)[] = [
+      expiry && {
+        ...cause,
+        label: 'the lease runs out',
+        tone: 'suspect',
+        fromMicros: gap.fromMicros,
+        toMicros: expiry.atMicros,
+      },
+      grant && { ...cause, label: 'a standby’s next try', tone: 'active', fromMicros: grant.atMicros },
+    ];
+    return causes.filter((fact) => fact !== undefined);
+  });
 }
 
 function getMoment(entry: Entry): ResultFact[] {

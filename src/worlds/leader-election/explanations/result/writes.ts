@@ -1,7 +1,10 @@
+import { group } from 'd3-array';
 import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
 import { nameOrCount } from '../../../../scene/result/factText.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { formatList } from '../../../../utils/text.ts';
+import type { Params } from '../../model/parameters.ts';
+import { STORAGE } from '../../model/protocol/addresses.ts';
 import { isStale, NO_FENCE, passFence } from '../../model/protocol/fence.ts';
 import type { Entry } from '../../model/types.ts';
 import { getName } from './names.ts';
@@ -10,8 +13,10 @@ const LANE = 'assigns';
 
 type WriteEntry = Entry<'writeAccepted' | 'writeRefused'>;
 
-/** A round that a pause has interrupted. */
-type Interruption = { readonly startMicros: Micros; readonly checkMicros: Micros | undefined };
+type Round = { readonly startMicros: Micros; readonly checkMicros: Micros | undefined };
+
+/** A round that a pause has interrupted. When it resumes, it sends all its jobs at once. */
+type Interruption = Round & { readonly jobs: Set<number>; sentMicros?: Micros };
 
 type Write = {
   readonly entry: WriteEntry;
@@ -21,10 +26,16 @@ type Write = {
   readonly interruption: Interruption | undefined;
 };
 
+function addJob(interruption: Interruption | undefined, { atMicros, data }: Entry<'assignmentPrepared'>): void {
+  if (interruption === undefined) return;
+  interruption.sentMicros ??= atMicros;
+  if (interruption.sentMicros === atMicros) interruption.jobs.add(data.jobId);
+}
+
 function readWrites(trace: readonly Entry[]): Write[] {
   const writes: Write[] = [];
   const writers = new Map<number, Address>();
-  const rounds = new Map<Address, Interruption>();
+  const rounds = new Map<Address, Round>();
   const interruptions = new Map<Address, Interruption | undefined>();
   let fence = NO_FENCE;
   for (const entry of trace) {
@@ -33,13 +44,14 @@ function readWrites(trace: readonly Entry[]): Write[] {
     if (entry.kind === 'timerFired') rounds.set(address, { startMicros: atMicros, checkMicros: undefined });
     else if (entry.kind === 'messageDelivered' && entry.data.message.kind === 'checked' && round)
       rounds.set(address, { ...round, checkMicros: entry.data.message.holds ? atMicros : undefined });
-    else if (entry.kind === 'paused') interruptions.set(address, round);
+    else if (entry.kind === 'paused') interruptions.set(address, round && { ...round, jobs: new Set() });
+    else if (entry.kind === 'assignmentPrepared') addJob(interruptions.get(address), entry);
     else if (entry.kind === 'leadershipBegan' || entry.kind === 'crashed') interruptions.delete(address);
     if (entry.kind !== 'writeAccepted' && entry.kind !== 'writeRefused') continue;
     const { jobId, token, from } = entry.data;
-    const interruption = interruptions.get(from);
+    const latest = interruptions.get(from);
+    const interruption = latest?.jobs.delete(jobId) ? latest : undefined;
     writes.push({ entry, isStale: isStale(fence, token, from), firstWriter: writers.get(jobId), interruption });
-    interruptions.delete(from);
     if (entry.kind === 'writeRefused') continue;
     fence = passFence(fence, token, from);
     if (!writers.has(jobId)) writers.set(jobId, from);
@@ -59,38 +71,34 @@ export function getWriteFacts(trace: readonly Entry[], isSplitBrain: boolean): R
   const repeated = writers.length === 2 ? `${names} both assigned ${jobs}` : `${names} assigned ${jobs} twice`;
   // More repeats follow for as long as two leaders act.
   const repeatSentence = isSplitBrain ? `${repeated} so far.` : `${repeated}.`;
-  const overwritten = findOverwritten(writes);
-  return writes.flatMap((write) => [
-    ...(write === overwritten ? [describeOverwritten(write)] : describeAssignment(write, repeatSentence)),
-    ...describeInterruption(write),
-    describeToken(write),
-  ]);
+  const late = writes.filter(({ isStale, interruption }) => isStale && interruption !== undefined);
+  const lateRounds = group(late, ({ interruption }) => interruption);
+  const overwrittenJobs = new Set(getJobs(late.filter(isAccepted)));
+  return [
+    ...writes.flatMap((write) => {
+      const round = lateRounds.get(write.interruption)?.filter(isAccepted) ?? [write];
+      const isOverwritten = overwrittenJobs.has(write.entry.data.jobId);
+      return [...describeAssignment(write, { repeatSentence, round, isOverwritten }), describeToken(write)];
+    }),
+    ...[...lateRounds.values()].map(describeLateRound),
+  ];
 }
 
-/** The successor's assignment of the job that the first zombie then wrote too. */
-function findOverwritten(writes: readonly Write[]): Write | undefined {
-  const accepted = writes.filter(({ entry }) => entry.kind === 'writeAccepted');
-  const zombie = accepted.find(({ isStale, interruption }) => isStale && interruption !== undefined);
-  if (zombie?.firstWriter === undefined) return undefined;
-  return accepted.find(({ entry, isStale }) => !isStale && entry.data.jobId === zombie.entry.data.jobId);
-}
+const isAccepted = ({ entry }: Write) => entry.kind === 'writeAccepted';
+const getJobs = (writes: readonly Write[]) => writes.map(({ entry }) => entry.data.jobId);
 
-/** In a lane of its own, because a new leader assigns its backlog at once, and those cards cover each other. */
-function describeOverwritten({ entry }: Write): ResultFact {
-  const { jobId, from } = entry.data;
-  return {
-    kind: 'assignment',
-    process: from,
-    lane: `job ${jobId}`,
-    shape: 'card',
-    shortLabel: String(jobId),
-    fromMicros: entry.atMicros,
-    label: 'assigned first',
-    tone: 'duplicate',
-  };
-}
+type AssignmentContext = {
+  readonly repeatSentence: string;
+  /** The write itself, or all accepted writes of its interrupted round. */
+  readonly round: readonly Write[];
+  /** A replaced leader writes this job too. */
+  readonly isOverwritten: boolean;
+};
 
-function describeAssignment({ entry, isStale, firstWriter }: Write, repeatSentence: string): ResultFact[] {
+function describeAssignment(
+  { entry, isStale, firstWriter }: Write,
+  { repeatSentence, round, isOverwritten }: AssignmentContext,
+): ResultFact[] {
   const { jobId, from } = entry.data;
   const card = {
     process: from,
@@ -106,13 +114,15 @@ function describeAssignment({ entry, isStale, firstWriter }: Write, repeatSenten
         ...card,
         kind: 'refusedWrite',
         shape: 'cross',
-        label: 'refused',
+        label: `job ${jobId} refused`,
         tone: 'failed',
         sentence,
         severity: FACT_SEVERITY.minor,
       },
     ];
   }
+  if (isOverwritten && !isStale && firstWriter === undefined)
+    return [{ ...card, kind: 'assignment', label: 'assigned first', tone: 'duplicate' }];
   const assignment: ResultFact =
     firstWriter === undefined
       ? { ...card, kind: 'assignment', label: 'jobs', tone: 'waiting' }
@@ -125,20 +135,36 @@ function describeAssignment({ entry, isStale, firstWriter }: Write, repeatSenten
           severity: FACT_SEVERITY.serious,
         };
   if (!isStale) return [assignment];
-  const sentence = `${getName(from)} had been replaced, but storage took its write of job ${jobId}.`;
+  const sentence = `${getName(from)} had been replaced, but storage took its ${round.length > 1 ? 'writes' : 'write'} of ${nameOrCount(getJobs(round))}.`;
   return [
     { ...card, kind: 'staleWrite', label: 'stale write', tone: 'failed', sentence, severity: FACT_SEVERITY.serious },
   ];
 }
 
-/** The write that was under way when its leader was paused. */
-function describeInterruption({ entry, isStale, interruption }: Write): ResultFact[] {
-  if (interruption === undefined || !isStale) return [];
-  const { startMicros, checkMicros } = interruption;
+/** The writes that were under way when their leader was paused. */
+function describeLateRound(writes: readonly Write[]): ResultFact {
+  const { entry, interruption } = writes[0]!;
+  const { startMicros, checkMicros } = interruption!;
   const lane = { kind: 'slowWrite', process: entry.data.from, lane: LANE };
   const period = { fromMicros: checkMicros ?? startMicros, toMicros: entry.atMicros };
-  const label = `${checkMicros === undefined ? '' : 'lease OK, '}prepares job ${entry.data.jobId}`;
-  return [{ ...lane, ...period, label, tone: 'active', shape: 'line' }];
+  const prepares = `prepares ${nameOrCount(getJobs(writes))}`;
+  const labels =
+    checkMicros === undefined ? { label: prepares } : { label: `lease OK, ${prepares}`, shortLabel: 'lease check OK' };
+  return { ...lane, ...period, ...labels, tone: 'active', shape: 'line' };
+}
+
+/** What a restart does to storage's highest fencing token. */
+export function getStorageRestartFacts(trace: readonly Entry[], { storageRemembersToken }: Params): ResultFact[] {
+  let highest: number | undefined;
+  return trace.flatMap((entry): ResultFact | ResultFact[] => {
+    if (entry.kind === 'writeAccepted') highest = Math.max(highest ?? 0, entry.data.token);
+    if (entry.kind !== 'restarted' || entry.address !== STORAGE || highest === undefined) return [];
+    const restart = { kind: 'storageRestart', process: STORAGE, lane: 'state', fromMicros: entry.atMicros };
+    if (storageRemembersToken) return { ...restart, label: `restarts, reads ${highest} from disk`, tone: 'active' };
+    const label = `restarts, forgets ${highest}`;
+    highest = undefined;
+    return { ...restart, label, tone: 'suspect' };
+  });
 }
 
 function describeToken({ entry, isStale }: Write): ResultFact {

@@ -83,7 +83,7 @@ export function EmbedLayout({ session, link }: PlayerProps) {
           {actions !== 'none' && <Actions isSmall={isSmall} />}
           <RecordedRule />
         </div>
-        <div className={styles.caption}>
+        <div className={styles.caption} data-view={stageView}>
           {needsCaption && <Caption hint={hasPicture ? instruction : undefined} showsWatch={hasPicture} canResume />}
         </div>
         <div className={styles.stage}>

@@ -39,6 +39,8 @@ export const ToolRow = memo(function ToolRow({
   const toolInstruction = useToolInstruction();
   const phase = usePositionStore(({ shown }) => shown?.phase);
   const watch = useSession(({ scenario }) => scenario.watch);
+  // A choice opens on the result of a run that is over. A phone has no room for a verdict's caption either.
+  const isLeftOver = view.current === 'result' && (phase === 'bet' || (isPhone && phase === 'verdict'));
 
   function getHint(): string | undefined {
     if (isEditingRemark) return REMARK_INSTRUCTION;
@@ -48,7 +50,11 @@ export const ToolRow = memo(function ToolRow({
   }
   return (
     <>
-      <div className={styles.row} hidden={toolRow === 'none' || (toolRow === 'onDemand' && hasPicture)}>
+      <div
+        className={styles.row}
+        data-view={view.current}
+        hidden={toolRow === 'none' || (toolRow === 'onDemand' && hasPicture)}
+      >
         {hasTools && <ToolPicker isFolded={tools === 'folded'} />}
         {!hasPicture && hasMenus && (
           <Button
@@ -61,11 +67,7 @@ export const ToolRow = memo(function ToolRow({
           </Button>
         )}
         <div ref={setToolRowSlot} className={styles.previewSlot} />
-        <Caption
-          hint={getHint()}
-          showsWatch={false}
-          isHidden={!hasCaption || (isPhone && view.current === 'result' && phase === 'verdict')}
-        />
+        <Caption hint={getHint()} showsWatch={false} isHidden={!hasCaption || isLeftOver} />
       </div>
       {isJudged && <DareHost hasBanner={isPhone || isPanelCovered} />}
       {presenter && toolRow === 'shown' && <presenter.RecentActions />}

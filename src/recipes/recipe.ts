@@ -14,6 +14,8 @@ export type Block = {
   readonly language: Language;
   /** Its values are fixed and realistic, never those of a run, which compresses time. */
   readonly code: string;
+  /** Groups of lines that a preview shows together. Each quotation names the next line that contains it. */
+  readonly excerpts?: readonly (readonly string[])[];
   /** What else it takes to use the code. */
   readonly note?: string;
   /** The usual mistake. Only the first of two halves may lack one. */

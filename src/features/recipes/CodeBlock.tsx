@@ -46,19 +46,28 @@ export function CodeBlock({ reference, block, checks, tools }: CodeBlockProps) {
   );
 }
 
-export function HighlightedCode({ reference, block }: Pick<CodeBlockProps, 'reference' | 'block'>) {
-  const { code } = block;
+type HighlightedCodeProps = Pick<CodeBlockProps, 'reference' | 'block'> & {
+  /** The range of the block's code to show. */
+  readonly from?: number;
+  readonly to?: number;
+  readonly renderText?: (text: string) => ReactNode;
+};
+
+export function HighlightedCode(props: HighlightedCodeProps) {
+  const { reference, block, from = 0, to = block.code.length, renderText = String } = props;
   const id = getRecipeId(reference);
-  const tokens = tokensByRecipe[id]![RECIPES[id]!.blocks.indexOf(block)]!;
+  const allTokens = tokensByRecipe[id]![RECIPES[id]!.blocks.indexOf(block)]!;
+  const tokens = allTokens.filter(([start, end]) => end > from && start < to);
+  const render = (start: number, end: number) => renderText(block.code.slice(Math.max(from, start), Math.min(to, end)));
   return (
     <code>
-      {tokens.map(([from, to, kind], index) => (
-        <Fragment key={from}>
-          {code.slice(tokens[index - 1]?.[1] ?? 0, from)}
-          <span className={styles[kind]}>{code.slice(from, to)}</span>
+      {tokens.map(([start, end, kind], index) => (
+        <Fragment key={start}>
+          {render(tokens[index - 1]?.[1] ?? from, start)}
+          <span className={styles[kind]}>{render(start, end)}</span>
         </Fragment>
       ))}
-      {code.slice(tokens.at(-1)?.[1] ?? 0)}
+      {render(tokens.at(-1)?.[1] ?? from, to)}
     </code>
   );
 }

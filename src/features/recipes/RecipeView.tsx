@@ -1,13 +1,14 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { CheckDetail } from '../../recipes/checks.ts';
-import { type FixCode, getFixRecipe } from '../../recipes/fixCode.ts';
+import { type FixCode, getFixRecipe, getStacksWithCode } from '../../recipes/fixCode.ts';
 import { getRecipeTitle, getStackRecipe } from '../../recipes/index.ts';
 import { describeMissingCode } from '../../recipes/markdown.ts';
 import { TECH_STACK_NAMES, TECH_STACKS, type TechStack } from '../../recipes/techStack.ts';
 import { Button, cx, Dialog, FullScreenIcon, IconButton } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
-import { CodeBlock, HighlightedCode } from './CodeBlock.tsx';
+import { CodeBlock } from './CodeBlock.tsx';
 import { Fold } from './Fold.tsx';
+import { PreviewCode } from './PreviewCode.tsx';
 import styles from './Recipe.module.css';
 import { StackSwitch } from './StackSwitch.tsx';
 import { useTechStack } from './techStackStore.ts';
@@ -82,11 +83,11 @@ export function RecipeDialog({ onClose, ...view }: RecipeDialogProps) {
   );
 }
 
-/** The first lines of a recipe, and a button that opens all of it. It is for the user's stack, if that has code. */
-export function RecipePreview({ source }: Pick<RecipeViewProps, 'source'>) {
+/** The lines that do a fix, and a button that opens its whole recipe. It is for the user's stack, if that has code. */
+export function RecipePreview({ source }: { readonly source: FixCode }) {
   const [isOpen, setOpen] = useState(false);
   const chosen = useTechStack();
-  const offered = TECH_STACKS.filter((candidate) => getRecipe(source, candidate).main.length > 0);
+  const offered = getStacksWithCode(source);
   const stack = offered.find((candidate) => candidate === chosen) ?? offered[0];
   if (stack === undefined) return null;
   return (
@@ -97,9 +98,7 @@ export function RecipePreview({ source }: Pick<RecipeViewProps, 'source'>) {
           Show all the code
         </Button>
       </div>
-      <pre className={cx(styles.code, styles.preview)} translate="no">
-        <HighlightedCode reference={getReference(source)} block={getRecipe(source, stack).main[0]!} />
-      </pre>
+      <PreviewCode code={source} stack={stack} />
       {isOpen && <RecipeDialog source={source} offered={offered} onClose={() => setOpen(false)} />}
     </div>
   );

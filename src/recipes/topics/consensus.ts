@@ -47,6 +47,7 @@ using var response = await clients.CreateClient("payments").SendAsync(request);`
 INSERT INTO charges (idempotency_key, amount) VALUES (@key, @amount)
 ON CONFLICT (idempotency_key) DO NOTHING;
 SELECT id, amount FROM charges WHERE idempotency_key = @key; -- every retry gets the first answer`,
+        excerpts: [['INSERT', 'ON CONFLICT']],
         trap: 'Store the key in the same transaction as the effect, and reject a known key with a different amount.',
       },
     ],

@@ -27,6 +27,7 @@ elector.OnError += e => log.LogWarning(e, "Lease call failed");
 try { await elector.RunUntilLeadershipLostAsync(leading.Token); } catch (OperationCanceledException) { }
 try { await work; } catch (OperationCanceledException) { }
 // Now release the lease and exit. The restarted pod is a standby.`,
+        excerpts: [['new LeaderElector', 'OnStartedLeading', 'LeadAsync', 'OnStoppedLeading']],
         trap: `The elector only raises events; your work must stop on the token. The pod’s role needs \`get\`, \`create\` and \`update\` on \`leases\`. ${MARGIN_TRAP} This client doesn’t check it.`,
       },
       {
@@ -41,6 +42,7 @@ try (var elector = new LeaderElector(config)) { // close() releases the lease
     Runtime.getRuntime().addShutdownHook(new Thread(() -> { scheduler.stop(); elector.close(); }));
     elector.run(scheduler::start, scheduler::stop);
 }`,
+        excerpts: [['new LeaderElectionConfig', 'Duration', 'new LeaderElector', 'elector.run']],
         trap: `\`run\` blocks, and returns when the lease is lost. \`scheduler::stop\` must really stop the work. Exit if \`start\` fails, or an idle leader keeps renewing. ${MARGIN_TRAP}`,
       },
       {
@@ -76,6 +78,7 @@ if (record.HolderIdentity == leaseLock.Identity)
     record.HolderIdentity = ""; // not null
     await leaseLock.UpdateAsync(record);
 }`,
+        excerpts: [['if (', '{', 'HolderIdentity', 'UpdateAsync', '}']],
         trap: 'The C# client has no `ReleaseOnCancel`. With a null holder, a C# standby never takes over.',
       },
       {
@@ -104,6 +107,7 @@ var rows = await db.Assignments
     .Where(a => a.Id == id && a.Token <= token)
     .ExecuteUpdateAsync(s => s.SetProperty(a => a.Worker, worker).SetProperty(a => a.Token, token));
 if (rows == 0) throw new InvalidOperationException("A newer leader has written this row. Step down.");`,
+        excerpts: [['db.Assignments', '.Where', '.ExecuteUpdateAsync']],
         trap: 'The check must be inside the write. Use `<=`, or the leader’s own second write fails. A missing row also gives 0 rows, so create it first or upsert. A row is protected only after the new leader has written to it.',
       },
       {
@@ -115,6 +119,7 @@ if (rows == 0) throw new InvalidOperationException("A newer leader has written t
 INSERT INTO assignments (id, worker, token) VALUES (@id, @worker, @token)
 ON CONFLICT (id) DO UPDATE SET worker = excluded.worker, token = excluded.token
 WHERE assignments.token <= excluded.token; -- 0 rows: step down`,
+        excerpts: [['INSERT', 'ON CONFLICT', 'WHERE']],
         note: '`@token` is the number that the lease’s `UPDATE` returns.',
         trap: 'The check must be inside the write. Use `<=`, or the leader’s own second write fails. A row is protected only after the new leader has written to it.',
       },

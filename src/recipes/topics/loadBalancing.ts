@@ -41,6 +41,7 @@ Workers:
     UnhealthyThresholdCount: 3
     TargetGroupAttributes:
       - { Key: load_balancing.algorithm.type, Value: least_outstanding_requests }`,
+        excerpts: [['TargetGroupAttributes', 'least_outstanding_requests']],
         trap: 'A worker that fails fast looks idle and attracts the traffic, so add a circuit breaker. ALB’s equivalent, anomaly mitigation, needs `weighted_random`. ALB’s default is `round_robin`.',
       },
     ],
@@ -61,6 +62,7 @@ readinessProbe:
   periodSeconds: 5
   timeoutSeconds: 3
   failureThreshold: 3`,
+        excerpts: [['readinessProbe', 'httpGet', 'periodSeconds', 'timeoutSeconds', 'failureThreshold']],
         trap: 'The default timeout is 1 s, which a busy worker misses. These values take a silent worker out after 13 s, and the defaults after 21 s. For longer jobs, raise the threshold.',
         details:
           'ALB’s interval is 5 to 300 s (default 30), its timeout 2 to 120 s, and its thresholds 2 to 10. YARP’s defaults are 15 s, 10 s and 2 failures.',
@@ -97,6 +99,10 @@ livenessProbe:
   periodSeconds: 10
   timeoutSeconds: 5
   failureThreshold: 6`,
+        excerpts: [
+          ['startupProbe', 'httpGet', 'periodSeconds', 'failureThreshold'],
+          ['livenessProbe', 'httpGet', 'periodSeconds', 'timeoutSeconds', 'failureThreshold'],
+        ],
         trap: 'Make it more tolerant than the readiness probe, and check no database here: its outage would restart every pod.',
         details:
           'The defaults are a period of 10 s, a timeout of 1 s and 3 failures. No other probe runs until the startup probe has passed.',
@@ -125,6 +131,7 @@ profiles:
           scoringStrategy:
             type: MostAllocated
             resources: [{ name: cpu, weight: 1 }, { name: memory, weight: 1 }]`,
+        excerpts: [['NodeResourcesFit', 'args:', 'scoringStrategy', 'MostAllocated']],
         note: 'This changes how all ordinary pods are placed. If your managed cluster doesn’t let you configure its scheduler, run a second one. That needs its own profile (`schedulerName: packing-scheduler`, also in its pods), `leaderElection: { resourceName: packing-scheduler }`, and RBAC for that lease.',
         trap: 'With a second scheduler, the small pods must use it too, or they still fill every gap. Keep a service’s replicas apart with `topologySpreadConstraints`.',
       },
@@ -156,6 +163,7 @@ Server server = NettyServerBuilder.forPort(8080)
     .maxConnectionAgeGrace(1, TimeUnit.MINUTES)
     .addService(service)
     .build();`,
+        excerpts: [['NettyServerBuilder', 'maxConnectionAge(', 'maxConnectionAgeGrace']],
         trap: 'A call that outlasts that grace period is cancelled, so make it longer than your longest call.',
       },
     ],
@@ -180,6 +188,7 @@ class FiveErrors(IDestinationHealthUpdater updater) : IPassiveHealthCheckPolicy
             updater.SetPassive(cluster, worker, DestinationHealth.Unhealthy, TimeSpan.FromSeconds(30));
     }
 }`,
+        excerpts: [['var failed', 'AddOrUpdate', 'SetPassive']],
         note: 'Register it with `AddSingleton<IPassiveHealthCheckPolicy, FiveErrors>()`. Add `"Passive": { "Enabled": true, "Policy": "FiveErrors" }` to `HealthCheck`.',
         trap: 'YARP’s own `TransportFailureRate` counts only transport errors, not a 500.',
       },
@@ -202,6 +211,7 @@ var breaker = new ResiliencePipelineBuilder()
     })
     .Build();
 await breaker.ExecuteAsync(async ct => await StoreAsync(ct), stopping);`,
+        excerpts: [['AddCircuitBreaker', 'FailureRatio', 'MinimumThroughput', 'BreakDuration']],
         note: POLLY_FEE,
         trap: 'By default the breaker needs 100 calls within 30 s, so it never opens for a quiet service. A breaker in front of a load balancer cuts off all workers, not one.',
         details: 'Valid values: `FailureRatio` 0 to 1 (default 0.1); `BreakDuration` 0.5 s to 1 day (default 5 s).',
@@ -217,6 +227,7 @@ var breaker = CircuitBreaker.of("worker-a", CircuitBreakerConfig.custom()
     .waitDurationInOpenState(Duration.ofSeconds(15))
     .build());
 var result = breaker.executeCallable(() -> store(photo));`,
+        excerpts: [['CircuitBreaker.of', 'failureRateThreshold', 'waitDurationInOpenState']],
         trap: 'By default it needs 100 calls, and then stays open for 60 s.',
       },
       {
@@ -250,6 +261,9 @@ builder.Services.AddRateLimiter(o => o.AddConcurrencyLimiter("work", limit =>
 var app = builder.Build();
 app.UseRateLimiter();
 app.MapPost("/jobs", HandleAsync).RequireRateLimiting("work");`,
+        excerpts: [
+          ['AddConcurrencyLimiter', '{', 'PermitLimit', 'QueueLimit', '}', 'UseRateLimiter', 'RequireRateLimiting'],
+        ],
         trap: 'The policy does nothing without both `UseRateLimiter` and `RequireRateLimiting`, and nothing warns you.',
       },
       {
@@ -266,6 +280,7 @@ var worker = Task.Run(async () =>
         try { await DoWorkAsync(next); } catch (Exception e) { log.LogError(e, "Job failed"); }
 });
 await jobs.Writer.WriteAsync(job, stopping); // waits while 100 jobs are queued`,
+        excerpts: [['CreateBounded', 'WriteAsync']],
         trap: '`TryWrite` doesn’t wait; it returns false. The channel is in memory, so a crash loses its jobs.',
       },
       {
@@ -277,6 +292,7 @@ await jobs.Writer.WriteAsync(job, stopping); // waits while 100 jobs are queued`
 var bulkhead = Bulkhead.of("work", BulkheadConfig.custom()
     .maxConcurrentCalls(8).maxWaitDuration(Duration.ofMillis(100)).build());
 var result = bulkhead.executeCallable(() -> store(photo)); // answer BulkheadFullException with 503`,
+        excerpts: [['Bulkhead.of', 'maxConcurrentCalls', 'executeCallable']],
         trap: 'Share one bulkhead between all requests. Defaults: 25 calls, no wait.',
       },
     ],
@@ -301,6 +317,7 @@ var retry = new ResiliencePipelineBuilder()
         MaxRetryAttempts = 3, BackoffType = DelayBackoffType.Exponential, UseJitter = true,
     })
     .Build();`,
+        excerpts: [['var budget', 'TokenLimit', 'ShouldHandle', 'AttemptAcquire']],
         note: POLLY_FEE,
         trap: '`AddStandardResilienceHandler()` retries three times with no budget. If you add this on top, the retries multiply.',
       },
@@ -315,6 +332,7 @@ circuit_breakers: # in the cluster
     - retry_budget:
         budget_percent: { value: 20 }
         min_retry_concurrency: 3`,
+        excerpts: [['retry_budget', 'budget_percent', 'min_retry_concurrency']],
         trap: 'It limits only Envoy’s own retries, not those of your code. The values shown are the defaults.',
       },
     ],

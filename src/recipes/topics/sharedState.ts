@@ -16,6 +16,7 @@ export const sharedStateRecipes = {
 await db.Photos
     .Where(p => p.Id == id)
     .ExecuteUpdateAsync(s => s.SetProperty(p => p.Likes, p => p.Likes + 1));`,
+        excerpts: [['db.Photos', '.Where', '.ExecuteUpdateAsync']],
         trap: 'It runs at once, not in `SaveChanges`. It doesn’t update loaded entities, and it ignores concurrency tokens.',
       },
       {
@@ -27,6 +28,7 @@ await db.Photos
 UPDATE photos SET likes = likes + 1
 WHERE id = @id
 RETURNING likes;`,
+        excerpts: [['UPDATE', 'WHERE', 'RETURNING']],
         trap: 'Don’t read the number and write it back. A retry after a lost reply counts twice.',
       },
     ],
@@ -49,6 +51,7 @@ for (var attempt = 1; ; attempt++)
     try { await db.SaveChangesAsync(); break; }
     catch (DbUpdateConcurrencyException) when (attempt < 10) { db.ChangeTracker.Clear(); }
 }`,
+        excerpts: [['[ConcurrencyCheck]', 'Version++', 'SaveChangesAsync', 'catch']],
         trap: 'Without `Clear()`, the query returns the stale entity, and every retry fails. `Clear()` also drops your other unsaved changes. Without `Version++`, nothing is detected. On Azure SQL, `[Timestamp] public byte[] Version` changes by itself.',
       },
       {
@@ -60,6 +63,7 @@ for (var attempt = 1; ; attempt++)
 -- @version came with the row that you read. 0 rows: read again, and retry.
 UPDATE photos SET likes = @likes, version = version + 1
 WHERE id = @id AND version = @version;`,
+        excerpts: [['0 rows', 'UPDATE', 'WHERE']],
         trap: 'A conflict is not an error. Check the row count.',
       },
     ],
@@ -82,6 +86,7 @@ await db.Database.CreateExecutionStrategy().ExecuteAsync(async () =>
     await db.SaveChangesAsync();
     await transaction.CommitAsync();
 });`,
+        excerpts: [['CreateExecutionStrategy', 'BeginTransactionAsync', 'Likes++']],
         trap: 'You must retry the whole transaction. SQL Server’s `RepeatableRead` takes locks instead, and `Snapshot` must first be allowed on the database. Npgsql’s plain `BeginTransaction()` overrides `default_transaction_isolation`. A retry after a lost commit reply can count twice.',
       },
     ],
@@ -98,6 +103,7 @@ await db.Database.CreateExecutionStrategy().ExecuteAsync(async () =>
 -- tags.name is UNIQUE.
 INSERT INTO tags (name) VALUES (@name) ON CONFLICT (name) DO NOTHING;
 SELECT id FROM tags WHERE name = @name; -- a second statement, so that it sees the other request's row`,
+        excerpts: [['INSERT', 'SELECT']],
         trap: '`RETURNING id` returns no row after a conflict, and a `SELECT` in the same statement can miss the other request’s row. Above read committed, the insert can fail with error 40001, so retry the transaction.',
       },
     ],
@@ -113,6 +119,7 @@ SELECT id FROM tags WHERE name = @name; -- a second statement, so that it sees t
         code: `\
 -- First in the transaction, before any update.
 SELECT id FROM accounts WHERE id IN (@from, @to) ORDER BY id FOR UPDATE;`,
+        excerpts: [['First in the transaction', 'SELECT']],
         trap: 'Outside a transaction, it releases its locks at once. One code path that skips it can still deadlock with the others, so keep the retry.',
       },
     ],
@@ -130,6 +137,7 @@ var rows = await db.Jobs
     .Where(j => j.Id == id && j.Status == "new")
     .ExecuteUpdateAsync(s => s.SetProperty(j => j.Status, "taken"));
 if (rows == 1) await DoWorkAsync(id); // 0: another worker has it`,
+        excerpts: [['db.Jobs', '.Where', '.ExecuteUpdateAsync', 'rows == 1']],
         trap: 'Check the row count. If the worker crashes, the job stays taken; a claim that expires prevents that.',
       },
       {
@@ -143,6 +151,7 @@ UPDATE jobs SET due = now() + interval '5 minutes', attempts = attempts + 1
 WHERE id = (SELECT id FROM jobs WHERE due <= now() AND attempts < 5
             ORDER BY due LIMIT 1 FOR UPDATE SKIP LOCKED)
 RETURNING id; -- do the work, then delete the row`,
+        excerpts: [['UPDATE', 'WHERE', 'SKIP LOCKED', 'RETURNING']],
         trap: '`SELECT … FOR UPDATE` alone, outside a transaction, releases its lock at once. Index `due`.',
       },
       {
@@ -157,6 +166,7 @@ WITH job AS (SELECT TOP (1) * FROM jobs WITH (UPDLOCK, READPAST, ROWLOCK)
              WHERE due <= SYSUTCDATETIME() AND attempts < 5 ORDER BY due)
 UPDATE job SET due = DATEADD(minute, 5, SYSUTCDATETIME()), attempts = attempts + 1
 OUTPUT inserted.id; -- do the work, then delete the row`,
+        excerpts: [['WITH job', 'WHERE', 'UPDATE job']],
         trap: '`READPAST` skips row locks but not page locks, and fails under `SERIALIZABLE`.',
         details: 'Sources: Microsoft Learn, “Table hints”; MassTransit’s SQL Server transport.',
       },
@@ -174,6 +184,7 @@ OUTPUT inserted.id; -- do the work, then delete the row`,
 CREATE TABLE runs (job text, slot timestamptz, PRIMARY KEY (job, slot));
 -- @slot is the time that the run was scheduled for. Run the job only if 1 row was inserted.
 INSERT INTO runs (job, slot) VALUES ('report', @slot) ON CONFLICT DO NOTHING;`,
+        excerpts: [['PRIMARY KEY', 'only if 1 row', 'INSERT']],
         trap: 'Use the scheduled time in UTC, not the time now. If the winner crashes, that run is skipped, so insert the job into an outbox in the same transaction.',
       },
     ],
@@ -199,6 +210,7 @@ foreach (var entry in await db.Outbox.AsNoTracking().OrderBy(e => e.Id).Take(100
     await SendAsync(entry.Id, entry.Body); // consumers deduplicate by this id
     await db.Outbox.Where(e => e.Id == entry.Id).ExecuteDeleteAsync();
 }`,
+        excerpts: [['db.Photos.Add', 'db.Outbox.Add', 'SaveChangesAsync']],
         note: 'On SQL Server, order by an identity column instead: it doesn’t sort these GUIDs by time.',
         trap: 'The relay can send a job twice, after a crash or when two instances run it, so add an inbox. Just sending after `SaveChanges` fixes the order, but a crash in between loses the job.',
       },
@@ -237,6 +249,7 @@ BEGIN;
 DELETE FROM outbox WHERE id = (SELECT id FROM outbox ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED)
 RETURNING id, body; -- send it, and commit only when the broker has confirmed
 COMMIT;`,
+        excerpts: [['BEGIN', 'INSERT INTO photos', 'INSERT INTO outbox', 'COMMIT']],
         trap: 'Both inserts need the same connection and transaction.',
       },
     ],
@@ -260,6 +273,7 @@ catch (DbUpdateException)
     if (!await db.Inbox.AnyAsync(e => e.Id == jobId)) throw; // some other error
     // A duplicate: acknowledge it, and do nothing else.
 }`,
+        excerpts: [['db.Inbox.Add', 'db.Thumbnails.Add', 'SaveChangesAsync', 'catch', 'A duplicate']],
         trap: `The id must come from the producer, and be the same in each delivery. ${NEW_MESSAGE_ID_TRAP} Don’t treat every failed save as a duplicate. This protects only writes to the same database; for a payment or an email, use an idempotency key.`,
       },
       {
@@ -271,6 +285,7 @@ catch (DbUpdateException)
 WITH fresh AS (INSERT INTO inbox (job_id) VALUES (@job) ON CONFLICT DO NOTHING RETURNING job_id)
 UPDATE photos SET likes = likes + 1
 WHERE id = @photo AND EXISTS (SELECT 1 FROM fresh);`,
+        excerpts: [['WITH fresh', 'UPDATE', 'WHERE']],
         trap: `\`job_id\` must be unique. Keep its rows for longer than a job can be delivered again. ${NEW_MESSAGE_ID_TRAP}`,
       },
     ],

@@ -23,6 +23,7 @@ try {
         consumer.StoreOffset(record); // the background commit takes it from here
     }
 } finally { consumer.Close(); }`,
+        excerpts: [['EnableAutoOffsetStore', 'ProcessAsync', 'StoreOffset(record)']],
         trap: 'Leave `EnableAutoCommit` on. Don’t catch an error and go on: the next `StoreOffset` commits past the failed record. `StoreOffset` throws if the partition has just been revoked.',
       },
       {
@@ -34,6 +35,7 @@ try {
 spring.kafka.consumer.enable-auto-commit=false
 spring.kafka.consumer.auto-offset-reset=earliest
 spring.kafka.listener.ack-mode=record`,
+        excerpts: [['enable-auto-commit', 'ack-mode']],
         trap: 'Spring commits after the listener returns, by default once for each batch. But after ten failures with no delay, it logs the record and skips it. Add a retry topic.',
       },
     ],
@@ -61,6 +63,7 @@ using var consumer = new ConsumerBuilder<string, string>(config).Build();`,
 # 50 records at 2 s each take 100 s, well below the interval.
 spring.kafka.consumer.max-poll-records=50
 spring.kafka.consumer.properties.max.poll.interval.ms=300000`,
+        excerpts: [['# 50 records', 'max-poll-records']],
         trap: 'The interval covers the whole batch, which is 500 records by default.',
       },
     ],
@@ -76,6 +79,7 @@ spring.kafka.consumer.properties.max.poll.interval.ms=300000`,
         code: `\
 config.GroupInstanceId = Environment.MachineName; // a StatefulSet's pod keeps its name
 config.SessionTimeoutMs = 60_000;                 // longer than a restart`,
+        excerpts: [['GroupInstanceId', 'SessionTimeoutMs']],
         note: 'With `group.protocol=consumer`, leave the session timeout out, or the client won’t start. Set the group’s `consumer.session.timeout.ms` instead.',
         trap: 'A Deployment’s pods get new names, so use a StatefulSet. A static member doesn’t leave when it stops, so its partitions wait for the session timeout.',
       },
@@ -87,6 +91,7 @@ config.SessionTimeoutMs = 60_000;                 // longer than a restart`,
         code: `\
 spring.kafka.consumer.properties.group.instance.id=\${HOSTNAME}
 spring.kafka.consumer.properties.session.timeout.ms=60000`,
+        excerpts: [['group.instance.id', 'session.timeout.ms']],
         note: 'With `group.protocol=consumer`, leave the session timeout out, or the client won’t start. Set the group’s `consumer.session.timeout.ms` instead.',
         trap: 'A Deployment’s pods get new names, so use a StatefulSet. A static member doesn’t leave when it stops, so its partitions wait for the session timeout.',
       },
@@ -129,6 +134,7 @@ var processor = new EventProcessorClient(checkpointContainer, consumerGroup, hub
         LoadBalancingUpdateInterval = TimeSpan.FromSeconds(10),
         PartitionOwnershipExpirationInterval = TimeSpan.FromSeconds(30),
     });`,
+        excerpts: [['LoadBalancingUpdateInterval', 'PartitionOwnershipExpirationInterval']],
         trap: 'Keep the expiry at three cycles or more, or partitions move between healthy processors. Await `StopProcessingAsync` at shutdown: it releases the leases. Each processor needs its own `Identifier`, and a Deployment’s pods get new names, so use a StatefulSet.',
       },
       {
@@ -177,6 +183,7 @@ catch (Exception) when (!stopping.IsCancellationRequested) // an HttpClient time
         new() { Key = record.Message.Key, Value = record.Message.Value, Headers = record.Message.Headers });
 }
 consumer.StoreOffset(record);`,
+        excerpts: [['ProcessAsync', 'catch', 'ProduceAsync', 'Key =', 'StoreOffset']],
         trap: 'Await the produce before you store the offset. Don’t reuse `record.Message`: it has the old timestamp. Keep the wait below the max poll interval. Later records of that key overtake the failed one.',
       },
       {
@@ -191,6 +198,10 @@ void handle(String photo) { process(photo); }
 
 @DltHandler
 void dead(String photo) { log.error("Gave up on {}", photo); }`,
+        excerpts: [
+          ['@RetryableTopic', '@KafkaListener', 'void handle'],
+          ['@DltHandler', 'void dead'],
+        ],
         trap: 'It doesn’t work with batch listeners or container transactions, and the order is lost. A record that can’t be deserialized also needs `ErrorHandlingDeserializer`. Before Spring Kafka 4, write `backoff = @Backoff(…)`.',
       },
     ],
@@ -229,6 +240,7 @@ await producer.ProduceAsync("photos", new() { Key = photoId, Value = json });`,
 # Stop the group's consumers, check this plan, then replace --dry-run with --execute.
 kafka-consumer-groups.sh --bootstrap-server "$SERVERS" --group thumbnails --topic photos \\
   --reset-offsets --to-earliest --dry-run`,
+        excerpts: [['kafka-consumer-groups', '--reset-offsets']],
         trap: 'The group processes every retained record again, so make its writes idempotent first.',
       },
     ],
@@ -247,6 +259,7 @@ kafka-consumer-groups.sh --bootstrap-server "$SERVERS" --group thumbnails --topi
 INSERT INTO offsets (grp, topic, part, last_offset) VALUES (@group, @topic, @part, @offset)
 ON CONFLICT (grp, topic, part) DO UPDATE SET last_offset = excluded.last_offset
 WHERE offsets.last_offset < excluded.last_offset;`,
+        excerpts: [['same transaction', 'INSERT', 'ON CONFLICT', 'WHERE']],
         trap: 'A plain `UPDATE` matches nothing while the partition has no row, and a row that starts at 0 drops offset 0.',
       },
       {
@@ -264,6 +277,17 @@ if (rows == 0) return; // a duplicate or a zombie
 db.Thumbnails.Add(thumbnail);
 await db.SaveChangesAsync();
 await transaction.CommitAsync();`,
+        excerpts: [
+          [
+            'db.Offsets',
+            '.Where',
+            '.ExecuteUpdateAsync',
+            'rows == 0',
+            'db.Thumbnails.Add',
+            'SaveChangesAsync',
+            'CommitAsync',
+          ],
+        ],
         trap: 'Without the transaction, `ExecuteUpdateAsync` commits alone, and a crash loses the record.',
       },
       {

@@ -26,6 +26,7 @@ processor.ProcessMessageAsync += async args =>
 };
 processor.ProcessErrorAsync += args => { log.LogError(args.Exception, "Job failed"); return Task.CompletedTask; };
 await processor.StartProcessingAsync();`,
+        excerpts: [['DoWorkAsync', 'CompleteMessageAsync']],
         trap: '`ReceiveAndDelete` mode loses the job in a crash. In the default mode, an exception abandons the message, and it returns with no delay.',
       },
       {
@@ -43,6 +44,7 @@ while (!stopping.IsCancellationRequested)
             await sqs.DeleteMessageAsync(url, message.ReceiptHandle);
         }
         catch (Exception e) { log.LogError(e, "Job failed. SQS will deliver it again."); }`,
+        excerpts: [['DoWorkAsync', 'DeleteMessageAsync']],
         trap: '`Messages` can be null when the queue is empty. The visibility timeout of a whole batch starts at once, so receive only as many as you work on at once (1 to 10).',
       },
       {
@@ -55,6 +57,7 @@ while (!stopping.IsCancellationRequested)
 void handle(String job) {
     doWork(job); // Returning deletes the message. Throwing leaves it in the queue.
 }`,
+        excerpts: [['void handle', 'doWork', '}']],
         trap: 'If you catch the exception, or hand the job to another thread, the method returns and the message is deleted.',
       },
     ],
@@ -76,6 +79,10 @@ var options = new ServiceBusProcessorOptions
     MaxConcurrentCalls = 4,
 };
 var processor = client.CreateProcessor("jobs", options);`,
+        excerpts: [
+          ['new ServiceBusProcessorOptions', 'MaxAutoLockRenewalDuration'],
+          ['new ServiceBusProcessorOptions', 'PrefetchCount'],
+        ],
         trap: 'Renewal ends after 5 minutes by default. Prefetched messages are locked, but not renewed while they wait.',
         details: 'Defaults: prefetch 0, one concurrent call. Source: azure-sdk-for-net, issues 23704 and 28694.',
       },
@@ -91,6 +98,7 @@ while (await Task.WhenAny(work, Task.Delay(TimeSpan.FromSeconds(10))) != work)
     catch (Exception e) { log.LogWarning(e, "Renewal failed"); }
 await work; // throws if the work failed
 await sqs.DeleteMessageAsync(url, message.ReceiptHandle);`,
+        excerpts: [['DoWorkAsync', 'while (', 'ChangeMessageVisibilityAsync']],
         trap: 'The new timeout counts from the call, and the total can’t pass 12 hours. A renewal can fail, so the consumer must still be idempotent.',
       },
       {
@@ -106,6 +114,7 @@ void handle(Job job, Visibility visibility) {
         step.run();
     }
 }`,
+        excerpts: [['for (', 'changeTo', 'step.run', '}']],
         trap: 'The new timeout counts from the call, and the total can’t pass 12 hours. A renewal can fail, so the consumer must still be idempotent.',
       },
     ],
@@ -133,6 +142,7 @@ var retry = new ResiliencePipelineBuilder()
     })
     .Build();
 await retry.ExecuteAsync(async ct => await StoreAsync(ct), stopping);`,
+        excerpts: [['AddRetry', 'BackoffType', 'UseJitter', 'Delay =', 'MaxRetryAttempts']],
         note: POLLY_FEE,
         trap: 'The defaults are a constant 2 s with no jitter. `MaxDelay` applies after the jitter, so clients that reach it all wait equally long. An HTTP 503 is not an exception until you call `EnsureSuccessStatusCode()`.',
         details: 'Valid values: `MaxRetryAttempts` 1 or more (default 3); `Delay` 0 to 1 day.',
@@ -149,6 +159,7 @@ var retry = Retry.of("storage", RetryConfig.custom()
     .retryExceptions(IOException.class)
     .build());
 var result = retry.executeCallable(() -> store(photo));`,
+        excerpts: [['Retry.of', 'maxAttempts', 'intervalFunction']],
         trap: 'The default is 3 attempts, 500 ms apart, whatever the exception.',
       },
     ],
@@ -173,6 +184,7 @@ var copy = new ServiceBusMessage(args.Message)
 copy.ApplicationProperties["attempt"] = attempt;
 await sender.SendMessageAsync(copy);
 await args.CompleteMessageAsync(args.Message);`,
+        excerpts: [['var copy', 'ScheduledEnqueueTime', 'SendMessageAsync', 'CompleteMessageAsync']],
         trap: 'With duplicate detection, a copy with the same `MessageId` is dropped silently. The copy is a new message, so `MaxDeliveryCount` no longer limits the attempts. Keep the job’s own id in the body, to recognise duplicates.',
       },
       {
@@ -186,6 +198,7 @@ request.MessageSystemAttributeNames = ["ApproximateReceiveCount"]; // before you
 var deliveries = int.Parse(message.Attributes["ApproximateReceiveCount"]);
 var seconds = Random.Shared.Next(1, 10 << Math.Min(deliveries, 6));
 await sqs.ChangeMessageVisibilityAsync(url, message.ReceiptHandle, seconds);`,
+        excerpts: [['var seconds', 'ChangeMessageVisibilityAsync']],
         trap: 'The attribute is there only if you ask for it. Don’t delete the message. Each delivery counts towards `maxReceiveCount`.',
       },
     ],
@@ -216,6 +229,7 @@ var limiter = new TokenBucketRateLimiter(new TokenBucketRateLimiterOptions
 using var lease = await limiter.AcquireAsync(1, cancellationToken);
 if (!lease.IsAcquired) throw new InvalidOperationException("Too many calls are waiting.");
 await CallStoreAsync(job, cancellationToken);`,
+        excerpts: [['TokensPerPeriod', 'ReplenishmentPeriod', 'AcquireAsync', 'IsAcquired', 'CallStoreAsync']],
         trap: 'After a pause, three calls can fall into one second. While 20 callers wait, any more get the exception. The limit holds for one process, so divide the quota by your instances. The visibility timeout runs while a job waits for its token.',
       },
       {
@@ -226,6 +240,7 @@ await CallStoreAsync(job, cancellationToken);`,
         code: `\
 gcloud tasks queues update thumbnails --location=europe-west1 \\
   --max-dispatches-per-second=2 --max-concurrent-dispatches=6`,
+        excerpts: [['gcloud', '--max-dispatches']],
         trap: 'Cloud Tasks picks the burst itself, and it can exceed the dependency’s: slow queues have a burst of 10. Look at `maxBurstSize` with `gcloud tasks queues describe`.',
       },
     ],
@@ -245,6 +260,7 @@ await sqs.SendMessageAsync(new SendMessageRequest
     MessageBody = body,
     MessageGroupId = tenantId,
 }, cancellationToken);`,
+        excerpts: [['SendMessageAsync', 'MessageGroupId']],
         trap: FAIR_QUEUE_TRAP,
       },
       {
@@ -275,6 +291,7 @@ resource jobs 'Microsoft.ServiceBus/namespaces/queues@2021-11-01' = {
     deadLetteringOnMessageExpiration: true
   }
 }`,
+        excerpts: [['resource jobs', 'maxDeliveryCount']],
         trap: 'The dead-letter queue always exists, and nothing ever empties it. Alert on its length.',
         details: 'Source: Microsoft Learn, “Overview of Service Bus dead-letter queues”.',
       },
@@ -295,6 +312,7 @@ DeadJobs:
   Type: AWS::SQS::Queue
   Properties:
     MessageRetentionPeriod: 1209600 # 14 days`,
+        excerpts: [['RedrivePolicy', 'deadLetterTargetArn', 'maxReceiveCount']],
         trap: 'Without a `RedrivePolicy`, a job returns until its retention ends. In a standard queue a dead letter keeps its original age, so give that queue the longer retention. A FIFO queue needs a FIFO dead-letter queue.',
       },
     ],
@@ -319,6 +337,7 @@ for (var i = 0; i < 100 && await dead.ReceiveMessageAsync(TimeSpan.FromSeconds(5
     await dead.CompleteMessageAsync(message);
     await Task.Delay(200); // at most 5 jobs/s
 }`,
+        excerpts: [['CreateReceiver', 'SubQueue', 'SendMessageAsync', 'CompleteMessageAsync', 'Task.Delay']],
         trap: `Send before you complete. Keep the limit on the loop: a job that still fails comes back to this queue. ${NEW_MESSAGE_ID_TRAP}`,
       },
       {
@@ -330,6 +349,7 @@ for (var i = 0; i < 100 && await dead.ReceiveMessageAsync(TimeSpan.FromSeconds(5
 aws sqs start-message-move-task \\
   --source-arn "$DEAD_LETTER_QUEUE_ARN" \\
   --max-number-of-messages-per-second 5`,
+        excerpts: [['aws sqs', '--source-arn', '--max-number']],
         trap: `Without a rate, SQS chooses one from the size of the backlog. The maximum is 500 jobs/s. ${NEW_MESSAGE_ID_TRAP}`,
       },
     ],
@@ -356,6 +376,7 @@ public async Task<SQSBatchResponse> Handle(SQSEvent batch)
         }
     return response;
 }`,
+        excerpts: [['DoWorkAsync', 'catch', 'BatchItemFailures.Add']],
       },
       {
         stacks: ['aws'],
@@ -391,6 +412,7 @@ containers:
     lifecycle:
       preStop:
         sleep: { seconds: 10 }`,
+        excerpts: [['lifecycle:', 'preStop:', 'sleep:']],
         trap: 'The grace period includes the preStop hook. The hook is for pods behind a Service; a queue worker needs none. On ECS, set `stopTimeout` (default 30 s, at most 120 s on Fargate).',
       },
       {
@@ -414,6 +436,7 @@ protected override async Task ExecuteAsync(CancellationToken stopping) // in a B
         catch (Exception e) { log.LogError(e, "Job failed"); } // or the host stops
     }
 }`,
+        excerpts: [['ReceiveAsync', 'DoWorkAsync', 'CompleteAsync']],
         trap: 'The host gives up after 30 s by default, whatever the grace period is. If you pass `stopping` to the work, SIGTERM cancels it at once. With Service Bus, await `processor.StopProcessingAsync()`, which waits for running handlers.',
         details: 'Source: azure-sdk-for-net, issue 10933.',
       },

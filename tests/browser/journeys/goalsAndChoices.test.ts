@@ -59,6 +59,20 @@ test('on a phone, a learner misses a goal, meets it, picks a wrong fix and then 
   expect(await getHorizontalOverflow(page)).toBe(0);
 });
 
+test('on a phone, no caption covers a choice’s headline, and its code is not clipped', async ({ open }) => {
+  const { page } = await open('#/learn/03-leader-election?step=fencing', PHONE);
+  await result(page).locator('svg').getByText('stale write').waitFor();
+  expect(await page.locator('[data-caption]').count()).toBe(0);
+  await runFix(page, 'Let storage refuse older leaders');
+  await page.locator('[data-more-toggle]').tap();
+  const preview = page.locator('pre', { hasText: 'a.Token <= token' });
+  const hidden = await preview.evaluate((pre) => [
+    pre.scrollWidth - pre.clientWidth,
+    pre.scrollHeight - pre.clientHeight,
+  ]);
+  expect(hidden).toEqual([0, 0]);
+});
+
 test('on a phone, a tuned goal’s values stay in their place from the text to the hint', async ({ open }) => {
   const { page } = await open('#/learn/03-leader-election?step=tune-timeout', PHONE);
   const value = panel(page).getByRole('button', { name: /^3\ss$/ });

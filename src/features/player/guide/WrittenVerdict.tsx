@@ -103,9 +103,6 @@ function FullVerdict(props: WrittenVerdictProps) {
   // In a lesson, the code comes with the fix's own verdict, so that it gives no answer away.
   const isInLesson = usePositionStore(({ shown }) => Boolean(shown?.lesson));
   const showsRecipe = !hidesFix && !(isInLesson && fix);
-  // A lesson's verdict fills the panel, so code at its end would be out of view. A short verdict has it under *More*.
-  const isShort = useIsVerdictShort();
-  const previewsRecipe = isInLesson && !isShort;
   // The evidence has a sentence of its own.
   const showsEvidence = useSession((state) => getShownView(state) === 'result') && evidence !== undefined;
   const values = usePlaceholderValues(props);
@@ -128,7 +125,8 @@ function FullVerdict(props: WrittenVerdictProps) {
       <VerdictTitle badge={badge}>{concept}</VerdictTitle>
       {bet && <BetResult {...bet} />}
       <Explanation {...props} />
-      {fixCode && showsRecipe && previewsRecipe && <RecipePreview source={fixCode} />}
+      {/* A lesson's verdict fills the panel, so code at its end would be out of view. */}
+      {fixCode && showsRecipe && isInLesson && <RecipePreview source={fixCode} />}
       {children}
       {(settings || code) && (
         <div className={styles.real}>
@@ -145,7 +143,7 @@ function FullVerdict(props: WrittenVerdictProps) {
       </div>
       <RealService scenario={scenario} hasSource />
       {fix && !after && !hidesFix && <FixLine fix={fix} values={values} onTry={onTryFix} />}
-      {fixCode && showsRecipe && !previewsRecipe && <PanelRecipe source={fixCode} />}
+      {fixCode && showsRecipe && !isInLesson && <PanelRecipe source={fixCode} />}
     </>
   );
 }

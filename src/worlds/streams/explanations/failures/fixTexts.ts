@@ -26,7 +26,7 @@ export const fixTexts = {
     price:
       'Later records overtake the failed one, so its key loses its order. A record that keeps failing becomes a dead letter.',
     recipe: 'retry-topic',
-    shows: ['photos-retry', '@RetryableTopic'],
+    shows: [': "photos-retry"', '@RetryableTopic'],
   },
   'retry-in-place': {
     name: 'Retry in place',

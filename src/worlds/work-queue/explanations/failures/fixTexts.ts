@@ -56,7 +56,7 @@ export const fixTexts = {
     price:
       'The handler must catch each error and report that job. If the queue is not set up to read the report, it deletes the failed jobs too.',
     recipe: 'partial-batch',
-    shows: ['BatchItemFailures.Add'],
+    shows: ['BatchItemFailures.Add', 'ReportBatchItemFailures'],
   },
   'handle-sigterm': {
     name: 'Handle SIGTERM: stop fetching, and finish',

@@ -26,7 +26,7 @@ function getTextBox({ attributes, text = '' }: Mark): Box {
 /** The jobs that the headline names by number, and that no card, row or label below it has. */
 function getUndrawnJobs(drawing: ResultDrawing): string[] {
   const getJobs = (text: string) =>
-    [...text.matchAll(/\b(?:job|record|email)s? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(([, list]) =>
+    [...text.matchAll(/\b(?:job|record|email|also)s? (\d+(?:(?:, | and )\d+)*)/gi)].flatMap(([, list]) =>
       list!.split(/\D+/),
     );
   const words = getWords(drawing);

@@ -158,12 +158,17 @@ function writeOutside(sheet: Sheet, placed: PlacedFact, lane: Lane, texts: reado
   return texts.some((text) => heights.some((y) => sheet.writeNear(text, { x: getX(text), y }, style)));
 }
 
-/** Writes "+5" beside a stack that has five more cards than it shows. */
-function writeOverflows(sheet: Sheet, { overflows, y }: Lane): void {
-  for (const { count, left, right } of overflows) {
-    const write = (x: number, anchor: 'start' | 'end') =>
-      sheet.write(`+${count}`, { x, y }, { tone: 'soft', isStrong: true, anchor });
-    if (!write(left - HIGHLIGHT_MARGIN, 'end')) write(right + HIGHLIGHT_MARGIN, 'start');
+/** Writes a stack's note beside it, or above it if that would cover another card. */
+function writeOverflows(sheet: Sheet, lane: Lane): void {
+  const style = { tone: 'soft', isStrong: true, anchor: 'middle' } as const;
+  const cards = lane.facts.filter(({ fact }) => fact.shape === 'card').map((card) => getBox(card, lane));
+  for (const { text, left, right } of lane.overflows) {
+    const width = measure(text, style);
+    const reach = width / 2 + HIGHLIGHT_MARGIN + 1;
+    const beside = [left - reach, right + reach].map((x) => ({ x, y: lane.y }));
+    const free = beside.filter((at) => !cards.some((card) => overlap(card, centredBox(at, width, LINE))));
+    if (free.some((at) => sheet.write(text, at, style)) || lane.labelRoom === 'beside') continue;
+    sheet.writeNear(text, { x: left - width / 2, y: lane.y - (lane.barHeight + LINE) / 2 - 1 }, style);
   }
 }
 

@@ -1,6 +1,8 @@
 import { max, min, range } from 'd3-array';
 import { clamp } from '../../utils/math.ts';
+import { formatList } from '../../utils/text.ts';
 import type { ResultFact } from './fact.ts';
+import { MAX_NAMED } from './factText.ts';
 import type { FactSelection } from './selection.ts';
 import { LINE, measure } from './sheet.ts';
 
@@ -19,8 +21,8 @@ export type PlacedFact = {
 
 export type Emphasis = Pick<FactSelection, 'highlighted' | 'focus'>;
 
-/** How many cards between two positions are only ticks. */
-export type Overflow = { readonly count: number; readonly left: number; readonly right: number };
+/** The note about the cards between two positions that are only ticks. */
+export type Overflow = { readonly text: string; readonly left: number; readonly right: number };
 
 export const POINT_SIZE = 9;
 const MIN_CARD_WIDTH = 13;
@@ -106,6 +108,14 @@ export function getStackHeight(facts: readonly PlacedFact[], emphasis: Emphasis)
   return levelCount > 1 ? levelCount * CARD_LEVEL_HEIGHT.min + 1 : 0;
 }
 
+/** "also 4" for the few highlighted cards that a headline can name, and "+5" for the others. */
+function describeTicks(ticks: readonly PlacedFact[], isRate: boolean, { highlighted }: Emphasis): string {
+  const numbers = ticks.flatMap(({ fact }) => (highlighted.has(fact) ? (fact.shortLabel ?? []) : []));
+  const named = numbers.length < MAX_NAMED ? numbers : [];
+  const restCount = isRate ? 0 : ticks.length - named.length;
+  return [named.length > 0 && `also ${formatList(named)}`, restCount > 0 && `+${restCount}`].filter(Boolean).join(', ');
+}
+
 /** Stacks the crowded marks of a lane that is `height` high. */
 export function stackMarks(
   facts: readonly PlacedFact[],
@@ -123,8 +133,9 @@ export function stackMarks(
       stacked.set(mark, { ...mark, slot: { down: (level - (levelCount - 1) / 2) * step, height: step - 1 } });
     const ticks = cluster.filter((mark) => isCard(mark) && !levels.has(mark));
     for (const mark of ticks) stacked.set(mark, { ...mark, isTick: true });
-    if (ticks.length > 0 && cluster.length <= MAX_CLUSTER_SIZE)
-      overflows.push({ count: ticks.length, left: min(cluster, getLeftEdge)!, right: max(cluster, getRightEdge)! });
+    const text = describeTicks(ticks, cluster.length > MAX_CLUSTER_SIZE, emphasis);
+    const shown = [...levels.keys()];
+    if (text !== '') overflows.push({ text, left: min(shown, getLeftEdge)!, right: max(shown, getRightEdge)! });
   }
   return { facts: facts.map((mark) => stacked.get(mark) ?? mark), overflows };
 }

@@ -20,13 +20,13 @@ function Answer({ step, program }: { readonly step: ProgramStep; readonly progra
   if (step.task === 'break') return program.limitations.map((text) => <p key={text}>{renderInlineCode(text)}</p>);
   const levels = program.levels.filter(({ id }) => step.levels.includes(id));
   if (step.task === 'watch') return <p>{renderInlineCode(levels[0]!.hint)}</p>;
-  // The last solution passes all of the step's levels, so a printed sheet needs no other.
-  return levels.map(({ id, title, hint, solution }, index) => (
+  // The last solution passes every level, so a printed sheet needs no other.
+  return levels.map(({ id, title, hint, solution }) => (
     <div key={id}>
       <p>
         <strong>{`${title}:`}</strong> {renderInlineCode(hint)}
       </p>
-      <details className={styles.solution} open={index === levels.length - 1}>
+      <details className={styles.solution} open={id === program.levels.at(-1)!.id}>
         <summary>{`A solution up to “${title}”`}</summary>
         <pre className={styles.code} translate="no">
           {solution.trim()}

@@ -38,7 +38,9 @@ export function StepNotes({ step, phase, verdicts, run, liveStatus, sendCommand 
       ? `: ${countBets(liveStatus.bets, run.answers.length)} of ${liveStatus.here} are in`
       : '';
   const isPollOpen = phase === 'read' || phase === 'bet';
-  const shown = run?.poll && isPollOpen ? `the ${run.poll}` : phase && PHASE_NAMES[phase];
+  const isProgram = step.kind === 'program';
+  const phaseName = isProgram ? 'the program' : phase && PHASE_NAMES[phase];
+  const shown = run?.poll && isPollOpen ? `the ${run.poll}` : phaseName;
   return (
     <>
       <section className={styles.card} aria-label="On the screen" aria-live="polite">
@@ -46,7 +48,7 @@ export function StepNotes({ step, phase, verdicts, run, liveStatus, sendCommand 
         <h2>{step.title}</h2>
         {'say' in step && text(step.say)}
         {step.kind === 'ask' && getAnswers(step.recalls)}
-        {key && (
+        {key && !isProgram && (
           <p>
             <strong>{key.question}</strong>
           </p>
@@ -55,7 +57,7 @@ export function StepNotes({ step, phase, verdicts, run, liveStatus, sendCommand 
       </section>
       <dl className={styles.notes} aria-label="For you">
         {step.notes && <Note name="Notes">{text(step.notes)}</Note>}
-        {key?.answer && <Note name={key.label}>{key.answer}</Note>}
+        {key?.answer && <Note name={isProgram ? key.question : key.label}>{key.answer}</Note>}
         {concept && <Note name="Concept">{concept}</Note>}
         {isPlayed(step) && step.after && <Note name="Afterwards">{text(step.after)}</Note>}
         {step.kind === 'ask' && step.misconception && <Note name="Misconception">{text(step.misconception)}</Note>}

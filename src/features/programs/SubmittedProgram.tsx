@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { Step } from '../../curriculum/step.ts';
 import { Button, Lazy, PlayIcon, VisuallyHidden } from '../../ui/index.ts';
-import type { Program } from '../../worlds/shared/programs/program.ts';
+import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import type { PanelAction } from '../lessons/panelStore.ts';
 import type { ShownProgram } from '../presenter/shownProgram.ts';
 import { CodePanel } from './CodePanel.tsx';
@@ -18,7 +18,7 @@ import { Task } from './Task.tsx';
 
 type Props = { readonly shown: ShownProgram; readonly step: Step; readonly leave: PanelAction };
 
-/** A participant's code on the wall, read-only. It opens at the last level that they have passed. */
+/** A participant's code on the wall, read-only. It opens at the last level that they have passed, preferably the step's. */
 export default function SubmittedProgram(props: Props) {
   return (
     <Lazy name="this program" module={programModules.get(props.shown.programId)!}>
@@ -29,8 +29,9 @@ export default function SubmittedProgram(props: Props) {
 
 function LoadedProgram({ shown, step, leave, program }: Props & { readonly program: Program }) {
   const isProgramsStep = step.kind === 'program' && step.program === program.id;
-  const levels = isProgramsStep ? getStepLevels(program, step).reached : program.levels;
-  const level = levels.findLast(({ id }) => shown.passed.includes(id)) ?? levels[0]!;
+  const { own = [], reached: levels = program.levels } = isProgramsStep ? getStepLevels(program, step) : {};
+  const isPassed = ({ id }: Level) => shown.passed.includes(id);
+  const level = own.findLast(isPassed) ?? levels.findLast(isPassed) ?? levels[0]!;
   const [store] = useState(() => createSubmittedStore(program, level, shown.code));
   const { ranCode, session, mistake } = useStore(store);
   const hasRun = ranCode !== undefined;

@@ -112,5 +112,20 @@ test('a submitted program runs on the wall only after “Run this code”', asyn
   await button(notes, 'Back to the step').tap();
   await waitForCount(wall, '1 of 1');
   expect(await getRunCode()).toEqual([markedCode]);
-  expect(await wall.evaluate(() => Object.keys(localStorage).filter((key) => key.includes('.build.')))).toEqual([]);
+  const stored = await wall.evaluate(() => Object.entries(localStorage).join());
+  expect(stored).not.toContain('lockstep.build.');
+  expect(stored).toContain('"runs":[]');
+});
+
+test('a link’s code doesn’t count for the participant who runs it', async ({ room }) => {
+  const { wall, laptop } = await openRoom(room);
+  await button(laptop, 'Share').click();
+  const link = await laptop.getByRole('dialog').getByRole('textbox').first().inputValue();
+  const other = await room.openParticipant({ ...LAPTOP, ...STILL });
+  await editor(other).waitFor();
+  await other.evaluate((hash) => location.assign(hash), new URL(link).hash);
+  await button(other, 'Run this code').click();
+  await other.getByText('runs of this level pass').waitFor();
+  expect(await other.evaluate(() => localStorage.getItem('lockstep.said'))).not.toContain('programs');
+  await waitForCount(wall, '1 of 2');
 });

@@ -16,7 +16,7 @@ test('an election in the middle of a lesson hides nothing, and the lesson goes o
   });
   const field = phone.getByRole('textbox');
   await field.waitFor();
-  await notes.getByRole('heading', { name: /^Test/ }).waitFor();
+  await notes.getByRole('heading', { name: 'Implement · optional' }).waitFor();
 
   await notes.getByRole('button', { name: 'You are the servers', exact: true }).click();
   await presenter.getByRole('heading', { name: 'You are the servers' }).waitFor();

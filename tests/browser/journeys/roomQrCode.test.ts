@@ -25,7 +25,7 @@ test('on a static site, the QR code opens the workshop’s step that the wall sh
   const { page: wall } = await open('#/learn/01-work-queues?theme=projector', PROJECTOR);
   await skipTo(wall, 6);
   const { page: phone } = await open(await scanQrCode(wall), PHONE);
-  await expect.poll(() => getPlace(phone)).toBe('6 of 17');
+  await expect.poll(() => getPlace(phone)).toBe('6 of 18');
 });
 
 test('the QR code opens the step of a custom lesson, and Back leads to its overview', async ({ open }) => {

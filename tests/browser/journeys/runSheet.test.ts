@@ -9,16 +9,17 @@ for (const { id } of lessonDefaults)
     await page.getByRole('heading', { name: 'When this happens' }).waitFor();
     expect(await page.getByRole('rowheader').last().innerText()).toMatch(/–(?:[89]\d|100)$/);
     await page.getByRole('cell', { name: /^Break\./ }).waitFor();
+    await expect.poll(() => page.getByText('Loading').count()).toBe(0);
     const margin = '12mm';
     const pdf = await page.pdf({ format: 'A4', margin: { top: margin, bottom: margin, left: margin, right: margin } });
     expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)!.length).toBeLessThanOrEqual(4);
   });
 
-test('a run sheet has each goal’s set-up, and the exercise’s solution', async ({ open }) => {
+test('a run sheet has each goal’s set-up, and the program’s solution', async ({ open }) => {
   const { page } = await open('#/run-sheet/01-work-queues');
   await page
     .getByRole('row', { name: /Get all \d+ jobs done/ })
     .getByText('You are on call.')
     .waitFor();
-  await page.getByText('return retryAfter(wait * failed.random);').waitFor();
+  await page.locator('details[open]').getByText('await album.save(thumbnail, job.id);').waitFor();
 });

@@ -18,7 +18,9 @@ import { pressIfStill } from '../../support/pressIfStill.ts';
 /** What the panel shows. An exercise or a table may scroll, so its overflow doesn't count. */
 const readScreen = (wall: Page) =>
   wall.evaluate(() => {
-    const content = document.querySelector('[data-panel-content]')!;
+    // A program's panel scrolls by itself.
+    const content =
+      document.querySelector('[aria-label="Task and code"]') ?? document.querySelector('[data-panel-content]')!;
     return {
       step: /step=([^&]+)/.exec(location.hash)?.[1] ?? 'the first step',
       label: document.querySelector('[data-primary]')?.textContent ?? '',

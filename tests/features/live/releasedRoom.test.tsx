@@ -1,0 +1,51 @@
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
+import { browserStorage } from '../../../src/features/live/browserStorage.ts';
+import { resetPosition, restorePosition } from '../../../src/features/live/presenterPosition.ts';
+import { summarizeRecord } from '../../../src/features/live/presenterSummary.ts';
+import { createSubmitter } from '../../../src/features/live/submitter.ts';
+import { readRecord } from '../../../src/features/live/workshopRecord.ts';
+import { findLinkedStep } from '../../../src/features/player/lesson/findStep.ts';
+import { parseParticipantUpdate, parsePresenterUpdate } from '../../../src/live-protocol/messages.ts';
+import { parseLessonQuery } from '../../../src/state/lessonQuery.ts';
+import { workshop as content } from '../../../src/worlds/work-queue/teaching/workshop.ts';
+import released from './room-1.6.0.json' with { type: 'json' };
+
+/* Captured from the pages of 1.6.0: the wall is at Workshop 1's rule, and a phone has passed 2 of its 3 checks. */
+
+const { presenterMessages, participantMessage, stored } = released;
+const { workshop } = stored['lockstep.said'];
+
+beforeEach(() => {
+  for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, JSON.stringify(value));
+});
+afterEach(() => {
+  localStorage.clear();
+  resetPosition();
+  history.replaceState(null, '', location.pathname);
+});
+
+test('reads the messages of 1.6.0 unchanged', () => {
+  for (const message of presenterMessages) expect(parsePresenterUpdate(JSON.stringify(message))).toEqual(message);
+  expect(parseParticipantUpdate(JSON.stringify(participantMessage))).toEqual(participantMessage);
+});
+
+test('reopens its saved room at the rule, which is now optional, with the rule’s score', () => {
+  history.replaceState(null, '', location.pathname);
+  restorePosition(workshop);
+  const link = parseLessonQuery(new URLSearchParams(`${location.hash.split('?')[1]}&lesson=01-work-queues`))!;
+  const { step, detour } = findLinkedStep(getLessonPath(content), link);
+  expect(step).toMatchObject({ id: 'rule', exercise: 'after-failure' });
+  expect(detour).toBeDefined();
+  const summary = summarizeRecord(readRecord(workshop, browserStorage)!);
+  expect(summary).toMatchObject({ rules: [{ words: '2 of 3 checks.' }], programs: [] });
+});
+
+test('two tabs add a program to its saved submission, and keep the rule and each other’s levels', () => {
+  const openTab = () =>
+    createSubmitter({ workshop, storage: browserStorage, post: async () => ({ status: 200 }), onName() {} });
+  const [first, second] = [openTab(), openTab()];
+  first.submit({ programs: [{ program: 'worker', passed: ['failures'], code: 'first' }] });
+  second.submit({ programs: [{ program: 'worker', passed: [], code: 'second' }] });
+  expect(first.read()).toMatchObject({ ...participantMessage, programs: [{ passed: ['failures'], code: 'second' }] });
+});

@@ -221,16 +221,7 @@ export function createPresenterClient(
     // The participants stay where they are.
     if (!canFollow) return;
     // Until the panel reports a phase, it is unknown whether a program hides this run.
-    const isRunShown = !isProgramShown() && (state.playing || phase !== undefined);
-    if (
-      links !== undefined &&
-      isRunShown &&
-      !store.getState().isReplaced &&
-      (recorded?.links !== links || recorded.isPlaying !== state.playing)
-    ) {
-      recorded = { links, isPlaying: state.playing };
-      recorder.recordRun(state.opened, links, state.playing);
-    }
+    if (links !== undefined && (state.playing || phase !== undefined)) recordRun(state, links);
     sendVotes(session);
     sendView(state);
     sendArmed(state);
@@ -239,6 +230,16 @@ export function createPresenterClient(
     sentClock = clock;
     pending = { ...pending, clock };
     send();
+  }
+
+  function recordRun({ opened, playing }: SessionState, runLinks: PresenterRun): void {
+    if (store.getState().isReplaced || (recorded?.links === runLinks && recorded.isPlaying === playing)) return;
+    // Later, because the panel has no layout for a moment while one program replaces another.
+    queueMicrotask(() => {
+      if (isProgramShown()) return;
+      recorded = { links: runLinks, isPlaying: playing };
+      recorder.recordRun(opened, runLinks, playing);
+    });
   }
 
   function sendQuestion(opened: Scenario): void {

@@ -114,7 +114,7 @@ test('a submitted program runs on the wall only after “Run this code”', asyn
   expect(await getRunCode()).toEqual([markedCode]);
   const stored = await wall.evaluate(() => Object.entries(localStorage).join());
   expect(stored).not.toContain('lockstep.build.');
-  expect(stored).toContain('"runs":[]');
+  expect(stored, 'the run that the program hides').not.toContain(`s=${new URLSearchParams(laptop.url()).get('s')}&`);
 });
 
 test('a link’s code doesn’t count for the participant who runs it', async ({ room }) => {

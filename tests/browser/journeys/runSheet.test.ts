@@ -9,7 +9,7 @@ for (const { id } of lessonDefaults)
     await page.getByRole('heading', { name: 'When this happens' }).waitFor();
     expect(await page.getByRole('rowheader').last().innerText()).toMatch(/–(?:[89]\d|100)$/);
     await page.getByRole('cell', { name: /^Break\./ }).waitFor();
-    await expect.poll(() => page.getByText('Loading').count()).toBe(0);
+    await page.locator('table pre:visible').first().waitFor();
     const margin = '12mm';
     const pdf = await page.pdf({ format: 'A4', margin: { top: margin, bottom: margin, left: margin, right: margin } });
     expect(pdf.toString('latin1').match(/\/Type\s*\/Page\b/g)!.length).toBeLessThanOrEqual(4);

@@ -287,9 +287,9 @@ describe('a link', () => {
     await expectPrimary('Run it');
   });
 
-  it('with a stage and a seed plays the pinned run, and not the program', async () => {
+  it('with a stage and a seed opens the pinned run, and not the program', async () => {
     open(`${WORKSHOP}&stage=implement&r=99`);
-    await expectPrimary('Run it');
+    await expectPrimary('Back to the step');
     expect(getRun().scenario).toMatchObject({ preset: 'retry-at-once', seed: 99 });
   });
 

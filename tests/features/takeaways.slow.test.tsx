@@ -39,7 +39,7 @@ test('only code that was not run is marked', async () => {
 test('the first workshop has the heartbeat, and names no delivery limit that its code contradicts', async () => {
   const notes = await getNotes('work-queue', 'azure');
   expect(notes).toMatch(/### Renew the visibility timeout with a heartbeat\n[^#]*MaxAutoLockRenewalDuration/);
-  expect(notes).toContain('### Set a job aside after a few deliveries\n');
+  expect(notes).toContain('### Move a job that keeps failing to a dead-letter queue\n');
 });
 
 test('Java gets no bulkhead as backpressure', async () => {

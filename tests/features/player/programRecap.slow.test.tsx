@@ -64,6 +64,14 @@ it('doesn’t count a harm that the user’s next action has prevented', async (
   expect(readOwnFaults(program, program.levels[0]!)).toBeUndefined();
 });
 
+it('keeps the faults as soon as their harm is shown', async () => {
+  const { editor, session, stop } = await startOutage();
+  onTestFinished(stop);
+  session.seek(getHarm(editor.getState().run)!.atMicros);
+  while (editor.getState().session!.getState().pendingSeekMicros !== undefined) session.advance(100);
+  expect(readOwnFaults(program, program.levels[0]!)?.script).toContainEqual(expect.objectContaining({ do: 'outage' }));
+});
+
 it('tries the faults that broke the code again, also after an edit', async () => {
   const { editor, stop } = await startOutage();
   editor.edit(`${solution}// A comment`);

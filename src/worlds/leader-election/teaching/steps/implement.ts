@@ -110,7 +110,6 @@ export const implement: readonly Step[] = [
     id: 'one-winner',
     title: 'Two standbys ask at once',
     preset: 'kill-the-coordinator',
-    atMs: 3_000,
     minutes: 1.5,
     say: 'Why can only one standby win? The lock service checks that the lease is free and grants it in one atomic step: **compare-and-swap**. The second request finds it taken.\n\n[Kubernetes](https://kubernetes.io/docs/concepts/cluster-administration/coordinated-leader-election/) refuses the second update, because its `resourceVersion` is outdated.',
     notes:

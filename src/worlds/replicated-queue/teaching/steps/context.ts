@@ -122,9 +122,9 @@ export const context: readonly Step[] = [
     title: 'Kill the leader',
     preset: 'kill-the-leader-no-pre-vote',
     minutes: 4,
-    say: 'Client 1 keeps submitting jobs. Choose a moment and kill the leader.\n\nEach election starts a new **term**. The timeouts are random, which makes a tie, or **split vote**, rare. Watch the rings and the terms.',
+    say: 'Client 1 keeps submitting jobs. Choose a moment and kill the leader.\n\nEach election starts a new **term**. Watch the rings, and the term at each server.',
     notes:
-      'Everyone bets; press “Show the bets”. The room calls out the moment. Pause before the vote, and ask who will win, and why. Two things decide it: whose timeout ends first, and whether its log is up to date. A server refuses a candidate if its own last entry has a newer term, or the same term and a higher index ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)).\n\nAfter the verdict, press *Tools*, right-click the old leader and restart it: it follows the new one and copies what it has missed. No acknowledged job is lost. With two minutes to spare, open “The state machine, and the timeouts” and kill the leader again in the State machine view.',
+      'Everyone bets; press “Show the bets”. The room calls out the moment. Pause before the vote, and ask who will win, and why. Two things decide it: whose timeout ends first, and whether its log is up to date. A server refuses a candidate if its own last entry has a newer term, or the same term and a higher index ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)).\n\nAfter the verdict, say that the timeouts are random, which makes a tie, or *split vote*, rare. Press *Tools*, right-click the old leader and restart it: it follows the new one and copies what it has missed. No acknowledged job is lost. With two minutes to spare, open “The state machine, and the timeouts” and kill the leader again in the State machine view.',
     ifRunningLate: 'Leave out the State machine view.',
     more: [{ label: 'The state machine, and the timeouts', steps: [serverStates, tuneElections] }],
     sections: ['kill-the-leader'],

@@ -91,7 +91,7 @@ export const reflect: readonly Step[] = [
       page: { id: 'replicated-queue/no-quorum', title: 'Quorum loss' },
     },
     say: `- **Quorum:** do commits survive losing a zone?
-- **Terms, split votes:** do you monitor leader changes?
+- **Elections and terms:** do you monitor leader changes?
 - **Exactly-once:** do retries carry an [idempotency key](idempotency)?
 - **Linearizability, CAP:** which reads need ReadIndex in a network partition, and which may be stale?`,
     notes:

@@ -122,9 +122,9 @@ export const implement: readonly Step[] = [
     id: 'your-worker',
     title: 'Three things to get right',
     preset: 'retry-at-once',
-    atMs: 10_000,
+    atMs: 11_000,
     minutes: 1,
-    say: 'Now you write the worker:\n\n- Lose no job: deliver it [at least once](at-least-once).\n- Move a poison message to the [dead-letter queue](dead-letter-queues), where a person can look at it.\n- Outlast an outage, unlike these workers.',
+    say: 'Now you write the worker:\n\n- Lose no job: deliver it [at least once](at-least-once).\n- Move a poison message to the [dead-letter queue](dead-letter-queues), for a person to check.\n- Outlast an outage, unlike these workers.',
     notes:
       'Form pairs now, with one laptop each. Each point is one level, and the code carries over from level to level.',
     sections: [],

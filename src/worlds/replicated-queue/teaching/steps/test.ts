@@ -131,7 +131,7 @@ export const test: readonly Step[] = [
     minutes: 13,
     say: 'With **ReadIndex**, a leader answers a read only after a quorum confirms that it still leads.',
     notes:
-      '*Stale read*, 4 minutes: ask for `consistent` in every attempt.\n\n*Bad day*, 9 minutes: never give up, and cap the backoff, or the client sleeps long after the quorum is back. `LeaderChanged` is no success. Falling back to a plain read returns an old value.',
+      '*Stale read*, 4 minutes: ask for `consistent` in every attempt.\n\n*Bad day*, 9 minutes: never give up, and cap the backoff, or the client still waits long after the quorum is back. `LeaderChanged` is no success. Falling back to a plain read returns an old value.',
     ifRunningLate: 'Leave *Bad day* as homework.',
     sections: [],
   },

@@ -124,7 +124,7 @@ export const implement: readonly Step[] = [
     preset: 'retry-at-once',
     atMs: 11_000,
     minutes: 1,
-    say: 'Now you write the worker:\n\n- Lose no job: deliver it [at least once](at-least-once).\n- Move a poison message to the [dead-letter queue](dead-letter-queues), for a person to check.\n- Outlast an outage, unlike these workers.',
+    say: 'Now you write the worker:\n\n- Lose no job: deliver it [at least once](at-least-once).\n- Move a poison message to the [dead-letter queue](dead-letter-queues), which a person checks.\n- Outlast an outage, unlike these workers.',
     notes:
       'Form pairs now, with one laptop each. Each point is one level, and the code carries over from level to level.',
     sections: [],

@@ -192,7 +192,7 @@ export const reflect: readonly Step[] = [
     minutes: 2,
     say: '**Retrying inside the worker** suits short waits. The worker stays occupied, the visibility timeout keeps running, and a crash forgets the attempts.\n\n**Returning the job to the queue** frees the worker. Any worker can retry, and the queue counts deliveries.',
     notes:
-      'The picture shows retries inside the worker, without any wait. Ask who wrote a loop with `sleep`, and who called `queue.release`. A loop that outlasts the visibility timeout shares its job with a second worker, and the delivery limit never sees its attempts. A returned job starts from the beginning, and later jobs may overtake it. Polly and the SDKs retry inside the worker, so many systems do both, and the attempts multiply.',
+      'The picture shows retries inside the worker, without any wait. Ask who wrote a retry loop, and who called `queue.release`. A loop that outlasts the visibility timeout shares its job with a second worker, and the delivery limit never sees its attempts. A returned job starts from the beginning, and later jobs may overtake it. Polly and the SDKs retry inside the worker, so many systems do both, and the attempts multiply.',
     more: [{ label: 'On call: rescue the dead letters', steps: [deadLetters] }],
   },
   {

@@ -18,8 +18,8 @@ for (const { id } of lessonDefaults)
 test('a run sheet has each goal’s set-up, and the program’s solution', async ({ open }) => {
   const { page } = await open('#/run-sheet/01-work-queues');
   await page
-    .getByRole('row', { name: /Get all \d+ jobs done/ })
-    .getByText('You are on call.')
+    .getByRole('row', { name: /Get one job delivered twice/ })
+    .getByText('Now the queue hides a delivered job')
     .waitFor();
   await page.locator('details[open]').getByText('await album.save(thumbnail, job.id);').waitFor();
 });

@@ -30,7 +30,7 @@ export function LevelCounts({ programId, reachedCount }: LevelCountsProps) {
       <ol>
         {levels.map(({ id, title, count }) => (
           <li key={id} style={{ '--share': `${(100 * count) / Math.max(total, 1)}%` } as CSSProperties}>
-            <span>{title}</span> <strong>{count}</strong> of {total}
+            <span>{title}</span> <strong>{count}</strong> of&nbsp;{total}
           </li>
         ))}
       </ol>

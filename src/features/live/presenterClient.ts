@@ -234,9 +234,9 @@ export function createPresenterClient(
 
   function recordRun({ opened, playing }: SessionState, runLinks: PresenterRun): void {
     if (store.getState().isReplaced || (recorded?.links === runLinks && recorded.isPlaying === playing)) return;
-    // Later, because the panel has no layout for a moment while one program replaces another.
+    // Later, because a program leaves the panel a moment before the next program or run takes its place.
     queueMicrotask(() => {
-      if (isProgramShown()) return;
+      if (isProgramShown() || session?.getState().opened !== opened) return;
       recorded = { links: runLinks, isPlaying: playing };
       recorder.recordRun(opened, runLinks, playing);
     });

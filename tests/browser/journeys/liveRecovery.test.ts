@@ -22,7 +22,7 @@ test('a workshop survives locked phones, a killed server and a closed wall', asy
   await first.evaluate(() => {
     location.hash = '#/learn/01-work-queues?step=two-grab-one';
   });
-  await first.getByText(/Context · 3 of/).waitFor();
+  await first.getByText(/Context · 2 of/).waitFor();
   await button(first, 'Place your bet').click();
   for (const [at, phone] of phones.entries()) await phone.locator('[data-answers] button').nth(Math.min(at, 1)).click();
   await first.getByText('3 of 3 have bet').waitFor();
@@ -34,7 +34,7 @@ test('a workshop survives locked phones, a killed server and a closed wall', asy
   await first.close();
   await room.startServer();
   await wall.goto(address);
-  await wall.getByText(/Context · 3 of/).waitFor();
+  await wall.getByText(/Context · 2 of/).waitFor();
   await expectSameRun(wall, [phones[2]!]);
   await wall.getByText('3 of 3 have bet').waitFor();
 

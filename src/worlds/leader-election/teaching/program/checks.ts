@@ -6,7 +6,7 @@ import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { formatList } from '../../../../utils/text.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
 import type { Check, Harm } from '../../../shared/programs/program.ts';
-import { getCoordinators } from '../../model/protocol/addresses.ts';
+import { getCoordinators, LOCK_SERVICE, STORAGE } from '../../model/protocol/addresses.ts';
 import type { Entry, LeaderElection } from '../../model/types.ts';
 import {
   findLeaseChange,
@@ -133,7 +133,7 @@ function describeWait(run: Run, added: Entry<'jobAdded'>, atMicros: Micros): Har
   const seconds = (atMicros - added.atMicros) / MICROS_PER_SECOND;
   return {
     atMicros,
-    sentence: `Job ${jobId} is not assigned after ${seconds} s. ${describeHolder(run, atMicros)}`,
+    sentence: `Job ${jobId} is not assigned after ${seconds} s. ${describeOutage(run, atMicros) ?? describeHolder(run, atMicros)}`,
     subject: `job ${jobId}`,
     processes,
     related: { names: LOCK_CALLS, fromMicros },
@@ -142,6 +142,14 @@ function describeWait(run: Run, added: Entry<'jobAdded'>, atMicros: Micros): Har
       ...processes.map((process) => ({ atMicros, process, text: describeActivity(run, process, atMicros) })),
     ],
   };
+}
+
+/** No coordinator can assign a job without both services, and a lock service that is down ends no lease. */
+function describeOutage(run: Run, atMicros: Micros): string | undefined {
+  const lockStatus = getStatus(run, LOCK_SERVICE, atMicros);
+  if (lockStatus !== 'up') return `The lock service is ${lockStatus}.`;
+  const storageStatus = getStatus(run, STORAGE, atMicros);
+  return storageStatus === 'up' ? undefined : `Storage is ${storageStatus}.`;
 }
 
 function describeHolder(run: Run, atMicros: Micros): string {

@@ -20,10 +20,18 @@ export const CORE_IDEAS: { readonly [lesson: string]: readonly string[] } = {
   ],
 };
 
-/** The ideas whose runs are optional steps. A level of the workshop's program teaches most of them. */
+/** The ideas whose runs are optional steps. */
 export const OPTIONAL_IDEAS: typeof CORE_IDEAS = {
   '01-work-queues': ['at-least-once', 'dead-letter queue'],
   '02-sharing-work': ['two choices', 'health check', 'circuit breaker', 'autoscaling'],
   '03-leader-election': ['timeout trade-off'],
   '04-consensus': ['split vote', 'deduplicat', 'ReadIndex', 'at-most-once', 'at-least-once', 'CAP'],
+};
+
+/** The optional ideas that the steps with the program must still name. */
+export const PROGRAM_IDEAS: typeof CORE_IDEAS = {
+  '01-work-queues': ['dead-letter queue'],
+  '02-sharing-work': ['health check', 'circuit breaker'],
+  '03-leader-election': ['timeout trade-off'],
+  '04-consensus': ['ReadIndex', 'CAP'],
 };

@@ -69,7 +69,7 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
   const status = selection ? 'open' : hasRegression ? 'failed' : verdict.kind;
   const crash = harm && evidence?.crash ? `${evidence.crash} ` : '';
   function getSummary(): string {
-    const summary = describeVerdict(verdict, ownFaultCount);
+    const summary = describeVerdict(verdict, ownFaultCount, scenario.untilMs);
     if (!isPageScrolling) return summary;
     // The task and the pattern can be below the fold.
     if (verdict.kind === 'open') return state.level.brief.replaceAll('`', '');

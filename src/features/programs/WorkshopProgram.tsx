@@ -10,6 +10,7 @@ import {
   Lazy,
   MenuButton,
   type MenuItem,
+  PlayIcon,
   useIsPhone,
   VisuallyHidden,
 } from '../../ui/index.ts';
@@ -68,11 +69,12 @@ function StarterStep(props: StepProps) {
 /** A wall starts where the room does, because the trainer's own draft may have every solution. */
 function createStepStore({ program, step }: StepProps, isProjected: boolean): BrowserStore {
   const { own, earlier } = getStepLevels(program, step);
-  if (isProjected)
-    return createBrowserStore(program, own[0]!.id, undefined, earlier.at(-1)?.solution ?? program.starter);
-  const passed = readPassedLevels(program.id);
+  const passed = isProjected ? [] : readPassedLevels(program.id);
   const level = own.find(({ id }) => !passed.includes(id)) ?? own.at(-1)!;
-  return createBrowserStore(program, level.id, undefined);
+  const wallCode = isProjected ? (earlier.at(-1)?.solution ?? program.starter) : undefined;
+  const store = createBrowserStore(program, level.id, undefined, wallCode);
+  store.setState({ waitsForStart: step.task === 'break' });
+  return store;
 }
 
 const toAction = ({ label, leadsOn, onPress }: PanelAction): ProgramAction => ({ label, leadsOn, perform: onPress });
@@ -84,7 +86,7 @@ function EditorStep(props: StepProps) {
   const isProjected = useIsProjected();
   const presenter = usePresenter();
   const [store] = useState(() => createStepStore(props, isProjected));
-  const { level, code, ranCode, mistake, passedLevels } = useStore(store);
+  const { level, code, ranCode, mistake, passedLevels, session, waitsForStart } = useStore(store);
   const [firstLevel] = useState(level);
   const isPhone = useIsPhone();
   const { earlier, reached } = getStepLevels(program, step);
@@ -93,7 +95,8 @@ function EditorStep(props: StepProps) {
   const levels = isAhead ? program.levels : reached;
   const { action, dialog } = useNextAction(store, levels);
   const isBuilding = step.task === 'build';
-  const task = isBuilding || code !== ranCode || mistake !== undefined ? action : undefined;
+  const start = waitsForStart ? { label: 'Start', icon: <PlayIcon />, perform: session?.getState().play } : undefined;
+  const task = isBuilding || code !== ranCode || mistake !== undefined ? action : start;
   const leave = next && toAction(next);
   const restart = isBuilding ? undefined : { label: 'Start again', perform: () => store.selectLevel(level) };
   // The wall doesn't wait for the trainer's own solution.

@@ -43,6 +43,8 @@ export type ProgramState = {
   /** The playhead has reached the run's harm. */
   readonly isHarmShown: boolean;
   readonly session?: Session;
+  /** A passing run stays at its start until the user first plays it, so that it isn't over while they read. */
+  readonly waitsForStart?: boolean;
 };
 
 export type ProgramStore = ReturnType<typeof createProgramStore>;
@@ -120,7 +122,7 @@ export function createProgramStore(program: Program, record: Recorder, initial: 
   function showLevel(hasLeadIn: boolean): void {
     requestRun(get().level, getShownSeed(get()), (run) => {
       const harm = getHarm(run);
-      if (harm === undefined) return open(run, 0, mayAutoplay());
+      if (harm === undefined) return open(run, 0, mayAutoplay() && !get().waitsForStart);
       if (!hasLeadIn || !mayAutoplay()) return open(run, harm.atMicros, false);
       open(run, Math.max(0, harm.atMicros - LEAD_IN_MICROS * run.scenario.speed), true);
     });
@@ -154,7 +156,8 @@ export function createProgramStore(program: Program, record: Recorder, initial: 
   }
 
   function onSessionChange(state: SessionState, before: SessionState): void {
-    const { run, session, isHarmShown } = get();
+    const { run, session, isHarmShown, waitsForStart } = get();
+    if (waitsForStart && state.playing) set({ waitsForStart: false });
     const isNewTape = state.scenario.rule === run!.scenario.rule && state.scenario.rule !== before.scenario.rule;
     const isEdited = state.scenario !== before.scenario && !isNewTape;
     if (isEdited) return recordAgain(session!, before.playing);

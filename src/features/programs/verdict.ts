@@ -1,5 +1,6 @@
 import { formatPlaybackClock } from '../../format/clock.ts';
 import { formatCounted } from '../../format/format.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import {
   type Harm,
@@ -49,7 +50,7 @@ export function getCheckStatus(verdict: Verdict, harm: Harm | undefined, viewMic
   return harm.atMicros <= Math.max(viewMicros, verdict.harm.atMicros) ? 'failed' : 'open';
 }
 
-export function describeVerdict(verdict: Verdict, ownFaultCount: number): string {
+export function describeVerdict(verdict: Verdict, ownFaultCount: number, untilMs: number): string {
   switch (verdict.kind) {
     case 'running':
       return 'Running your code …';
@@ -64,7 +65,9 @@ export function describeVerdict(verdict: Verdict, ownFaultCount: number): string
     case 'failed':
       return verdict.harm.sentence;
     case 'passed':
-      if (ownFaultCount > 0) return `With ${formatCounted(ownFaultCount, 'action')} of yours, this run still passes.`;
+      // A late fault may need longer than the run has left to fail a check.
+      if (ownFaultCount > 0)
+        return `With ${formatCounted(ownFaultCount, 'action')} of yours, this run still passes until its end at ${formatPlaybackClock(msToMicros(untilMs), 1)}.`;
       if (verdict.regression !== undefined) return `This level passes, but “${verdict.regression.title}” fails.`;
       return `All ${SEEDS_PER_LEVEL} runs of this level pass.`;
   }

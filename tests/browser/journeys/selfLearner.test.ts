@@ -4,7 +4,7 @@ import { listEdits } from '../../../src/features/programs/edits.ts';
 import { programs } from '../../../src/worlds/registry/programs.ts';
 import { getPreset } from '../../curriculum/support/library.ts';
 import { workshops } from '../../curriculum/support/workshops.ts';
-import { CORE_IDEAS } from '../../support/coreIdeas.ts';
+import { CORE_IDEAS, PROGRAM_IDEAS } from '../../support/coreIdeas.ts';
 import { fastForwardTo, fastForwardUntil } from '../../support/frameClock.ts';
 import {
   betAndRun,
@@ -88,7 +88,7 @@ async function passLevels(page: Page, step: ProgramStep, recordFaults: () => Pro
   await page.getByRole('region', { name: 'What happened' }).waitFor();
   for (;;) {
     await primaryButton(page)
-      .getByText(/^(Next|Choose an edit)/)
+      .getByText(/^(Next|Start|Choose an edit)/)
       .waitFor();
     const { label } = await readScreen(page);
     await recordFaults();
@@ -212,9 +212,11 @@ test.for(Object.entries(CORE_IDEAS))(
     expect([...stages]).toEqual(['context', 'observe', 'discuss', 'implement', 'test', 'reflect']);
     expect(labels).toContain('Skip to the result');
     expect(labels.includes('Run checks')).toBe(path.main.some(({ step }) => step.kind === 'code'));
-    const text = [...verdicts, ...programTexts].join('\n').toLowerCase();
+    const text = verdicts.join('\n').toLowerCase();
     expect(ideas.filter((idea) => !text.includes(idea.toLowerCase()))).toEqual([]);
-    expect(verdicts.join('\n')).not.toMatch(/[{}]/);
+    const programText = programTexts.join('\n');
+    expect(PROGRAM_IDEAS[lesson]?.filter((idea) => !programText.includes(idea)) ?? []).toEqual([]);
+    expect(text).not.toMatch(/[{}]/);
   },
 );
 

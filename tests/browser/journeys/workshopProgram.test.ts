@@ -41,7 +41,8 @@ test('a workshop carries the learner’s code from step to step, but not to the 
   await code(page).getByText('By Ada').waitFor();
 
   await goTo(page, 'break-it');
-  await button(page, 'Start again').waitFor();
+  await button(page, 'Start$').click();
+  await button(page, 'Pause').click();
   await node(page, 'worker-1').click();
   await evidence(page).getByText('With 1 action of yours').waitFor();
   await code(page).getByText('By Ada').waitFor();
@@ -61,7 +62,7 @@ test('a workshop carries the learner’s code from step to step, but not to the 
   }
   await type(page, `// On the wall\n${worker.starter}`);
   await goTo(page, 'break-it&theme=projector');
-  await button(page, 'Start again').waitFor();
+  await button(page, 'Start$').waitFor();
   await code(page).getByText('On the wall').waitFor();
   expect(await readDraft(page)).toBe(own);
 });

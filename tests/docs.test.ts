@@ -43,7 +43,7 @@ test.each([
   ['participants in a workshop', LIVE_LIMITS.maxParticipants],
   ['characters in a message from the presenter', LIVE_LIMITS.maxPresenterMessageLength],
   ['characters in a message from a phone', LIVE_LIMITS.maxParticipantMessageLength],
-  ['characters in all answers and rules', LIVE_LIMITS.maxSubmissionLength],
+  ["characters in one participant's answers and code", LIVE_LIMITS.maxSubmissionLength],
   ['text answers', `${LIVE_LIMITS.maxTextAnswers}, of ${LIVE_LIMITS.maxTextAnswerLength} characters`],
   ['time an empty workshop is kept', toMinutes(LIVE_LIMITS.emptySessionTtlMs)],
 ])('docs/limits.md has the code’s limit for “%s”', (quantity, limit) => {

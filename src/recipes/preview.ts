@@ -2,7 +2,7 @@ import { type FixCode, getFixRecipe } from './fixCode.ts';
 import type { Block } from './recipe.ts';
 import type { TechStack } from './techStack.ts';
 
-export type PreviewLine = {
+type PreviewLine = {
   /** Its range in the block's code, without the indentation. */
   readonly from: number;
   readonly to: number;

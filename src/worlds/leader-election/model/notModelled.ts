@@ -12,7 +12,7 @@ export const notModelled: World['notModelled'] = [
   },
   {
     what: 'The renew deadline counts from the last renewal.',
-    real: 'Kubernetes’ Go, C# and Java clients first wait one retry period, and only then start the deadline. With client-go’s defaults, a leader that is cut off steps down after 12 s, not 10 s. That leaves 3 s of its lease, not 5 s.',
+    real: 'Kubernetes’ client-go and its C# and Java clients first wait one retry period, and only then start the deadline. With client-go’s defaults, a leader that is cut off steps down after 12 s, not 10 s. That leaves 3 s of its lease, not 5 s.',
   },
   {
     what: 'At its deadline, a leader stops everything at once.',

@@ -5,6 +5,7 @@ import { workshop } from '../../../src/worlds/work-queue/teaching/workshop.ts';
 import { button, expect, LAPTOP, PHONE, panel, primaryButton, showTools, waitForSeek } from '../../support/journey.ts';
 import { expectSameRun, getRunFingerprint, liveTest as test } from '../../support/liveSession.ts';
 
+const BUILD = getLessonPath(workshop).all.get('build')!;
 const RECAP = getLessonPath(workshop).all.get('recap')!;
 const ANSWER = 'In a table, and nobody would notice.';
 
@@ -66,7 +67,8 @@ test('a trainer leads Workshop 1 from the first step to the last, with six phone
   await presenter.getByText(ANSWER).waitFor();
   expect(await second.getByText(ANSWER).count()).toBe(0);
 
-  await skipTo(notes, /^Implement/);
+  await skipTo(notes, new RegExp(`^Implement · ${BUILD.index + 1} `));
+  await button(notes, 'Optional: Write a retry policy').click();
   await second.locator('ol button[aria-pressed]').first().click();
   await primaryButton(second).getByText('Run checks').click();
   await notes

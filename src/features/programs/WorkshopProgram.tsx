@@ -55,11 +55,15 @@ export default function WorkshopProgram(props: WorkshopProgramProps) {
   );
 }
 
+const scrollToCode = () => document.querySelector('[data-language]')?.scrollIntoView({ block: 'nearest' });
+
 function StarterStep(props: StepProps) {
+  const isPhone = useIsPhone();
   const { program, step, next } = props;
   const [store] = useState(() => createStarterStore(program, getStepLevels(program, step).own[0]!));
   return (
     <StepLayout {...props} store={store}>
+      {isPhone && <ActionButton action={{ label: 'Code', perform: scrollToCode }} kind="quiet" />}
       <ActionButton action={{ label: 'Watch again', perform: () => store.showLevel(true) }} kind="quiet" />
       {next && <ActionButton action={toAction(next)} />}
     </StepLayout>

@@ -108,7 +108,7 @@ export const implement: readonly Step[] = [
   {
     kind: 'read',
     id: 'one-winner',
-    title: 'Two standbys ask at once',
+    title: 'One lease, two standbys',
     preset: 'kill-the-coordinator',
     minutes: 1.5,
     say: 'Why can only one standby win? The lock service checks that the lease is free and grants it in one atomic step: **compare-and-swap**. The second request finds it taken.\n\n[Kubernetes](https://kubernetes.io/docs/concepts/cluster-administration/coordinated-leader-election/) refuses the second update, because its `resourceVersion` is outdated.',

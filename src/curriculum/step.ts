@@ -121,7 +121,7 @@ export type ProgramStep = StepBase & {
   readonly program: ProgramId;
   /** The learner watches the starter fail, passes the levels, or tries their own faults on their own code. */
   readonly task: 'watch' | 'build' | 'break';
-  /** The ids of consecutive levels. Only `build` has more than one. */
+  /** The ids of consecutive levels. Only `build` has more than one, and `break` has `free-play`. */
   readonly levels: readonly [string, ...string[]];
   /** With `build`, it stands above the first level's brief. Otherwise it replaces the brief. */
   readonly say?: string;

@@ -7,7 +7,7 @@ import { checkScenario } from '../simulation/scenarios/schema.ts';
 import type { Checked, RecordedRule, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 import { createLevelScenario } from '../worlds/shared/programs/levelScenario.ts';
-import { type Level, type Program, SEEDS_PER_LEVEL } from '../worlds/shared/programs/program.ts';
+import { type Level, listPlayableLevels, type Program, SEEDS_PER_LEVEL } from '../worlds/shared/programs/program.ts';
 import { checkTape } from '../worlds/shared/programs/tapeSchema.ts';
 import { splitFragment, to } from './route.ts';
 
@@ -97,7 +97,8 @@ export function readProgramLink(world: World, program: Program, query: URLSearch
   return accept({ ...opened, scenario: { ...opened.scenario, code, rule: tape.value } });
 }
 
-const findLevel = ({ levels }: Program, query: URLSearchParams) => levels.find(({ id }) => id === query.get('level'));
+const findLevel = (program: Program, query: URLSearchParams) =>
+  listPlayableLevels(program).find(({ id }) => id === query.get('level'));
 
 const refuseLength = (length: number) =>
   refuse('link', `the link has ${length} characters of data: expected at most ${MAX_LINK_LENGTH}`);

@@ -3,6 +3,7 @@ import type { ProgramStep } from '../../src/curriculum/step.ts';
 import { getLevelScenario, runProgram } from '../../src/grader/programs/levels.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { programs } from '../../src/worlds/registry/programs.ts';
+import { listPlayableLevels } from '../../src/worlds/shared/programs/program.ts';
 import { compile } from '../programs/support.ts';
 import { workshops } from './support/workshops.ts';
 
@@ -10,16 +11,19 @@ import { workshops } from './support/workshops.ts';
 
 const steps = workshops.flatMap((workshop) => workshop.steps).filter((step) => step.kind === 'program');
 
+const WORK_CALLS = ['album.save', 'http.send', 'storage.write', 'app.reply'];
+
 async function play(programId: string, task: ProgramStep['task'], faults: Scenario['script'] = []) {
   const program = programs.find(({ id }) => id === programId)!;
   const step = steps.find((one) => one.program === programId && one.task === task)!;
-  const level = program.levels.find(({ id }) => id === step.levels[0])!;
+  const level = listPlayableLevels(program).find(({ id }) => id === step.levels[0])!;
   const scenario = getLevelScenario(program, level, 1);
   const script = [...scenario.script, ...faults].toSorted((a, b) => a.atMs - b.atMs);
   const code = task === 'watch' ? program.starter : program.levels.at(-1)!.solution;
   const { harms, calls } = await runProgram(program, level, { ...scenario, script }, compile(program, code));
   return {
     harms: harms.flatMap((harm) => harm?.sentence ?? []),
+    lastCallMs: calls.findLast(({ text }) => WORK_CALLS.includes(text))!.atMicros / 1_000,
     getCalls: (name: string) => calls.filter(({ text }) => text === name),
   };
 }
@@ -36,6 +40,16 @@ test.each([
 ])('the starter of the %s fails in the run that Observe shows', async (program, harm) => {
   expect((await play(program, 'watch')).harms.join()).toMatch(harm);
 });
+
+test.each(programs)(
+  'the $id works unharmed for over a minute, if the learner adds no fault',
+  async ({ id, freePlay }) => {
+    const { harms, lastCallMs } = await play(id, 'break');
+    expect(freePlay.getScript(1)).toEqual([]);
+    expect(harms).toEqual([]);
+    expect(lastCallMs).toBeGreaterThan(60_000);
+  },
+);
 
 describe('our solution, with the faults that Test suggests,', () => {
   test.each([kill, freeze])('resizes a photo again, but saves it once (%o)', async (fault) => {

@@ -9,7 +9,7 @@ import type { Micros } from '../../simulation/kernel/types.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
 import type { World } from '../../simulation/scenarios/types.ts';
 import { Button, CheckIcon, WarningIcon } from '../../ui/index.ts';
-import { type Harm, SEEDS_PER_LEVEL, showsOnlyTable } from '../../worlds/shared/programs/program.ts';
+import { type Harm, isFreePlay, SEEDS_PER_LEVEL, showsOnlyTable } from '../../worlds/shared/programs/program.ts';
 import { highlightStore } from '../panels/highlightStore.ts';
 import { useClickVerb } from '../panels/ToolPicker/useToolInstruction.ts';
 import { useTool } from '../panels/toolStore.ts';
@@ -69,7 +69,7 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
   const status = selection ? 'open' : hasRegression ? 'failed' : verdict.kind;
   const crash = harm && evidence?.crash ? `${evidence.crash} ` : '';
   function getSummary(): string {
-    const summary = describeVerdict(verdict, ownFaultCount, scenario.untilMs);
+    const summary = describeVerdict(verdict, state.level, ownFaultCount, scenario.untilMs);
     if (!isPageScrolling) return summary;
     // The task and the pattern can be below the fold.
     if (verdict.kind === 'open') return state.level.brief.replaceAll('`', '');
@@ -90,7 +90,9 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
           {status === 'passed' && <CheckIcon />}
           {keepUnitsAttached(sentence)}
         </p>
-        <small>{ownFaultCount > 0 ? 'Your grade stays' : `Run ${scenario.seed} of ${SEEDS_PER_LEVEL}`}</small>
+        {!isFreePlay(state.level) && (
+          <small>{ownFaultCount > 0 ? 'Your grade stays' : `Run ${scenario.seed} of ${SEEDS_PER_LEVEL}`}</small>
+        )}
         {cards.length > 0 && <CallTableButton caption={sentence} cards={cards} />}
         {selection && (
           <Button size="small" onClick={() => select(undefined)}>

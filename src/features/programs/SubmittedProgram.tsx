@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { Step } from '../../curriculum/step.ts';
 import { Button, Lazy, PlayIcon, VisuallyHidden } from '../../ui/index.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import { isFreePlay, type Level, type Program } from '../../worlds/shared/programs/program.ts';
 import type { PanelAction } from '../lessons/panelStore.ts';
 import type { ShownProgram } from '../presenter/shownProgram.ts';
 import { CodePanel } from './CodePanel.tsx';
@@ -31,7 +31,7 @@ function LoadedProgram({ shown, step, leave, program }: Props & { readonly progr
   const isProgramsStep = step.kind === 'program' && step.program === program.id;
   const { own = [], reached: levels = program.levels } = isProgramsStep ? getStepLevels(program, step) : {};
   const isPassed = ({ id }: Level) => shown.passed.includes(id);
-  const level = own.findLast(isPassed) ?? levels.findLast(isPassed) ?? levels[0]!;
+  const level = own.find(isFreePlay) ?? own.findLast(isPassed) ?? levels.findLast(isPassed) ?? levels[0]!;
   const [store] = useState(() => createSubmittedStore(program, level, shown.code));
   const { ranCode, session, mistake } = useStore(store);
   const hasRun = ranCode !== undefined;
@@ -60,7 +60,7 @@ function LoadedProgram({ shown, step, leave, program }: Props & { readonly progr
             <VisuallyHidden>
               <h1>{program.title}</h1>
             </VisuallyHidden>
-            <LevelTabs store={store} levels={levels} />
+            <LevelTabs store={store} levels={[...levels, program.freePlay]} />
           </Portal>
           <Portal to="tools">{tools}</Portal>
           <Portal to="stage">{session ? stage : emptyStage}</Portal>

@@ -76,8 +76,8 @@ function createStepStore({ program, step }: StepProps, isProjected: boolean): Br
   const passed = isProjected ? [] : readPassedLevels(program.id);
   const level = own.find(({ id }) => !passed.includes(id)) ?? own.at(-1)!;
   const wallCode = isProjected ? (earlier.at(-1)?.solution ?? program.starter) : undefined;
-  const store = createBrowserStore(program, level.id, undefined, wallCode);
-  store.setState({ waitsForStart: step.task === 'break' });
+  const store = createBrowserStore(program, null, undefined, wallCode);
+  store.setState({ level, waitsForStart: step.task === 'break' });
   return store;
 }
 
@@ -93,16 +93,16 @@ function EditorStep(props: StepProps) {
   const { level, code, ranCode, mistake, passedLevels, session, waitsForStart } = useStore(store);
   const [firstLevel] = useState(level);
   const isPhone = useIsPhone();
-  const { earlier, reached } = getStepLevels(program, step);
+  const { own, earlier, reached } = getStepLevels(program, step);
   // A quick pair goes on with the later levels until the wall moves.
   const isAhead = next === undefined && reached.every(({ id }) => passedLevels.includes(id));
   const levels = isAhead ? program.levels : reached;
-  const { action, dialog } = useNextAction(store, levels);
+  const { action, dialog } = useNextAction(store, levels, own);
   const isBuilding = step.task === 'build';
   const start = waitsForStart ? { label: 'Start', icon: <PlayIcon />, perform: session?.getState().play } : undefined;
   const task = isBuilding || code !== ranCode || mistake !== undefined ? action : start;
   const leave = next && toAction(next);
-  const restart = isBuilding ? undefined : { label: 'Start again', perform: () => store.selectLevel(level) };
+  const restart = isBuilding ? undefined : { label: 'Start again', perform: () => store.showLevel(true) };
   // The wall doesn't wait for the trainer's own solution.
   const primary = (isProjected ? leave : (task ?? leave)) ?? restart ?? WAIT_FOR_WALL;
 
@@ -120,7 +120,7 @@ function EditorStep(props: StepProps) {
       text={(!isBuilding || level === firstLevel) && text}
       bar={
         <>
-          <LevelTabs store={store} levels={levels} />
+          {isBuilding ? <LevelTabs store={store} levels={levels} /> : <span className={styles.spacer} />}
           <ShareButton store={store} />
         </>
       }

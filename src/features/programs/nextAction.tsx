@@ -18,15 +18,19 @@ export type ProgramAction = {
 
 const GRADING: ProgramAction = { label: 'Grading …' };
 
-/** The next thing to do, or undefined once the code passes `levels`. The caller renders `dialog`. */
-export function useNextAction(store: PageStore, levels: readonly Level[]) {
+/**
+ * The next thing to do, or undefined once the code passes `levels`. It skips a level that the code passes already,
+ * unless that is one of the `taught`. The caller renders `dialog`.
+ */
+export function useNextAction(store: PageStore, levels: readonly Level[], taught: readonly Level[] = []) {
   const { level, code, ranCode, results, mistake, file, isDisconnected } = useStore(store);
 
   const canType = useCanType();
   const [isChoosing, setChoosing] = useState(false);
 
   function getActionAfterPassing(): ProgramAction | undefined {
-    const next = levels.find(({ id }) => results[id] !== 'passed');
+    const isStillToShow = (other: Level) => taught.includes(other) && levels.indexOf(other) > levels.indexOf(level);
+    const next = levels.find((other) => results[other.id] !== 'passed' || isStillToShow(other));
     if (next === undefined) return undefined;
     if (results[next.id] === undefined) return { label: `Grading ${next.title} …` };
     const isEarlier = levels.indexOf(next) < levels.indexOf(level);

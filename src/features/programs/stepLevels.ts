@@ -9,10 +9,9 @@ export type StepLevels = {
   readonly reached: readonly Level[];
 };
 
-export function getStepLevels({ levels }: Program, step: ProgramStep): StepLevels {
+export function getStepLevels({ levels, freePlay }: Program, step: ProgramStep): StepLevels {
+  if (step.task === 'break') return { own: [freePlay], earlier: levels, reached: levels };
   const own = levels.filter(({ id }) => step.levels.includes(id));
-  // Its level only provides a run. The whole program is tested.
-  if (step.task === 'break') return { own, earlier: levels, reached: levels };
   const first = levels.indexOf(own[0]!);
   return { own, earlier: levels.slice(0, first), reached: levels.slice(0, first + own.length) };
 }

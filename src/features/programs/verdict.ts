@@ -4,6 +4,7 @@ import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import {
   type Harm,
+  isFreePlay,
   type Level,
   type Pattern,
   type Program,
@@ -19,8 +20,10 @@ export type Verdict =
   | { readonly kind: 'passed'; readonly regression: Level | undefined };
 
 /** The first earlier level that the code fails. */
-const findRegression = ({ levels }: Program, { level, results }: ProgramState): Level | undefined =>
-  levels.slice(0, levels.indexOf(level)).find(({ id }) => typeof results[id] === 'number');
+function findRegression({ levels }: Program, { level, results }: ProgramState): Level | undefined {
+  const earlier = isFreePlay(level) ? levels : levels.slice(0, levels.indexOf(level));
+  return earlier.find(({ id }) => typeof results[id] === 'number');
+}
 
 export const passesAllLevels = ({ levels }: Program, { results, mistake }: ProgramState): boolean =>
   mistake === undefined && levels.every(({ id }) => results[id] === 'passed');
@@ -50,7 +53,7 @@ export function getCheckStatus(verdict: Verdict, harm: Harm | undefined, viewMic
   return harm.atMicros <= Math.max(viewMicros, verdict.harm.atMicros) ? 'failed' : 'open';
 }
 
-export function describeVerdict(verdict: Verdict, ownFaultCount: number, untilMs: number): string {
+export function describeVerdict(verdict: Verdict, level: Level, ownFaultCount: number, untilMs: number): string {
   switch (verdict.kind) {
     case 'running':
       return 'Running your code …';
@@ -68,7 +71,9 @@ export function describeVerdict(verdict: Verdict, ownFaultCount: number, untilMs
       // A late fault may need longer than the run has left to fail a check.
       if (ownFaultCount > 0)
         return `With ${formatCounted(ownFaultCount, 'action')} of yours, this run still passes until its end at ${formatPlaybackClock(msToMicros(untilMs), 1)}.`;
-      if (verdict.regression !== undefined) return `This level passes, but “${verdict.regression.title}” fails.`;
+      if (verdict.regression !== undefined)
+        return `This ${isFreePlay(level) ? 'run' : 'level'} passes, but “${verdict.regression.title}” fails.`;
+      if (isFreePlay(level)) return 'Without faults, this run passes. Add your own.';
       return `All ${SEEDS_PER_LEVEL} runs of this level pass.`;
   }
 }

@@ -50,9 +50,8 @@ test('a stage’s link opens its first step in an open workshop, and a reload st
   await setHash(page, '#/learn/04-consensus?stage=implement');
   await expect.poll(guide).toContain('Elect the server with the shortest log');
   // Another step plays this stage's first preset too.
-  await setHash(page, '#/learn/03-leader-election?stage=implement');
-  await expect.poll(guide).toContain('One lease, two standbys');
-  await page.waitForURL(/s=kill-the-coordinator/);
+  await setHash(page, '#/learn/04-consensus?stage=test');
+  await page.waitForURL(/s=stale-read/);
   const place = await button(page, 'Steps').innerText();
   await page.reload();
   expect(await button(page, 'Steps').innerText()).toBe(place);

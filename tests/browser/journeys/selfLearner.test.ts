@@ -121,12 +121,13 @@ async function playGame(page: Page): Promise<void> {
   await panel(page).locator('[data-verdict]').waitFor();
 }
 
-/** The whole verdict, which for a choice has the wrong options' concepts. */
+/** The whole verdict without its code. For a choice, it has the wrong options' concepts. */
 async function readFullVerdict(page: Page): Promise<string> {
   await panel(page).getByRole('button', { name: 'More', exact: true }).tap();
   const less = panel(page).getByRole('button', { name: 'Less', exact: true });
   await less.waitFor();
-  const text = await panel(page).innerText();
+  let text = await panel(page).innerText();
+  for (const code of await panel(page).locator('pre').allInnerTexts()) text = text.replace(code, '');
   await less.tap();
   return text;
 }

@@ -32,6 +32,8 @@ test('a workshop carries the learner’s code from step to step, but not to the 
   expect(await findAccessibilityViolations(page)).toEqual([]);
   await type(page, own);
   await primaryButton(page).click();
+  // A level that the code passes already is still shown.
+  for (const title of ['Poison', 'Outage']) await button(page, `Next: ${title}`).click();
   await primaryButton(page).getByText('Next', { exact: true }).waitFor();
 
   await button(page, 'Optional steps').click();
@@ -50,6 +52,11 @@ test('a workshop carries the learner’s code from step to step, but not to the 
   await page.keyboard.press('k');
   await evidence(page).getByText('With 2 actions of yours').waitFor();
   expect(page.url()).not.toContain('do=');
+  await node(page, 'result-store').click();
+  await evidence(page).getByText('This run fails a check').waitFor();
+  await goTo(page, 'recap');
+  await page.getByRole('link', { name: 'Free play, with your own faults' }).click();
+  await evidence(page).locator('[data-status="failed"]').waitFor();
 
   for (const [step, marker] of [
     ['starter', 'Watch again'],

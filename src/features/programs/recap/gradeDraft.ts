@@ -5,6 +5,7 @@ import { getLoadedWorld } from '../../../state/catalogues.ts';
 import { createProgramLinks, type ProgramLinks } from '../../../state/programLink.ts';
 import { createLevelScenario } from '../../../worlds/shared/programs/levelScenario.ts';
 import type { Harm, Level, Program } from '../../../worlds/shared/programs/program.ts';
+import { isFreePlay } from '../../../worlds/shared/programs/program.ts';
 import { runCode } from '../../exercises/runCode.ts';
 import { readOwnFaults } from '../ownFaults.ts';
 import { findLevel, getHarm } from '../programStore.ts';
@@ -28,7 +29,7 @@ export type DraftGrade = {
 
 export const UNGRADED: DraftGrade = { passed: [], failures: [], isOver: false };
 
-/** Grades every level, and then tries the user's own faults on those that pass. Returns a cancel function. */
+/** Grades every level, and then tries the user's own faults on those that pass, and in free play. Returns a cancel function. */
 export function gradeDraft(program: Program, code: string, onChange: (grade: DraftGrade) => void): () => void {
   const world = getLoadedWorld(program.world)!;
   const request = { exercise: program.id, code };
@@ -41,7 +42,7 @@ export function gradeDraft(program: Program, code: string, onChange: (grade: Dra
 
   function addFailure(level: Level, scenario: Scenario, { sentence, atMicros }: Harm): void {
     const links = createProgramLinks(world, program, { level, scenario, code, viewMs: microsToMs(atMicros) });
-    const hasOwnFaults = grade.passed.includes(level);
+    const hasOwnFaults = isFreePlay(level) || grade.passed.includes(level);
     const failure = { level, sentence, hasOwnFaults, links: links.ok ? links.value : undefined };
     update({ failures: [...grade.failures, failure] });
   }
@@ -61,7 +62,7 @@ export function gradeDraft(program: Program, code: string, onChange: (grade: Dra
 
   let cancel = runCode({ ...request, do: 'levels', level: program.levels[0]!.id }, (event) => {
     if (event.kind === 'mistake') update({ mistake: event.mistake });
-    if (event.kind === 'over') tryOwnFaults(grade.passed);
+    if (event.kind === 'over') tryOwnFaults([...grade.passed, program.freePlay]);
     if (event.kind !== 'graded') return;
     const level = findLevel(program, event.level)!;
     if (event.failedSeed === undefined) update({ passed: [...grade.passed, level] });

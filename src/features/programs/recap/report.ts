@@ -12,6 +12,8 @@ export const HEADINGS = {
   limitations: 'What passing every level doesn’t guarantee',
 };
 
+const OWN_FAULTS_CAVEAT = 'We don’t know whether any code could survive these faults.';
+
 export const STATUS_TEXTS = { passed: 'passes', failed: 'fails', open: 'not graded' };
 
 /** Both addresses are fragments. */
@@ -84,7 +86,7 @@ export function createReport(
   function toFailure({ level, sentence, hasOwnFaults, links }: Failure): ReportItem {
     return {
       title: hasOwnFaults ? `${level.title}, with your own faults` : getTitle(level),
-      sentence,
+      sentence: hasOwnFaults ? `${sentence} ${OWN_FAULTS_CAVEAT}` : sentence,
       // A level opens at its failing run anyway, and there the user's edits change the draft.
       address: hasOwnFaults && links ? links.full : getAddress(level),
       portableAddress: links?.short ?? getAddress(level),

@@ -11,6 +11,7 @@ import { RESTART_MICROS } from '../../../simulation/programs/protocol.ts';
 import type { ScenarioEntry, World } from '../../../simulation/scenarios/types.ts';
 
 export const SEEDS_PER_LEVEL = 20;
+export const FREE_PLAY_ID = 'free-play';
 
 /** What became of a call, which its result doesn't say: "took effect: entry 8". */
 export type CallNote = {
@@ -108,6 +109,8 @@ export type Program<W extends WorldTypes = WorldTypes> = {
   /** The calls that need no `await`. Any other gets a warning without one. */
   readonly backgroundCalls?: readonly string[];
   readonly levels: readonly Level<W>[];
+  /** A long run without faults, for the learner's own. It has one seed, names no pattern, and counts towards nothing. */
+  readonly freePlay: Level<W>;
 };
 
 /** The world in which a program's runs are recorded and replayed. No other run needs to load the driver. */
@@ -133,3 +136,8 @@ export const getApiName = ({ signature }: Program['api'][number]): string => sig
 
 export const getCallNames = ({ api }: Pick<Program, 'api'>): readonly string[] =>
   api.flatMap(({ signature }) => /^[a-z][\w.]*(?=\()/.exec(signature) ?? []);
+
+export const isFreePlay = ({ id }: Pick<Level, 'id'>): boolean => id === FREE_PLAY_ID;
+
+/** Everything that a link or a workshop's step can name. */
+export const listPlayableLevels = ({ levels, freePlay }: Program): readonly Level[] => [...levels, freePlay];

@@ -1,6 +1,7 @@
 import { createAddress } from '../../../../simulation/kernel/addresses.ts';
 import type { ParamOverrides } from '../../../../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
+import { createFreePlay } from '../../../shared/programs/freePlay.ts';
 import { around } from '../../../shared/programs/levelHelpers.ts';
 import { type Level, SEEDS_PER_LEVEL } from '../../../shared/programs/program.ts';
 import type { Distribution } from '../../model/types.ts';
@@ -196,3 +197,9 @@ const badDay: Level<Distribution> = {
 
 /** *Broken worker* comes before *Crashed worker*, because the retry after a timeout would solve both. */
 export const levels = [spread, slowWorker, brokenWorker, crashedWorker, overload, badDay];
+
+export const freePlay = createFreePlay<Distribution>(levels, {
+  untilMs: 110_000,
+  parameters: { ...parameters, arrivalRatePerSecond: 1.5, itemCount: 135 },
+  checks: [noClientTimesOut, succeedAtLeast(80)],
+});

@@ -1,7 +1,7 @@
 import type { Program } from '../../../shared/programs/program.ts';
 import type { Distribution } from '../../model/types.ts';
 import { balancerDriver, isIdle } from './driver.ts';
-import { levels } from './levels.ts';
+import { freePlay, levels } from './levels.ts';
 import { STARTER } from './solutions.ts';
 
 export const balancerProgram: Program<Distribution> = {
@@ -36,4 +36,5 @@ export const balancerProgram: Program<Distribution> = {
     'The balancer is a single point of failure, and a second one would not see its open calls.',
   ],
   levels,
+  freePlay,
 };

@@ -96,11 +96,7 @@ export const reflect: readonly Step[] = [
     ...OVERLOADED,
     hidesRun: true,
     part: 'takeaways',
-    moreFixes: [
-      getFix('client-retries', { say: 'Time out, and retry on another worker.' }),
-      getFix('circuit-breaker'),
-      getFix('health-checks'),
-    ],
+    moreFixes: [getFix('client-retries'), getFix('circuit-breaker'), getFix('health-checks')],
     say: `- **Uneven load:** least outstanding requests or work stealing.
 - **Fast errors:** a circuit breaker.
 - **Crashes:** a timeout, a retry elsewhere, and health checks.

@@ -1,5 +1,6 @@
 import type { ParamOverrides } from '../../../../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
+import { createFreePlay } from '../../../shared/programs/freePlay.ts';
 import { around } from '../../../shared/programs/levelHelpers.ts';
 import type { Level } from '../../../shared/programs/program.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
@@ -144,3 +145,9 @@ export const levels: readonly Level<LeaderElection>[] = [
     checks: [assignedOnce, assignedWithin(90)],
   },
 ];
+
+export const freePlay = createFreePlay<LeaderElection>(levels, {
+  untilMs: 130_000,
+  parameters: { ...parameters, itemCount: 45 },
+  checks: [assignedOnce, assignedWithin(35)],
+});

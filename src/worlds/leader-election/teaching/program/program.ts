@@ -5,7 +5,7 @@ import type { Program } from '../../../shared/programs/program.ts';
 import { STORAGE } from '../../model/protocol/addresses.ts';
 import type { LeaderElection, View } from '../../model/types.ts';
 import { coordinatorDriver } from './driver.ts';
-import { levels } from './levels.ts';
+import { freePlay, levels } from './levels.ts';
 import { STARTER } from './solutions.ts';
 
 /** Every job is done, and no write is being planned or on its way. */
@@ -51,6 +51,7 @@ export const coordinatorProgram: Program<LeaderElection> = {
   ],
   backgroundCalls: ['lock.renew', 'lock.release'],
   levels,
+  freePlay,
   limitations: [
     'Fencing isn’t exactly-once. An old leader’s write still gets in if it arrives before the new leader’s first one, and so does a late write of the same leader. Make the write idempotent too.',
     'After a leader crashes, no job is assigned until its lease expires. Without the lock service, nobody can take over.',

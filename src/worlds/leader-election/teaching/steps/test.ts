@@ -130,7 +130,7 @@ Watch for a second crown, and watch storage.`,
     preset: 'kill-the-coordinator',
     program: 'coordinator',
     task: 'break',
-    levels: ['one-leader'],
+    levels: ['free-play'],
     minutes: 3,
     say: 'Now you choose the faults. Freeze the leader until another takes over. Then kill the lock service: are jobs assigned twice, or not at all?',
     notes:

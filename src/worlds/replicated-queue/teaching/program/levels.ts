@@ -1,5 +1,6 @@
 import { createAddress } from '../../../../simulation/kernel/addresses.ts';
 import type { ParamOverrides } from '../../../../simulation/kernel/types.ts';
+import { createFreePlay } from '../../../shared/programs/freePlay.ts';
 import { around } from '../../../shared/programs/levelHelpers.ts';
 import type { Level } from '../../../shared/programs/program.ts';
 import type { RaftScriptEntry, ReplicatedQueue } from '../../model/types.ts';
@@ -148,3 +149,9 @@ export const levels: readonly Level<ReplicatedQueue>[] = [
     checks: [confirmedAfterCommit, noDuplicates, readsAreFresh, answeredInTime],
   },
 ];
+
+export const freePlay = createFreePlay<ReplicatedQueue>(levels, {
+  untilMs: 180_000,
+  parameters: { ...parameters, workload: 'readsAndWrites', operationCount: 60 },
+  checks: [confirmedAfterCommit, readsAreFresh, answeredInTime],
+});

@@ -2,7 +2,7 @@ import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import type { Program } from '../../../shared/programs/program.ts';
 import type { RaftView, ReplicatedQueue } from '../../model/types.ts';
 import { clientDriver } from './driver.ts';
-import { levels } from './levels.ts';
+import { freePlay, levels } from './levels.ts';
 import { STARTER } from './solutions.ts';
 
 /** Every app has all its answers. */
@@ -57,6 +57,7 @@ export const clientProgram: Program<ReplicatedQueue> = {
   ],
   backgroundCalls: ['app.reply'],
   levels,
+  freePlay,
   limitations: [
     'Without a quorum, your app gets no answer, even to a read. At work, set a deadline, and then report that the outcome is unknown.',
     'Here, the cluster never forgets a key, and the app never forgets an id. If either does, a retry adds the job again.',

@@ -142,7 +142,7 @@ export const test: readonly Step[] = [
     preset: 'kill-the-leader',
     program: 'client',
     task: 'break',
-    levels: ['stale-read'],
+    levels: ['free-play'],
     minutes: 3,
     say: 'Kill two servers. Does client 2 wait, or read an old value? That is the [CAP](cap) choice between consistency and availability. Then restart them.',
     notes:

@@ -1,6 +1,7 @@
 import type { ParamOverrides } from '../../../../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
 import { RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { createFreePlay } from '../../../shared/programs/freePlay.ts';
 import { around } from '../../../shared/programs/levelHelpers.ts';
 import type { Level } from '../../../shared/programs/program.ts';
 import type { WorkQueue } from '../../model/types.ts';
@@ -179,3 +180,9 @@ const badDay: Level<WorkQueue> = {
 
 /** *Poison* comes before *Outage*, because a limit on deliveries is what an outage breaks. */
 export const levels = [failures, poison, outage, duplicates, badDay];
+
+export const freePlay = createFreePlay<WorkQueue>(levels, {
+  untilMs: 3 * MINUTE_MS,
+  parameters: { ...parameters, itemCount: 45, failureProbability: 0 },
+  checks: [goodJobsSaved, noDuplicates, queueEmptyWithin(3 * MINUTE_MS)],
+});

@@ -1,7 +1,7 @@
 import type { Program } from '../../../shared/programs/program.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { isIdle, workerDriver } from './driver.ts';
-import { levels } from './levels.ts';
+import { freePlay, levels } from './levels.ts';
 import { STARTER } from './solutions.ts';
 
 export const workerProgram: Program<WorkQueue> = {
@@ -40,4 +40,5 @@ export const workerProgram: Program<WorkQueue> = {
     'A job that kills its worker reaches no `catch`, so limit the deliveries in the queue too.',
   ],
   levels,
+  freePlay,
 };

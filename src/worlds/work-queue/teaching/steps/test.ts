@@ -90,7 +90,7 @@ export const test: readonly Step[] = [
     preset: 'retry-at-once',
     program: 'worker',
     task: 'break',
-    levels: ['duplicates'],
+    levels: ['free-play'],
     minutes: 4,
     say: 'Now you choose the faults. Kill a busy worker, or freeze one until its job is delivered again. Which work is done twice? Is anything saved twice?',
     notes:

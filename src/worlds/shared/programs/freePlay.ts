@@ -1,0 +1,18 @@
+import type { WorldTypes } from '../../../simulation/kernel/types.ts';
+import { FREE_PLAY_ID, type Level } from './program.ts';
+
+/** It has the last level's solution. `untilMs` must leave the last job its whole time limit. */
+export const createFreePlay = <W extends WorldTypes>(
+  levels: readonly Level<W>[],
+  run: Pick<Level<W>, 'untilMs' | 'parameters' | 'checks'>,
+): Level<W> => ({
+  ...levels.at(-1)!,
+  ...run,
+  id: FREE_PLAY_ID,
+  title: 'Free play',
+  brief: 'Only your own faults happen in this run.',
+  idea: 'No program survives every fault, such as a service that never comes back.',
+  introduces: [],
+  getParameters: () => ({}),
+  getScript: () => [],
+});

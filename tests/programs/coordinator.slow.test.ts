@@ -32,7 +32,7 @@ describe('a duplicate', () => {
     const both = ['lock.acquire', 'lock.renew', 'job 1 assigned'];
     expect(first).toEqual(expect.arrayContaining([...both, 'link to lock cut', 'lease expired']));
     expect(second).toEqual(expect.arrayContaining(both));
-    expect(harm.sentence).toContain('after its lease expired');
+    expect(harm.sentence).toMatch(/first by coordinator \d, .* after its lease expired, and now by the new leader/);
   });
 
   test('is not blamed on a crash after the late write', async () => {
@@ -49,6 +49,7 @@ describe('a duplicate', () => {
     const context = { view: simulation.view, ruleName: scenario.rule!.name } as unknown as Context;
     const writer = getCoordinatorProps(harm.processes![1]!, context);
     expect(writer).toMatchObject({ label: ['writes'], note: ['no lease'], isMistaken: true, isLeader: false });
+    expect(harm.sentence).toContain(`Coordinator ${harm.processes![1]!.at(-1)}’s write arrived`);
     expect(getGateProps(context, []).runs.at(-1)!.summaries).toContain('job 1 again');
     expect(JSON.stringify(getLegend(context))).not.toMatch(/thinks|deadline/);
   });
@@ -68,7 +69,7 @@ describe('a late job', () => {
       'still down',
       expect.stringMatching(/^waits for .*a timer \(line/),
     ]);
-    expect(harm.sentence).toContain('nobody has asked for it');
+    expect(harm.sentence).toMatch(/free for [\d.]+\ss, and nobody has asked for it/);
   });
 });
 

@@ -75,12 +75,18 @@ function describeDuplicate(run: Run, first: Write, second: Write): Harm {
   const starts = writes.map((write) => findGrant(run, write.data.from, getReadMicros(run, write))?.atMicros ?? 0);
   const fromMicros = Math.min(...starts);
   const subject = `job ${second.data.jobId}`;
-  const writers = formatProcesses(processes, formatAddress);
-  const isFirstLate = findGrant(run, first.data.from, first.atMicros) && describeEndedLease(run, first);
+  const firstDelay = processes.length > 1 ? describeDelay(run, first) : undefined;
+  const lease = findLeaseChange(run, atMicros);
+  const isByLeader = lease?.kind === 'leaseGranted' && lease.data.holder === second.data.from;
+  // The picture shows the second write, so the sentence must tell when the fault lies with the first.
+  const writers =
+    firstDelay !== undefined && isByLeader
+      ? `first by ${formatAddress(first.data.from)}, ${firstDelay}, and now by the new leader.`
+      : `by ${formatProcesses(processes, formatAddress)}. ${describeLeases(run, first, second)}`;
   return {
     atMicros,
-    causeMicros: getSendMicros(run, isFirstLate && processes.length > 1 ? first : second),
-    sentence: `Job ${second.data.jobId} is assigned twice, by ${writers}. ${describeLeases(run, first, second)}`.trim(),
+    causeMicros: getSendMicros(run, firstDelay === undefined ? second : first),
+    sentence: `Job ${second.data.jobId} is assigned twice, ${writers}`.trim(),
     subject,
     processes,
     related: { names: LOCK_CALLS, fromMicros },
@@ -107,23 +113,24 @@ function describeLeases(run: Run, first: Write, second: Write): string {
     );
     return hasTimedOut ? 'A write that timed out had worked.' : '';
   }
-  const endedLease = describeEndedLease(run, first) ?? describeEndedLease(run, second);
-  if (endedLease !== undefined) return endedLease;
+  const delay = describeDelay(run, second);
+  if (delay !== undefined) return `${formatCoordinator(second.data.from)}’s write arrived ${delay}.`;
   const readMicros = getReadMicros(run, second);
   if (readMicros > findGrant(run, second.data.from, second.atMicros)!.atMicros) return '';
   return `${formatCoordinator(second.data.from)} got the job at ${formatRunningSeconds(readMicros)}, before its latest lease.`;
 }
 
-/** Undefined if the writer still held its lease when the write arrived. */
-function describeEndedLease(run: Run, write: Write): string | undefined {
+/** Undefined if the writer still held its lease when the write arrived, or never had one. */
+function describeDelay(run: Run, write: Write): string | undefined {
   const { from } = write.data;
-  const grant = findGrant(run, from, write.atMicros)!;
+  const grant = findGrant(run, from, write.atMicros);
+  if (grant === undefined) return undefined;
   const ends = [...listEntries(run, 'leaseExpired'), ...listEntries(run, 'leaseReleased')];
   const end = ends.find(({ id, data }) => data.holder === from && id > grant.id && id < write.id);
   if (end === undefined) return undefined;
   const verb = end.kind === 'leaseExpired' ? 'expired' : 'was released';
   const delay = formatRunningSeconds(write.atMicros - end.atMicros);
-  return `${formatCoordinator(from)}’s write arrived ${delay} after its lease ${verb}.`;
+  return `${delay} after its lease ${verb}`;
 }
 
 function describeWait(run: Run, added: Entry<'jobAdded'>, atMicros: Micros): Harm {
@@ -155,14 +162,16 @@ function describeOutage(run: Run, atMicros: Micros): string | undefined {
 function describeHolder(run: Run, atMicros: Micros): string {
   const change = findLeaseChange(run, atMicros);
   if (change === undefined) return 'Nobody has held the lease.';
-  const since = `since ${formatRunningSeconds(change.atMicros)}`;
+  const duration = formatRunningSeconds(atMicros - change.atMicros);
   if (change.kind !== 'leaseGranted') {
     const hasAsked = listEntries(run, 'campaigned').some((entry) => entry.id > change.id && entry.atMicros <= atMicros);
-    return `The lease has been free ${since}${hasAsked ? '' : ', and nobody has asked for it'}.`;
+    return `The lease has been free for ${duration}${hasAsked ? '' : ', and nobody has asked for it'}.`;
   }
   const name = formatCoordinator(change.data.holder);
   const status = getStatus(run, change.data.holder, atMicros);
-  return status === 'up' ? `${name} has held the lease ${since}.` : `${name} is ${status}, but still holds the lease.`;
+  return status === 'up'
+    ? `${name} has held the lease for ${duration}.`
+    : `${name} is ${status}, but still holds the lease.`;
 }
 
 function describeActivity(run: Run, process: Address, atMicros: Micros): string {

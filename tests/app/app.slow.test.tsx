@@ -214,8 +214,8 @@ describe('the search', () => {
   it('opens the first result on Enter', async () => {
     render(<App />);
     await userEvent.type(screen.getByRole('searchbox'), 'MessageLockLost{Enter}');
-    await screen.findByRole('heading', { level: 1, name: 'Visibility timeout shorter than the job' });
-    expect(document.title).toBe('Visibility timeout shorter than the job · Lockstep');
+    await screen.findByRole('heading', { level: 1, name: 'Visibility timeout too short for the job' });
+    expect(document.title).toBe('Visibility timeout too short for the job · Lockstep');
   });
 
   it.each(['sandbox', 'Playgrounds'])('finds the eleven set-ups by “%s”', async (query) => {

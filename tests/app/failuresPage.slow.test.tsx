@@ -61,7 +61,7 @@ describe('a page', () => {
 
   test('has its sections in order, and its own title, also with a full stop after its address', () => {
     open('#/failures/work-queue/visibility-too-short.');
-    expect(document.title).toBe('Visibility timeout shorter than the job · Lockstep');
+    expect(document.title).toBe('Visibility timeout too short for the job · Lockstep');
     expect(screen.getAllByRole('region').map((section) => section.getAttribute('aria-label'))).toEqual([
       'What happens',
       'Symptoms',

@@ -84,7 +84,7 @@ test('offline, the search finds a failure’s page, with its picture and its cod
   await cacheAndDisconnect(page, host);
   await page.goto(`${host.url}#/failures?q=MessageLockLost`);
   await page.reload();
-  await page.getByRole('link', { name: 'Visibility timeout shorter than the job' }).click();
+  await page.getByRole('link', { name: 'Visibility timeout too short for the job' }).click();
   await page.locator('svg[data-preset="visibility-too-short"]').waitFor();
   await page.getByText('Show the code').first().click();
   await button(page, '.NET on Azure').click();

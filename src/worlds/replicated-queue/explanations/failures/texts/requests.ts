@@ -6,7 +6,7 @@ import { ETCD_METRICS } from './sources.ts';
 
 export const requests = {
   'visibility-too-short': {
-    name: 'Visibility timeout shorter than the job',
+    name: 'Visibility timeout too short for the job',
     symptoms: [
       'A replicated queue gives a slow job to a second worker while the first still runs',
       'The cluster is healthy, but rejects the results of long jobs',

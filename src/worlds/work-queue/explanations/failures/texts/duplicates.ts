@@ -5,7 +5,7 @@ import type { WorkQueue } from '../../../model/types.ts';
 
 export const duplicates = {
   'visibility-too-short': {
-    name: 'Visibility timeout shorter than the job',
+    name: 'Visibility timeout too short for the job',
     symptoms: [
       'A long job starts again on another worker while the first is still running',
       'Customers get the same email twice or are charged twice when processing is slow',

@@ -11,7 +11,10 @@ async function loadStill(preset: string) {
 }
 
 it.each<[string, ...RegExp[]]>([
-  ['busy-scale-in', /load 1, target 2/, /job killed/],
+  ['busy-scale-in', /load 1, target 2/, /job killed/, /protected from scale-in/],
+  ['cloud-tasks-rate', /\b\d of 20/, /all 20/],
+  ['drift', /C1 assigns/, /stale write/],
+  ['defaults-event-hubs', /taken over after 26/],
   ['scale-in', /scale-in/, /grace period/, /video killed/],
   ['short-rush', /scale-out/, /new workers start/],
   ['cold-start', /scaled to 0/],
@@ -32,6 +35,17 @@ it.each<[string, ...RegExp[]]>([
     const drawn = getWords(drawing).join(' ').replace(drawing.headline, '');
     for (const cause of causes) expect(drawn).toMatch(cause);
   }
+});
+
+it.each(['cut-off-with-lease', 'kill-the-coordinator-scripted'])('%s draws its lease 4 s long', async (preset) => {
+  const { runs } = await loadStill(preset);
+  const { fromMicros, toMicros } = runs[0]!.facts.find(({ kind }) => kind === 'expiry')!;
+  expect(toMicros! - fromMicros).toBe(4_000_000);
+});
+
+it('does not repeat a bar’s number beside it', async () => {
+  const [phone] = drawLegibly(await loadStill('dynamodb-read'));
+  expect(getWords(phone!)).not.toContain('job 1');
 });
 
 it.each([

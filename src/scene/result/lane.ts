@@ -46,13 +46,20 @@ const HIGHLIGHT_MARGIN = 4;
 /** A number or a symbol, such as a tick, fills a bar but doesn't explain it. */
 const isWord = (text: string | undefined): text is string => text !== undefined && /[a-z]{2}/i.test(text);
 
-function getBox({ fact, left, right, slot, isTick }: PlacedFact, { y, barHeight }: Lane): Box {
+/** A bracket is on the same side of the bars as its label. Both offsets are from the lane's centre line. */
+const getBracketOffsets = ({ barHeight, labelRoom }: Lane) =>
+  labelRoom === 'above'
+    ? { tips: -barHeight / 2 + 1, line: -barHeight / 2 - 3 }
+    : { tips: barHeight / 2 + 3, line: barHeight / 2 + 6 };
+
+function getBox({ fact, left, right, slot, isTick }: PlacedFact, lane: Lane): Box {
+  const { y, barHeight } = lane;
   const centre = { x: left, y: y + (slot?.down ?? 0) };
   if (isPoint(fact)) return centredBox(centre, POINT_SIZE, POINT_SIZE);
   if (fact.shape === 'card')
     return centredBox(centre, isTick ? MIN_BAR_WIDTH : getCardWidth(fact), slot?.height ?? barHeight);
   const height = isBar(fact) ? barHeight : POINT_SIZE;
-  const down = fact.shape === 'bracket' ? barHeight / 2 + 4 : 0;
+  const down = fact.shape === 'bracket' ? getBracketOffsets(lane).tips + 1 : 0;
   const minWidth = fact.shape === 'solid' ? POINT_SIZE : MIN_BAR_WIDTH;
   return { x: left, y: y + down - height / 2, width: Math.max(minWidth, right - left - 1), height };
 }
@@ -90,8 +97,8 @@ export function drawShapes(sheet: Sheet, lane: Lane): void {
       sheet.line([at(left), at(right)], colour, { width: tone === 'soft' ? 1.3 : 2 });
       if (tone !== 'soft') sheet.dot(at(left), 3, colour);
     } else if (shape === 'bracket') {
-      const down = lane.barHeight / 2 + 3;
-      sheet.line([at(left, down), at(left, down + 3), at(right, down + 3), at(right, down)], colour, { width: 1.3 });
+      const { tips, line } = getBracketOffsets(lane);
+      sheet.line([at(left, tips), at(left, line), at(right, line), at(right, tips)], colour, { width: 1.3 });
     } else if (isPoint(fact)) {
       // Without a rim, a dot would vanish in a solid bar.
       if (solidBars.some((bar) => bar.left < left && left < bar.right)) sheet.dot(at(left), 5.5, 'var(--surface)');
@@ -214,6 +221,9 @@ export function writeLabels(sheet: Sheet, lanes: readonly Lane[], emphasis: Emph
     const isFollowUp = series !== undefined && written.has(series);
     const place = `${index} ${fact.label} ${Math.round(placed.left / 8)}`;
     if (written.has(key) || tried.has(place) || (isFollowUp && (!isLast || numbered.has(fact)))) continue;
+    // Beside a bar that shows its number, "job 1" would read "1 job 1".
+    if (lane.labelRoom === 'beside' && numbered.has(fact) && fact.label.replace(/^\w+ /, '') === fact.shortLabel)
+      continue;
     tried.add(place);
     const short = isWord(fact.shortLabel) ? [fact.shortLabel] : [];
     const texts = isFollowUp && short.length > 0 ? short : [fact.label, ...short];

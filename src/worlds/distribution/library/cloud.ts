@@ -96,7 +96,7 @@ const slowStart = distributionScenario('slow-start', {
 
 const busyScaleIn = distributionScenario('busy-scale-in', {
   title: 'Long jobs, low load',
-  watch: 'Watch the autoscaler, and the third job.',
+  watch: 'Watch the autoscaler’s load and its target.',
   untilMs: 21_000,
   headline: 'failed',
   parameters: {

@@ -18,7 +18,7 @@ export const cloudVerdicts: Verdicts = {
     result: '{metric.stopErrors as job} cut short',
     tone: 'bad',
     concept: 'Scale-in protection',
-    say: 'The autoscaler compares the load with its target, and doesn’t ask who is busy. Protection makes it wait, and you pay until the job ends.',
+    say: 'The autoscaler compares the load with its target, and doesn’t ask who is busy. A protected instance stays, and you pay until the job ends.',
   },
   'cached-address': {
     result: '{metric.stopErrors as request} failed',

@@ -12,7 +12,8 @@ const show = (point: string, title: string, kinds: readonly string[]): Evidence 
 
 const showGap = (...kinds: string[]) => show('leaderless', 'Somebody always led.', ['leader', ...kinds]);
 const showOverlap = (...kinds: string[]) => show('twoLeaders', 'There were never two leaders.', ['leader', ...kinds]);
-const showFailover = (...kinds: string[]) => showGap('stepDown', 'renewal', 'expiry', 'lockDelay', ...kinds);
+const showFailover = (...kinds: string[]) =>
+  showGap('stepDown', 'renewal', 'expiry', 'unnoticedExpiry', 'lockDelay', ...kinds);
 const showDuplicates = (...kinds: string[]) =>
   show('secondAssignment', 'No job was assigned twice.', ['leader', 'assignment', 'staleWrite', ...kinds]);
 const showStaleWrite = (...kinds: string[]) =>
@@ -56,7 +57,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   'one-way-cut-back': showFailover('lostAnswer'),
   'drift-offset': stepDown,
   'drift-safe': stepDown,
-  drift: showOverlap('stepDown', 'wrongClock', 'deadline', 'renewal', 'expiry'),
+  drift: showOverlap('stepDown', 'wrongClock', 'deadline', 'renewal', 'expiry', 'secondAssignment', 'staleWrite'),
   'drift-long-lease': { ...showGap('twoLeaders', 'deadline', 'expiry'), before: 'drift' },
   'paused-zombie': showStaleWrite('expiry'),
   'check-before-write': staleWrite,

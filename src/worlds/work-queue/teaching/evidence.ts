@@ -60,7 +60,7 @@ export const evidenceByPreset: { readonly [preset: string]: Evidence } = {
   exponential: savedJob,
   herd: showCalls('The retries arrive in waves. In between, the store is idle.'),
   'herd-with-jitter': { ...showCalls('Random delays spread the calls out.'), before: 'herd' },
-  'cloud-tasks-rate': showCalls('Without a dispatch rate, most calls get 429.'),
+  'cloud-tasks-rate': { ...showCalls('Without a dispatch rate, most calls get 429.'), point: 'importProgress' },
   'noisy-tenant': {
     form: 'lanes',
     rows: 'process',

@@ -225,7 +225,7 @@ const texts: Verdicts = {
     result: '{metric.lost} vs {metric.second.lost} lost',
     tone: 'good',
     concept: 'Rate limiting',
-    say: 'A **token bucket** makes jobs wait instead of failing. But real Cloud Tasks queues this slow have a burst of `10`. Set that: eight refusals remain, and no job is lost.',
+    say: 'Refusals use up attempts, also outside the import. A **token bucket** makes jobs wait instead. But real Cloud Tasks queues this slow have a burst of `10`, so keep the retries.',
     settings: { stack: 'cloud-tasks', names: ['dispatchRatePerSecond'] },
     fixCode: getCode('dispatch-rate'),
   },

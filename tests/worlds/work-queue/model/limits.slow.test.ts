@@ -49,12 +49,10 @@ it.each([3, 7, 0.3])('a dispatch rate of %d meets the same limit of the store', 
   });
 });
 
-it('with the burst of a real Cloud Tasks queue, eight calls are refused and no job is lost, as the verdict says', () => {
+it('with the burst of a real Cloud Tasks queue, eight calls are refused and the retries save their jobs', () => {
   const { measures } = play('s=cloud-tasks-rate&set=dispatchBurst:10@second');
   expect(measures).toMatchObject({ callsRefused: 8, lost: 0 });
-  expect(verdicts['cloud-tasks-rate']!.say).toMatch(
-    /real .* burst of `10`.* eight refusals remain, and no job is lost/,
-  );
+  expect(verdicts['cloud-tasks-rate']!.say).toMatch(/real .* burst of `10`.* keep the retries/);
 });
 
 // Measured with BullMQ 6.9.0, where a lower priority stands for the noisy tenant.

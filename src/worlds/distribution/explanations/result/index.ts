@@ -1,7 +1,6 @@
 import type { WorldFacts } from '../../../../scene/result/fact.ts';
 import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
-import { getPlatform } from '../../model/services.ts';
 import type { AnyEntry, Kind } from '../../model/types.ts';
 import { getChangeFacts } from './changes.ts';
 import { getCheckFacts } from './checks.ts';
@@ -51,7 +50,7 @@ export const facts: WorldFacts = {
     const { nodeCpus } = parameters;
     const trace = entries as readonly AnyEntry[];
     return [
-      ...getWorkerFacts(trace, untilMicros, getPlatform(parameters)),
+      ...getWorkerFacts(trace, untilMicros, parameters),
       ...getPoolFacts(trace, untilMicros, parameters),
       ...(nodeCpus === 0 ? [] : getNodeFacts(trace, untilMicros, nodeCpus)),
       ...getWaitFacts(trace, untilMicros),

@@ -1,29 +1,37 @@
 import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
 import { Periods } from '../../../../scene/result/periods.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
-import type { Platform } from '../../model/services.ts';
+import type { Params } from '../../model/parameters.ts';
+import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
+import { getPlatform } from '../../model/services.ts';
 import type { AnyEntry } from '../../model/types.ts';
 import { LANES } from './names.ts';
 
 /** What each worker did, and how the load balancer treated it. */
-export function getWorkerFacts(trace: readonly AnyEntry[], untilMicros: Micros, platform: Platform): ResultFact[] {
+export function getWorkerFacts(trace: readonly AnyEntry[], untilMicros: Micros, initial: Params): ResultFact[] {
+  const parameters = { ...initial };
+  const platform = getPlatform(initial);
   const periods = new Periods();
   const videos = new Set<number>();
   const moments = trace.flatMap(({ kind, data, address, atMicros }): ResultFact | ResultFact[] => {
     const at = (process: Address) => ({ process, fromMicros: atMicros });
+    if (kind === 'parameterChanged') Object.assign(parameters, { [data.name]: data.value });
     if (kind === 'itemCreated' && data.isVideo) videos.add(data.itemId);
     if (kind === 'workFinished') periods.end(address, atMicros);
     if (kind === 'workFailed') periods.fail(address, atMicros, 'failed');
     if (kind === 'crashed' || kind === 'left') periods.fail(address, atMicros, 'killed');
     switch (kind) {
-      case 'workStarted':
+      case 'workStarted': {
         if (data.cpus !== undefined) return [];
+        const isProtected = parameters.scaleInProtection && usesAutoscaler(parameters);
+        const bar = { process: address, ...(isProtected && { result: 'protected from scale-in' }) };
         periods.begin(address, atMicros, () =>
           videos.has(data.itemId)
-            ? { kind: 'video', process: address, label: 'video', tone: 'active', shape: 'solid' }
-            : { kind: 'work', process: address, label: platform.namesPhotos ? 'photo' : 'job', tone: 'working' },
+            ? { ...bar, kind: 'video', label: 'video', tone: 'active', shape: 'solid' }
+            : { ...bar, kind: 'work', label: platform.namesPhotos ? 'photo' : 'job', tone: 'working' },
         );
         return [];
+      }
       case 'workFailed':
         return {
           ...at(address),

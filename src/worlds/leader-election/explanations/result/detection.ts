@@ -2,6 +2,7 @@ import { greatest, group, pairs } from 'd3-array';
 import { formatMs } from '../../../../format/duration.ts';
 import type { ResultFact } from '../../../../scene/result/fact.ts';
 import { Periods } from '../../../../scene/result/periods.ts';
+import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
@@ -69,27 +70,42 @@ function describeExpiry({ strategy, sessionGraceFactor }: Params): Pick<ResultFa
   return { label, shortLabel: 'session' };
 }
 
-function getLeaseFacts(trace: readonly Entry[], untilMicros: Micros, parameters: Params): ResultFact[] {
+function getLeaseFacts(trace: readonly Entry[], untilMicros: Micros, initial: Params): ResultFact[] {
+  const parameters = { ...initial };
   const process = LOCK_SERVICE;
   const delays = new Periods();
-  const lastRenewals = new Map<Address, Micros>();
+  const lastRenewals = new Map<Address, { readonly fromMicros: Micros; readonly dueMicros: Micros }>();
   const facts = trace.flatMap((entry): ResultFact | ResultFact[] => {
     const { atMicros } = entry;
     switch (entry.kind) {
+      case 'parameterChanged':
+        Object.assign(parameters, { [entry.data.name]: entry.data.value });
+        return [];
       case 'leaseGranted':
       case 'leaseRenewed':
-        lastRenewals.set(entry.data.holder, atMicros);
+        lastRenewals.set(entry.data.holder, {
+          fromMicros: atMicros,
+          dueMicros: atMicros + msToMicros(parameters.leaseDurationMs),
+        });
         return { kind: 'renewal', process, label: 'renewals', tone: 'waiting', fromMicros: atMicros };
       case 'leaseReleased':
         lastRenewals.delete(entry.data.holder);
         return [];
       case 'leaseExpired': {
         // Each standby reports the same expiry.
-        const fromMicros = lastRenewals.get(entry.data.holder);
-        if (fromMicros === undefined) return [];
+        const renewal = lastRenewals.get(entry.data.holder);
+        if (renewal === undefined) return [];
         lastRenewals.delete(entry.data.holder);
-        const period = { process, fromMicros, toMicros: atMicros };
-        return { ...period, kind: 'expiry', ...describeExpiry(parameters), tone: 'suspect' };
+        // A standby counts from when it saw the last renewal, so it notices the expiry late.
+        const toMicros = entry.data.judgedBy === 'standby' ? Math.min(atMicros, renewal.dueMicros) : atMicros;
+        const period = { process, fromMicros: renewal.fromMicros, toMicros };
+        const expiry: ResultFact = { ...period, kind: 'expiry', ...describeExpiry(parameters), tone: 'suspect' };
+        if (toMicros === atMicros) return expiry;
+        const delay = { process, fromMicros: toMicros, toMicros: atMicros };
+        return [
+          expiry,
+          { ...delay, kind: 'unnoticedExpiry', label: 'not noticed yet', tone: 'delayed', shape: 'dashed' },
+        ];
       }
       case 'lockDelayBegan':
         delays.begin(process, atMicros, () => ({ kind: 'lockDelay', process, label: 'lock delay', tone: 'delayed' }));

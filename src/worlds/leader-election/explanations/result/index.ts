@@ -19,6 +19,7 @@ const RELEVANT_KINDS: ReadonlySet<string> = new Set<Kind>([
   'lockDelayBegan',
   'lockDelayEnded',
   'skewed',
+  'parameterChanged',
   'assignmentPrepared',
   'writeAccepted',
   'writeRefused',

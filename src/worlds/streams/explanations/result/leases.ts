@@ -17,7 +17,7 @@ export function getLeaseFacts(trace: readonly AnyEntry[], untilMicros: Micros): 
     add({
       kind: 'unread',
       process,
-      label: `unread for ${time}`,
+      label: toMicros === undefined ? `unread for ${time}` : `taken over after ${time}`,
       tone: 'neutral',
       shape: 'dashed',
       fromMicros,

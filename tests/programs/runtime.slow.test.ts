@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { recordRun } from '../../src/analysis/record.ts';
 import { getLevelScenario, getProgramWorld, runProgram, toMistake } from '../../src/grader/programs/levels.ts';
@@ -157,5 +158,36 @@ describe('a warning', () => {
     const code = 'export async function coordinator({ lock }) {\nif (lock.acquire(5000)) await sleep(1e6);\n}';
     const { warnings } = await run(code, [], 3_000, findProgram('coordinator'));
     expect(warnings).toEqual([{ sentence: expect.stringContaining('lock.acquire'), line: 2 }]);
+  });
+});
+
+// Once an upgrade fails these, delete `explainEngineBug` and the notes in docs/exercises.md and src/grader/README.md.
+describe('known bugs of QuickJS', () => {
+  test.each([
+    ['try { let k = i; reads.push(() => k); throw 1; } catch {}', '2,2,2'],
+    ['reads.push(() => i); continue;', '3,3,3'],
+    // The documented workarounds.
+    ['let k; try { k = i; reads.push(() => k); throw 1; } catch {}', '0,1,2'],
+    ['const k = i; reads.push(() => k); continue;', '0,1,2'],
+  ])('a loop around %s gives %s', async (body, values) => {
+    const loop = `const reads = []; for (let i = 0; i < 3; i++) { ${body} } const text = reads.map((read) => read()).join();`;
+    expect(runInNewContext(`${loop} text`)).toBe('0,1,2');
+    expect(await watch(`${loop} console.log(text);`)).toEqual([`0 ${values}`]);
+  });
+
+  test('a callback that outlives its try gets advice that works', async () => {
+    const rest = 'setTimeout(() => { ok = false; }, 500); throw new Error(); } catch {} }';
+    expect(await findMistake(`while (true) { try { await sleep(1000); let ok = true; ${rest}`)).toEqual({
+      sentence: expect.stringContaining('write `let ok;` just before the `try`'),
+      line: 3,
+    });
+    expect(await findMistake(`while (true) { let ok; try { await sleep(1000); ok = true; ${rest}`)).toBeUndefined();
+  });
+
+  test.each([
+    ['ok = false; let ok; try {} catch {}', 'ok'],
+    ['try { new (class extends Error { constructor() { this.ok = true; } })(); } catch {}', 'this'],
+  ])('%s is not blamed on the engine', async (body, name) => {
+    expect((await findMistake(body))?.sentence).toBe(`${name} is not initialized.`);
   });
 });

@@ -52,7 +52,7 @@ test('a workshop carries the learner’s code from step to step, but not to the 
   await page.keyboard.press('k');
   await evidence(page).getByText('With 2 actions of yours').waitFor();
   expect(page.url()).not.toContain('do=');
-  await node(page, 'dependency').click();
+  await node(page, 'photo-store').click();
   await evidence(page).getByText('This run fails a check').waitFor();
   await goTo(page, 'recap');
   await page.getByRole('link', { name: 'Free play, with your own faults' }).click();

@@ -143,7 +143,7 @@ export const implement: readonly Step[] = [
     task: 'build',
     levels: ['cut-off'],
     minutes: 10,
-    say: 'Your coordinator needs a renew deadline too.',
+    say: 'Could your coordinator use a renew deadline too?',
     notes:
       'This is the hardest level. A flag that is set in a `catch` comes too late, because the renewal hangs for 30 s. Keep a deadline, and check it between the plan and the write. The sentence to hear from somebody: “the lease counts from when I *asked*, not from when I was answered”.',
     ifRunningLate: 'Read the hint aloud at once. After six minutes, everyone presses *Use a solution*.',

@@ -13,9 +13,9 @@ import { getProse, render, workshops } from './support/workshops.ts';
 const MAX_LENGTHS = { question: 90, say: 44, result: 26, because: 170, rightWhen: 100 };
 
 const choices = workshops.flatMap(({ lesson, content, path, placed }) =>
-  placed.flatMap(({ step, previous }) => {
+  placed.flatMap(({ step, previous, detour }) => {
     if (!isPlayed(step) || step.choice === undefined) return [];
-    const last = path.all.get(previous ?? '');
+    const last = path.all.get(previous ?? detour?.from ?? '');
     // A failed attempt at the same problem may come between the problem and its choice.
     const before = last?.fix === step.id ? [last, path.all.get(last.previous ?? '')] : [last];
     return { name: `${lesson.id}/${step.id}`, step, before, choice: step.choice, verdicts: content.verdicts };

@@ -56,6 +56,8 @@ test('a workshop carries the learner’s code from step to step, but not to the 
   await evidence(page).getByText('This run fails a check').waitFor();
   await goTo(page, 'recap');
   await page.getByRole('link', { name: 'Free play, with your own faults' }).click();
+  // This run's tape is too long for a link.
+  await button(page, 'Run this code').click();
   await evidence(page).locator('[data-status="failed"]').waitFor();
 
   for (const [step, marker] of [

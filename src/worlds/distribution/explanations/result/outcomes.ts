@@ -1,12 +1,11 @@
 import { range, rollup } from 'd3-array';
 import type { ResultFact } from '../../../../scene/result/fact.ts';
 import { Periods } from '../../../../scene/result/periods.ts';
+import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
 import type { Micros } from '../../../../simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getPlatform } from '../../model/services.ts';
 import type { AnyEntry } from '../../model/types.ts';
-
-const SECOND_MICROS = 1_000_000;
 
 /** How each attempt ended, for charts, and the totals of a run. */
 export function getOutcomeFacts(trace: readonly AnyEntry[], untilMicros: Micros, parameters: Params): ResultFact[] {
@@ -66,7 +65,7 @@ function getSenderLevels(trace: readonly AnyEntry[]): ResultFact[] {
 
 /** How many retries the clients sent in each whole second, from the first retry on. */
 function getRetryRates(trace: readonly AnyEntry[], untilMicros: Micros): ResultFact[] {
-  const toSecond = (atMicros: Micros) => Math.floor(atMicros / SECOND_MICROS);
+  const toSecond = (atMicros: Micros) => Math.floor(atMicros / MICROS_PER_SECOND);
   const retries = trace.filter(({ kind }) => kind === 'jobRetried');
   if (retries[0] === undefined) return [];
   const counts = rollup(
@@ -79,7 +78,7 @@ function getRetryRates(trace: readonly AnyEntry[], untilMicros: Micros): ResultF
     label: 'retries/s',
     tone: 'neutral',
     value: counts.get(second) ?? 0,
-    fromMicros: second * SECOND_MICROS,
+    fromMicros: second * MICROS_PER_SECOND,
   }));
 }
 

@@ -1,10 +1,11 @@
 import { formatMs } from '../../../../format/duration.ts';
 import type { ResultFact } from '../../../../scene/result/fact.ts';
+import { TRUE_RATE_PPM } from '../../../../simulation/kernel/processClock.ts';
 import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { Entry } from '../../model/types.ts';
-import { endsLeadership, PPM } from './leadership.ts';
+import { endsLeadership } from './leadership.ts';
 
 /** A timer fires within this time of its deadline, after rounding. */
 const TOLERANCE_MICROS = 1_000;
@@ -22,12 +23,14 @@ export function getDeadlineFacts(trace: readonly Entry[], untilMicros: Micros, p
     const fromMicros = starts.get(process);
     if (fromMicros === undefined) return;
     starts.delete(process);
-    const ratePpm = ratesPpm.get(process) ?? PPM;
-    const dueMicros = fromMicros + Math.round((msToMicros(renewDeadlineMs) * PPM) / ratePpm);
+    const ratePpm = ratesPpm.get(process) ?? TRUE_RATE_PPM;
+    const dueMicros = fromMicros + Math.round((msToMicros(renewDeadlineMs) * TRUE_RATE_PPM) / ratePpm);
     if (dueMicros > atMicros + TOLERANCE_MICROS) return;
     const length = formatMs(renewDeadlineMs);
     const labels =
-      ratePpm < PPM ? { label: `${length} by its slow clock`, shortLabel: `a slow ${length}` } : { label: length };
+      ratePpm < TRUE_RATE_PPM
+        ? { label: `${length} by its slow clock`, shortLabel: `a slow ${length}` }
+        : { label: length };
     const toMicros = Math.min(dueMicros, atMicros);
     facts.push({ kind: 'deadline', process, lane: 'deadline', ...labels, tone: 'active', fromMicros, toMicros });
   }

@@ -3,13 +3,12 @@ import { formatShare } from '../../../../format/format.ts';
 import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
 import { Periods } from '../../../../scene/result/periods.ts';
 import { getEnd } from '../../../../scene/result/selection.ts';
+import { TRUE_RATE_PPM } from '../../../../simulation/kernel/processClock.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { formatList } from '../../../../utils/text.ts';
 import { isCoordinator } from '../../model/protocol/actingLeaders.ts';
 import type { Entry } from '../../model/types.ts';
 import { getName } from './names.ts';
-
-export const PPM = 1_000_000;
 
 /** Who leads, and the periods in which nobody does or several do. */
 export const getLeadershipFacts = (trace: readonly Entry[], untilMicros: Micros): ResultFact[] => [
@@ -157,10 +156,10 @@ function getMoment(entry: Entry): ResultFact[] {
     return [{ ...at, kind: 'stepDown', label, tone: 'neutral' }];
   }
   if (entry.kind !== 'skewed') return [];
-  const { ratePpm = PPM, offsetMs = 0 } = entry.data;
+  const { ratePpm = TRUE_RATE_PPM, offsetMs = 0 } = entry.data;
   const label =
-    ratePpm === PPM
+    ratePpm === TRUE_RATE_PPM
       ? `clock ${formatDuration(Math.abs(offsetMs) * 1_000)} off`
-      : `clock at ${formatShare(ratePpm / PPM)} speed`;
+      : `clock at ${formatShare(ratePpm / TRUE_RATE_PPM)} speed`;
   return [{ ...at, kind: 'wrongClock', label, tone: 'duplicate' }];
 }

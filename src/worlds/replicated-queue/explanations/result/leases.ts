@@ -1,10 +1,9 @@
 import type { ResultFact } from '../../../../scene/result/fact.ts';
+import { TRUE_RATE_PPM } from '../../../../simulation/kernel/processClock.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { RaftTraceEntry } from '../../model/types.ts';
 import { getConfirmation, type Request } from './requests.ts';
-
-const NORMAL_RATE_PPM = 1_000_000;
 
 /** What a read by lease rests on: the speed of the leader's clock, and its lease by that clock. */
 export function getLeaseFacts(
@@ -21,8 +20,8 @@ export function getLeaseFacts(
     if (kind === 'parameterChanged' && data.name === 'readMode') usesLease = data.value === 'lease';
     if (kind === 'leaderElected') leaders.add(address);
     if (kind === 'steppedDown' || kind === 'crashed') leaders.delete(address);
-    if (kind === 'skewed' && data.ratePpm !== undefined && data.ratePpm < NORMAL_RATE_PPM) {
-      const result = `${data.ratePpm / NORMAL_RATE_PPM}× speed`;
+    if (kind === 'skewed' && data.ratePpm !== undefined && data.ratePpm < TRUE_RATE_PPM) {
+      const result = `${data.ratePpm / TRUE_RATE_PPM}× speed`;
       facts.push({
         kind: 'slowClock',
         process: address,

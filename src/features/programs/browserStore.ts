@@ -7,7 +7,8 @@ import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import { runCode } from '../exercises/runCode.ts';
 import { openDraft, openWallDraft } from './draft.ts';
 import { trackOwnFaults } from './ownFaults.ts';
-import { createProgramStore, findLevel, type Recorder } from './programStore.ts';
+import { findLevel } from './programStore.ts';
+import { createWebWorkerStore } from './webWorkerStore.ts';
 
 export type BrowserStore = ReturnType<typeof createBrowserStore>;
 
@@ -25,17 +26,7 @@ export function createBrowserStore(
   const draft = wallCode === undefined ? openDraft(program, link?.code) : openWallDraft(program, wallCode);
   let cancelGrading = () => {};
 
-  /** Until the user has agreed to run the code, it replays the scenario's tape instead. */
-  const record: Recorder = (level, of, onRun) => {
-    const code = get().ranCode;
-    return runCode({ do: 'tape', exercise: program.id, level: level.id, code, of }, (event) => {
-      if (event.kind === 'taped') onRun(event.run);
-      if (event.kind !== 'mistake') return;
-      set(code === undefined ? { linkProblem: event.mistake.sentence } : { mistake: event.mistake });
-    });
-  };
-
-  const store = createProgramStore(program, record, {
+  const store = createWebWorkerStore(program, {
     level: link?.level ?? findLevel(program, levelId) ?? findLevel(program, readOpenLevel(program.id)),
     code: draft.read(),
     ...draft.getStatus(),

@@ -1,19 +1,13 @@
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import type { Level, Program } from '../../worlds/shared/programs/program.ts';
-import { runCode } from '../exercises/runCode.ts';
-import { createProgramStore, type Recorder } from './programStore.ts';
+import { createWebWorkerStore } from './webWorkerStore.ts';
 
 export type StarterStore = ReturnType<typeof createStarterStore>;
 
 /** Plays the starter on a level whose first seed it fails. It grades nothing, and leaves the user's draft alone. */
 export function createStarterStore(program: Program, level: Level) {
   const code = program.starter;
-  const record: Recorder = ({ id }, of, onRun) =>
-    runCode({ do: 'tape', exercise: program.id, level: id, code, of }, (event) => {
-      if (event.kind === 'taped') onRun(event.run);
-      if (event.kind === 'mistake') store.setState({ mistake: event.mistake });
-    });
-  const store = createProgramStore(program, record, { level, code, ranCode: code, results: { [level.id]: 1 } });
+  const store = createWebWorkerStore(program, { level, code, ranCode: code, results: { [level.id]: 1 } });
   return Object.assign(store, {
     kind: 'starter' as const,
     /** Returns a function that stops all work. */

@@ -1,19 +1,15 @@
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import { runCode } from '../exercises/runCode.ts';
-import { createProgramStore, getShownSeed, type Recorder } from './programStore.ts';
+import { getShownSeed } from './programStore.ts';
+import { createWebWorkerStore } from './webWorkerStore.ts';
 
 export type SubmittedStore = ReturnType<typeof createSubmittedStore>;
 
 /** Holds a participant's code on the wall. Nothing runs before `run`, and it stores no draft, version or progress. */
 export function createSubmittedStore(program: Program, first: Level, code: string) {
   let cancelGrading = () => {};
-  const record: Recorder = ({ id }, of, onRun) =>
-    runCode({ do: 'tape', exercise: program.id, level: id, code: get().ranCode, of }, (event) => {
-      if (event.kind === 'taped') onRun(event.run);
-      if (event.kind === 'mistake') set({ mistake: event.mistake });
-    });
-  const store = createProgramStore(program, record, { level: first, code });
+  const store = createWebWorkerStore(program, { level: first, code });
   const { getState: get, setState: set } = store;
 
   return Object.assign(store, {

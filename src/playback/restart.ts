@@ -82,7 +82,7 @@ function createRestartedScenario(state: RunState): Scenario {
 
 function getProcessFaults(process: ProcessView, state: RunState): readonly Command[] {
   const { address: target, status, slowFactor, clock } = process;
-  if (status === 'crashed') return [{ do: 'crash', target }];
+  if (status === 'crashed') return [{ do: 'crash', target, ...(process.refusesConnections && { processOnly: true }) }];
   const faults: Command[] = [];
   if (slowFactor !== 1) faults.push({ do: 'slow', target, factor: slowFactor, ...getSlowdownRemainder(target, state) });
   if (clock.ratePpm !== TRUE_RATE_PPM) faults.push({ do: 'skew', target, ratePpm: clock.ratePpm });

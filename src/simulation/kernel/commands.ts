@@ -1,6 +1,6 @@
 import { getGroupName } from './addresses.ts';
 import { DEFAULT_DOWN_MS, DEFAULT_GAP_MS, startDeploy, terminate } from './deploy.ts';
-import { crash, pause, restart, resume, skew, slow, wipeDisk } from './faults.ts';
+import { crash, crashProcess, pause, restart, resume, skew, slow, wipeDisk } from './faults.ts';
 import { isKernelCommand, isPoolCommand, type KernelCommand, type PoolCommand } from './kernelCommand.ts';
 import { delayMessage, dropMessage } from './messaging.ts';
 import { notifyProcess, setParameter } from './processes.ts';
@@ -26,7 +26,7 @@ export function performCommand(run: KernelRun, command: Command, causeId: number
       setParameter(run, command.parameter, command.value, causeId, SCRIPT_ADDRESS);
       return undefined;
     case 'crash':
-      return withTarget(run, command, (address) => crash(run, address, causeId));
+      return withTarget(run, command, (address) => (command.processOnly ? crashProcess : crash)(run, address, causeId));
     case 'restart':
       return withTarget(run, command, (address) => restart(run, address, causeId));
     case 'wipeDisk':

@@ -3,7 +3,7 @@ import { handleMailboxItem } from './dispatch.ts';
 import { skewClock, toLocalDuration, toTrueDuration } from './processClock.ts';
 import { boot, shutDown } from './processes.ts';
 import { setStatus } from './processSlot.ts';
-import { reportDisruption } from './router.ts';
+import { canCrashProcess, reportDisruption } from './router.ts';
 import type { KernelRun } from './run.ts';
 import { releaseDeploy } from './termination.ts';
 import { rescheduleTimers } from './timers.ts';
@@ -13,10 +13,20 @@ import type { Address, Micros } from './types.ts';
 
 export function crash(run: KernelRun, address: Address, causeId: number): string | undefined {
   const slot = run.getSlot(address);
-  if (slot.status === 'crashed') return `${address} is down already`;
+  // A machine can still go down after its process has crashed.
+  if (slot.status === 'crashed' && !slot.refusesConnections) return `${address} is down already`;
   const delayMicros = run.world.getRestartDelayMicros?.(address, run.view);
   if (delayMicros !== undefined) slot.restartAtMicros ??= run.nowMicros + delayMicros;
   shutDown(run, slot, causeId);
+  return undefined;
+}
+
+/** Crashes a process, as SIGKILL does. Its machine stays up, resets the open connections, and refuses new ones. */
+export function crashProcess(run: KernelRun, address: Address, causeId: number): string | undefined {
+  const { kind, status } = run.getSlot(address);
+  if (!canCrashProcess(run.world, kind, run.parameters)) return `${address} can only be killed as a whole machine`;
+  if (status === 'crashed') return `${address} is down already`;
+  shutDown(run, run.getSlot(address), causeId, 'processCrashed');
   return undefined;
 }
 
@@ -26,6 +36,7 @@ export function restart(run: KernelRun, address: Address, causeId: number): stri
   if (slot.status !== 'crashed') return `${address} is not down`;
   setStatus(slot, 'up', run.nowMicros);
   slot.stop = undefined;
+  slot.refusesConnections = false;
   slot.restartAtMicros = undefined;
   slot.restartSeq = 0;
   boot(run, slot, 'restarted', causeId);

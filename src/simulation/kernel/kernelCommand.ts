@@ -13,7 +13,7 @@ type MessageSelector<Kind> = { message?: number; kind?: Kind; from?: string; to?
 export type KernelCommand<P extends Parameters = Parameters, MessageKind extends string = string> =
   | SetCommand<P>
   | Readonly<
-      | { do: 'crash'; target: string }
+      | { do: 'crash'; target: string; processOnly?: boolean }
       | { do: 'restart'; target: string }
       | { do: 'wipeDisk'; target: string }
       | { do: 'pause'; target: string; forMs?: number }

@@ -106,6 +106,7 @@ export type ProcessSlot = {
   /** The sequence number of the event that ends the grace period, or 0 if none is scheduled. */
   killSeq: number;
   stop: StopKind | undefined;
+  refusesConnections: boolean;
   restartAtMicros: Micros | undefined;
   /** The sequence number of the event that restarts it, or 0 if none is scheduled. */
   restartSeq: number;
@@ -145,6 +146,7 @@ export function createProcessSlot(
     termination: undefined,
     killSeq: 0,
     stop: undefined,
+    refusesConnections: false,
     restartAtMicros: undefined,
     restartSeq: 0,
     version: FIRST_VERSION,
@@ -238,6 +240,9 @@ export class ProcessSlotView implements ProcessView {
   }
   get stop(): StopKind | undefined {
     return this.slot.stop;
+  }
+  get refusesConnections(): boolean {
+    return this.slot.refusesConnections;
   }
   get restartAtMicros(): Micros | undefined {
     return this.slot.restartAtMicros;

@@ -69,6 +69,8 @@ export type ProcessOfKind<Kind = string, Data = unknown, Disk = unknown> = {
   readonly termination?: Termination | undefined;
   /** Set while it is down after a planned stop. */
   readonly stop?: StopKind | undefined;
+  /** Only the process has crashed, and its machine is up. */
+  readonly refusesConnections?: boolean;
   /** When the platform is due to restart it. */
   readonly restartAtMicros?: Micros | undefined;
   /** The version that it runs, from 1. Only in the pool, and only once a deploy has started. */

@@ -1,5 +1,5 @@
 import type { KernelRun } from './run.ts';
-import type { Address, Disruption, InFlight, Message, PoolChange } from './types.ts';
+import type { Address, Disruption, InFlight, KernelWorld, Message, Parameters, PoolChange } from './types.ts';
 
 /*
  * What the platform tells a pool's router about planned stops and broken connections. Notices don't depend on the pool's
@@ -43,6 +43,12 @@ export function announceBoot(run: KernelRun, address: Address, causeId: number):
   }
 }
 
-/** After a planned stop the machine refuses connections. After a crash it is silent. */
+/** After a planned stop or a process crash, the machine refuses connections. One that is down is silent. */
 export const getRefusalNotice = (run: KernelRun, { to, message }: InFlight): Message | undefined =>
-  run.announcedStops.includes(to) ? getNotice(run, to, { kind: 'refused', message }) : undefined;
+  run.announcedStops.includes(to) || run.slots.get(to)?.refusesConnections
+    ? getNotice(run, to, { kind: 'refused', message })
+    : undefined;
+
+/** Only a router can tell a crashed process from a machine that is down. */
+export const canCrashProcess = ({ pool }: KernelWorld, kind: string, parameters: Parameters): boolean =>
+  pool?.kind === kind && pool.router?.hasProcessCrashes(parameters) === true;

@@ -27,7 +27,7 @@ export type KernelEntryData<M = Message, C = Command, P = Parameters> = {
   messageSent: Readonly<{ to: Address; message: M }>;
   messageDuplicated: Readonly<{ to: Address; messageId: number }>;
   messageDelivered: Readonly<{ from: Address; message: M }>;
-  /** `isRefused`: the recipient is down for a planned stop, and the router is told of this message. */
+  /** `isRefused`: the recipient is down after a planned stop or a process crash, and the router is told of this message. */
   messageDropped: Readonly<{
     from: Address;
     message: M;
@@ -40,8 +40,8 @@ export type KernelEntryData<M = Message, C = Command, P = Parameters> = {
   timerFired: Readonly<{ name: string }>;
   diskSynced: NoData;
   diskSyncHeard: NoData;
-  /** The process is down. `stop` is set if that was planned. */
-  crashed: Readonly<{ stop?: StopKind; isUnhealthy?: true }>;
+  /** The process is down. `stop` is set if that was planned, and `isProcessOnly` if it crashed and its machine is up. */
+  crashed: Readonly<{ stop?: StopKind; isUnhealthy?: true; isProcessOnly?: true }>;
   paused: Readonly<{ forMicros?: Micros }>;
   resumed: Readonly<{ waited: number }>;
   skewed: Readonly<{ offsetMs?: number; ratePpm?: number }>;

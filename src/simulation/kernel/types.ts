@@ -218,9 +218,9 @@ export type CommandOutcome<Delivered extends Command = Command> =
   | { readonly expandsTo: readonly Command[] }
   | { readonly missed: string };
 
-/** What happens to a pool's process in a planned stop. `refused`: a message has reached it while it was down. */
+/** What happens to a pool's process in a planned stop or a process crash. `refused`: a message has reached it while it was down. */
 export type PoolChange<M = Message> =
-  | { readonly kind: 'stopping' | 'stoppedEarlier' | 'killed' | 'started' }
+  | { readonly kind: 'stopping' | 'stoppedEarlier' | 'killed' | 'processCrashed' | 'started' }
   | { readonly kind: 'refused'; readonly message: M };
 
 /** A trace entry after which a router may be waiting for a reply that will never come, or may find that out. */
@@ -234,7 +234,9 @@ export type Router<W extends WorldTypes = WorldTypes> = {
   readonly address: Address;
   /** Whether it is told of a scale-in, too. */
   isToldOfScaleIn(parameters: W['params']): boolean;
-  /** The message that tells it, if any. For `killed`, the view still shows the process's data. */
+  /** Whether a process of the pool can crash while its machine stays up. */
+  hasProcessCrashes(parameters: W['params']): boolean;
+  /** The message that tells it, if any. For `killed` and `processCrashed`, the view still shows the process's data. */
   getNotice(address: Address, change: PoolChange<MessageOf<W>>, view: WorldView<W>): Message | undefined;
   /** The message that tells it of broken connections, if any. Called at the end of the event, and only while it is up. */
   findLostConnections(

@@ -1,6 +1,6 @@
 import { parseDurationMs } from '../../format/parseDuration.ts';
 import type { Json, Parameters } from '../kernel/types.ts';
-import { getCommands } from './commands.ts';
+import { getCommands, NO_PROCESS_CRASH } from './commands.ts';
 import { findParameter } from './parameters.ts';
 import { durationOrText, numberOrText, readParameterText } from './parameterText.ts';
 import { readTaps } from './taps.ts';
@@ -83,6 +83,7 @@ function readAction(world: World, part: string): Checked<RawEntry> {
     const fieldName = equals > 0 ? text.slice(0, equals) : required[position++]?.name;
     const field = verb.fields.find((candidate) => candidate.name === fieldName);
     if (fieldName === undefined || field === undefined) {
+      if (name === 'crash' && fieldName === 'processOnly') return refuse('do', `the link's do: ${NO_PROCESS_CRASH}`);
       const names = verb.fields.map((candidate) => candidate.name).join(', ');
       return refuse('do', `the link's do: ${name} has no field for ${describeValue(text)}: expected ${names}`);
     }

@@ -1,4 +1,4 @@
-import { isPoolCommand } from '../kernel/kernelCommand.ts';
+import { isKernelCommand, isPoolCommand } from '../kernel/kernelCommand.ts';
 import { TRUE_RATE_PPM } from '../kernel/processClock.ts';
 import { getProcesses } from '../kernel/processLookup.ts';
 import type { Command, WorldView } from '../kernel/types.ts';
@@ -11,6 +11,9 @@ export const DAY_MS = 24 * HOUR_MS;
 
 /** The limit on job times. It is the longest visibility timeout of Amazon SQS. */
 export const MAX_JOB_MS = 12 * HOUR_MS;
+
+export const NO_PROCESS_CRASH =
+  'only load balancing tells a crashed process from a machine that is down: expected crash without processOnly';
 
 /** The shortest duration a scenario can name: one microsecond. */
 const MIN_DURATION_MS = 0.001;
@@ -227,14 +230,20 @@ const commandsByWorld = new WeakMap<World, readonly CommandDescription[]>();
 export function getCommands(world: World): readonly CommandDescription[] {
   const cached = commandsByWorld.get(world);
   if (cached !== undefined) return cached;
-  const own = new Set(world.commands.map((command) => command.do));
   const kinds = world.processes.map((part) => part.kind);
   const shared = kernelCommands
-    .filter((command) => !own.has(command.do))
+    .map((command) => world.commands.find((own) => own.do === command.do) ?? command)
     .map((command) => (command.on?.includes(EVERY_KIND) ? { ...command, on: kinds } : command));
-  const verbs = [...shared, ...world.commands];
+  const verbs = [...shared, ...world.commands.filter((own) => !isKernelCommand({ do: own.do }))];
   commandsByWorld.set(world, verbs);
   return verbs;
+}
+
+/** What users call a command: "Kill". */
+export function getCommandLabel(command: Command, world: World): string {
+  const description = getCommands(world).find(({ do: verb }) => verb === command.do);
+  const variant = description?.fields.find(({ name, label }) => label !== undefined && command[name] === true);
+  return variant?.label ?? description?.label ?? command.do;
 }
 
 /** Whether one of a world's own commands would do anything now. A `terminate` must name an address. */

@@ -1,7 +1,7 @@
 import { formatExactMs } from '../../format/duration.ts';
 import { isKernelCommand } from '../kernel/kernelCommand.ts';
 import type { Command } from '../kernel/types.ts';
-import { getCommands } from './commands.ts';
+import { getCommandLabel } from './commands.ts';
 import { formatParameterValue, formatRate } from './formatParameter.ts';
 import { isList } from './json.ts';
 import { withDisplayNames } from './names.ts';
@@ -15,7 +15,7 @@ export function formatCommand(command: Command, world: World): string {
       return `${parameter.verb} ${formatParameterValue(parameter, command.value)}`;
     if (parameter !== undefined) return `${parameter.label}: ${formatParameterValue(parameter, command.value)}`;
   }
-  const label = getCommands(world).find((description) => description.do === command.do)?.label ?? command.do;
+  const label = getCommandLabel(command, world);
   const parts: string[] = [];
   if (typeof command.target === 'string') parts.push(formatTarget(command.target, world));
   if (typeof command.kind === 'string') parts.push(command.kind);

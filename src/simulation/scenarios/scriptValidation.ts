@@ -3,7 +3,7 @@ import { parseAddress } from '../kernel/addresses.ts';
 import { isKernelCommand, isPoolCommand } from '../kernel/kernelCommand.ts';
 import type { Fields, Json, Parameters } from '../kernel/types.ts';
 import { checkTarget, countProcesses, isAddress, isGroup, REST } from './addresses.ts';
-import { checkFieldCombination, DAY_MS, getCommands } from './commands.ts';
+import { checkFieldCombination, DAY_MS, getCommands, NO_PROCESS_CRASH } from './commands.ts';
 import { getSideScenario, SIDES } from './compare.ts';
 import { describeMs } from './durationRange.ts';
 import { isList } from './json.ts';
@@ -110,6 +110,7 @@ export function checkCommand(
   const known = ['atMs', 'do', ...verb.fields.map((field) => field.name)];
   for (const key of Object.keys(raw)) {
     if (!known.includes(key)) {
+      if (verb.do === 'crash' && key === 'processOnly') return refuse(where, `${label}: ${NO_PROCESS_CRASH}`);
       return refuse(where, `${label} (${verb.do}) has the unknown key ${describeValue(key)}${didYouMean(key, known)}`);
     }
   }
@@ -155,7 +156,7 @@ function checkField(
     case 'address':
     case 'target':
       if (field.allowsGroup && isGroup(world, value)) return accept(value);
-      return verb.do === 'terminate'
+      return verb.do === 'terminate' || raw.processOnly === true
         ? checkPoolTarget(world, value, label, where)
         : checkTarget(world, value, label, where);
     case 'number':

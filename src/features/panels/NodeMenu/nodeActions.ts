@@ -1,3 +1,5 @@
+import { isKernelCommand } from '../../../simulation/kernel/kernelCommand.ts';
+import { canCrashProcess } from '../../../simulation/kernel/router.ts';
 import type { Address, Command, ProcessView, WorldView } from '../../../simulation/kernel/types.ts';
 import { getPendingCalls } from '../../../simulation/programs/protocol.ts';
 import { getCommands, hasEffect } from '../../../simulation/scenarios/commands.ts';
@@ -22,7 +24,7 @@ const REDRIVE_PER_SECOND = 1;
 export function getNodeActions(world: World, view: WorldView, address: Address): readonly NodeAction[] {
   const process = view.process(address);
   if (process === undefined) return [];
-  const worldVerbs = new Set(world.commands.map((item) => item.do));
+  const worldVerbs = new Set(world.commands.map((item) => item.do).filter((verb) => !isKernelCommand({ do: verb })));
   // A world's commands ask the built-in process to act. A learner's program would never hear of them.
   const runsProgram = getPendingCalls(process) !== undefined;
   const descriptions = getCommands(world)
@@ -35,6 +37,7 @@ export function getNodeActions(world: World, view: WorldView, address: Address):
   const ordered = descriptions.toSorted((a, b) => getRank(a) - getRank(b));
   return ordered
     .flatMap((description) => getActionsForCommand(description, process))
+    .filter(({ command }) => !command.processOnly || canCrashProcess(world.kernel, process.kind, view.parameters))
     .filter(({ do: verb, command }) => !worldVerbs.has(verb) || hasEffect(world, view, command));
 }
 
@@ -50,8 +53,14 @@ function getActionsForCommand(description: CommandDescription, process: ProcessV
   });
   switch (description.do) {
     case 'terminate':
-    case 'crash':
       return status === 'crashed' ? [] : [action({ target })];
+    case 'crash': {
+      if (status === 'crashed') return process.refusesConnections ? [action({ target })] : [];
+      const variants = description.fields.flatMap((flag) =>
+        flag.label ? [action({ target, [flag.name]: true }, { label: flag.label, sentence: flag.sentence })] : [],
+      );
+      return [action({ target }), ...variants];
+    }
     case 'restart':
     case 'wipeDisk':
       return status === 'crashed' ? [action({ target })] : [];

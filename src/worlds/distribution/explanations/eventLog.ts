@@ -164,6 +164,12 @@ export function describeDistributionEntry(
         `the client of job ${data.itemId} gives up; nobody tells the workers`,
         data.itemId,
       );
+    case 'replyTimedOut':
+      return createSentence(
+        'detail',
+        `${name(data.worker)} has not answered job ${data.itemId} within the breaker timeout`,
+        data.itemId,
+      );
     case 'breakerOpened':
       return createSentence('milestone', `the circuit breaker of ${name(data.worker)} opens: no more jobs go there`);
     case 'breakerTested':
@@ -177,7 +183,7 @@ export function describeDistributionEntry(
     case 'checkFailed':
       return createSentence(
         'detail',
-        `${name(data.worker)} has not answered a health check in time (${data.inARow} in a row)`,
+        `${name(data.worker)} ${data.isRefused ? 'refuses a health check' : 'has not answered a health check in time'} (${data.inARow} in a row)`,
       );
     case 'workerTakenOut':
       return createSentence('milestone', `${name(data.worker)} has failed its health checks and gets no more jobs`);
@@ -197,11 +203,13 @@ export function describeDistributionEntry(
   }
 }
 
-/** Why a planned stop failed a job, to follow the worker's name. */
+/** Why a job's connection failed, to follow the worker's name. */
 export const CONNECTION_FAILURES: Readonly<Record<ConnectionFailed['reason'], string>> = {
   refusing: 'had stopped accepting jobs',
   down: 'had already stopped',
   killed: 'was killed at the end of its grace period',
+  reset: 'crashed, which reset the connection',
+  refused: 'refused the connection',
 };
 
 const RETRY_CAUSES: Readonly<Record<ClientAttemptOutcome, string>> = {

@@ -1,6 +1,7 @@
 import type { Checker } from '../../../../simulation/invariants/checker.ts';
 import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
 import type { Micros } from '../../../../simulation/kernel/types.ts';
+import { type ConnectionFailed, isFromPlannedStop } from '../protocol/facts.ts';
 import { DISPATCHER, type WorkTracker, workTracker } from '../protocol/index.ts';
 import type { Distribution } from '../types.ts';
 import { noIdleBesideQueue } from './noIdleBesideQueue.ts';
@@ -37,7 +38,7 @@ const answeredInTime: Checker<FirstViolation, Distribution, 'clientGaveUp'> = {
   verdict: ({ first }) => (first === undefined ? { kind: 'kept' } : { kind: 'broken', ...first }),
 };
 
-const STOP_ERRORS = {
+const STOP_ERRORS: Partial<Record<ConnectionFailed['reason'], string>> = {
   refusing: 'no longer accepted jobs',
   down: 'had already stopped',
   killed: 'was killed before it had finished the job',
@@ -51,7 +52,7 @@ const stopFailsNoJob: Checker<FirstViolation, Distribution, 'connectionFailed'> 
   entryKinds: ['connectionFailed'],
   start: {},
   step(state, { atMicros, id: entryId, data }) {
-    if (state.first || data.isUnhealthy) return state;
+    if (state.first || !isFromPlannedStop(data)) return state;
     const because = `Job ${data.itemId} failed: ${data.worker} ${STOP_ERRORS[data.reason]}.`;
     return { first: { atMicros, entryId, because } };
   },

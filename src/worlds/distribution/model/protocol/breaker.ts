@@ -21,10 +21,10 @@ export function recordOutcome(
   return failures >= breakerFailures ? { is: 'open' } : { is: 'closed', failures };
 }
 
-export const halfOpenTimer = (worker: number, { breakerOpenMs }: Params): DispatcherEffect => ({
+export const halfOpenTimer = (worker: number, afterMs: number): DispatcherEffect => ({
   kind: 'startTimer',
   name: `breaker:${worker}`,
-  afterMicros: msToMicros(breakerOpenMs),
+  afterMicros: msToMicros(afterMs),
 });
 
 /** Applies the outcome of a job to its worker's breaker. */
@@ -44,7 +44,7 @@ export function updateBreakers(
   if (breaker.is === 'open')
     effects.push(
       { kind: 'note', fact: { kind: 'breakerOpened', worker: address, isAgain: wasHalfOpen } },
-      halfOpenTimer(worker, params),
+      halfOpenTimer(worker, params.breakerOpenMs),
     );
   if (breaker === CLOSED && wasHalfOpen)
     effects.push(

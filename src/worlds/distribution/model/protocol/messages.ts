@@ -32,7 +32,13 @@ export type PlatformToDispatcher = Readonly<
   /** `isOverdue`: the dispatcher has restarted, and reads the current routing at once. */
   | { kind: 'workerStopping'; isOverdue?: true }
   | { kind: 'workerStarted'; isWarmingUp: boolean }
-  | { kind: 'connectionsClosed'; reason: 'down' | 'killed'; jobs: readonly Job[] }
+  /** Only a process crash also closes the connections of health `checks`. */
+  | {
+      kind: 'connectionsClosed';
+      reason: 'down' | 'killed' | 'reset' | 'refused';
+      jobs: readonly Job[];
+      checks?: readonly number[];
+    }
   /** Both lists hold copy ids. `isEarlier`: the connections fell silent before the limit was set, or during a pause. */
   | { kind: 'connectionsLost'; reset: readonly number[]; silent: readonly number[]; isEarlier: boolean }
 >;

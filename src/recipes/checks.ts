@@ -1,7 +1,7 @@
 /* How a block was checked. Whoever changes its code without checking it again must lower its mark. */
 
 export type BlockCheck = {
-  readonly mark: 'run' | 'validated' | 'names' | 'none';
+  readonly mark: 'run' | 'validated' | 'compiled' | 'names' | 'none';
   readonly text: string;
 };
 
@@ -14,12 +14,18 @@ export const validated = (by: string): BlockCheck => ({
   text: `Accepted by ${by}; its effect was not observed`,
 });
 
+/** `npm run test:dotnet` compiles it. A test compares the library's version with the pinned one. */
+export const compiled = (library: string): BlockCheck => ({
+  mark: 'compiled',
+  text: `Compiled with ${library}; not run`,
+});
+
 export const names = (source: string): BlockCheck => ({
   mark: 'names',
   text: `Names checked against ${source}; not run`,
 });
 
-/** For a block whose sources have no recorded version. */
+/** For a block whose sources have no recorded version, and for C# that no test compiles. */
 export const NOT_RUN: BlockCheck = { mark: 'none', text: 'Not run' };
 
 /** Notes to take home are `brief`: they only warn of code that was not run. */

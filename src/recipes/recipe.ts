@@ -12,7 +12,7 @@ export type Block = {
   readonly label: string;
   readonly check: BlockCheck;
   readonly language: Language;
-  /** Its values are fixed and realistic, never those of a run, which compresses time. */
+  /** Its values are fixed and realistic, never those of a run, which compresses time. C# comes from `getRegion`. */
   readonly code: string;
   /** Groups of lines that a preview shows together. Each quotation names the next line that contains it. */
   readonly excerpts?: readonly (readonly string[])[];

@@ -24,7 +24,9 @@ test('the host, the programs and the examples have no warning, and are formatted
     'Lockstep.props': read('project/Lockstep.props'),
     'Lockstep.targets': read('project/Lockstep.targets'),
   };
-  const sources = readdirSync('csharp', { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.cs'));
+  const sources = readdirSync('csharp', { recursive: true, encoding: 'utf8' }).filter((path) =>
+    /^(host|programs|examples)\b.*\.cs$/.test(path),
+  );
   // Programs share their class names, so each gets a namespace. That adds 2 to the reported line numbers.
   for (const [index, path] of sources.entries())
     files[path] = path.startsWith('host') ? read(path) : `namespace Program${index};\n\n${read(path)}`;

@@ -31,7 +31,7 @@ export class TempProject {
   /** `paths`: further files and folders to copy from the checkout. */
   constructor(...paths: string[]) {
     onTestFinished(() => rmSync(this.folder, { recursive: true, force: true }));
-    for (const path of ['package.json', '.gitignore', 'scripts', ...paths])
+    for (const path of ['package.json', '.gitignore', 'scripts', 'csharp', ...paths])
       cpSync(join(ROOT, path), join(this.folder, path), { recursive: true });
     // Link each package, not node_modules itself, so that the tools' caches stay in this project.
     mkdirSync(join(this.folder, 'node_modules'));

@@ -1,4 +1,5 @@
 import { POSTGRESQL, run, validated } from '../checks.ts';
+import { getRegion } from '../getRegion.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET, TECH_STACKS } from '../techStack.ts';
 
@@ -29,13 +30,8 @@ etcdctl get job/1 --consistency=s # answers without a quorum, and may be stale`,
         label: 'The client',
         check: run('Microsoft.Extensions.Http.Resilience 10.9'),
         language: 'csharp',
-        code: `\
-builder.Services.AddHttpClient("payments").AddStandardResilienceHandler(); // retries POST too
-// For each charge:
-using var request = new HttpRequestMessage(HttpMethod.Post, url) { Content = JsonContent.Create(charge) };
-request.Headers.Add("Idempotency-Key", $"order-{orderId}"); // the same in every retry
-using var response = await clients.CreateClient("payments").SendAsync(request);`,
-        trap: 'The header does nothing unless the server stores it. If it doesn’t, pass `o => o.Retry.DisableForUnsafeHttpMethods()`. Don’t make the key in a handler that runs for each attempt.',
+        code: getRegion('idempotency-key'),
+        trap: `The header does nothing unless the server stores it. If it doesn’t, pass \`${getRegion('idempotency-key-no-retry')}\`. Don’t make the key in a handler that runs for each attempt.`,
       },
       {
         stacks: ['aws', 'java'],

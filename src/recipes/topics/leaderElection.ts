@@ -1,4 +1,5 @@
-import { EF_CORE, names, POSTGRESQL, run } from '../checks.ts';
+import { compiled, EF_CORE, names, POSTGRESQL, run } from '../checks.ts';
+import { getRegion } from '../getRegion.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET } from '../techStack.ts';
 
@@ -15,18 +16,7 @@ export const leaderElectionRecipes = {
         label: 'On Kubernetes',
         check: run('a Kubernetes API server, with a stand-in for the client’s HTTP layer'),
         language: 'csharp',
-        code: `\
-var leaseLock = new LeaseLock(kubernetes, "default", "scheduler", Environment.MachineName);
-using var elector = new LeaderElector(new LeaderElectionConfig(leaseLock)); // 15 s, 10 s, 2 s
-using var leading = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-var work = Task.CompletedTask;
-elector.OnStartedLeading += () => work = Task.Run(async () =>
-    { try { await LeadAsync(leading.Token); } finally { leading.Cancel(); } });
-elector.OnStoppedLeading += leading.Cancel;
-elector.OnError += e => log.LogWarning(e, "Lease call failed");
-try { await elector.RunUntilLeadershipLostAsync(leading.Token); } catch (OperationCanceledException) { }
-try { await work; } catch (OperationCanceledException) { }
-// Now release the lease and exit. The restarted pod is a standby.`,
+        code: getRegion('lease'),
         excerpts: [['new LeaderElector', 'OnStartedLeading', 'LeadAsync', 'OnStoppedLeading']],
         trap: `The elector only raises events; your work must stop on the token. The pod’s role needs \`get\`, \`create\` and \`update\` on \`leases\`. ${MARGIN_TRAP} This client doesn’t check it.`,
       },
@@ -71,13 +61,7 @@ RETURNING token;`,
         label: 'On Kubernetes',
         check: run('a Kubernetes API server'),
         language: 'csharp',
-        code: `\
-var record = await leaseLock.GetAsync(); // after the work has stopped
-if (record.HolderIdentity == leaseLock.Identity)
-{
-    record.HolderIdentity = ""; // not null
-    await leaseLock.UpdateAsync(record);
-}`,
+        code: getRegion('release'),
         excerpts: [['if (', '{', 'HolderIdentity', 'UpdateAsync', '}']],
         trap: 'The C# client has no `ReleaseOnCancel`. With a null holder, a C# standby never takes over.',
       },
@@ -102,11 +86,7 @@ UPDATE leases SET expires = '-infinity' WHERE name = 'scheduler' AND holder = @m
         label: 'EF Core',
         check: EF_CORE,
         language: 'csharp',
-        code: `\
-var rows = await db.Assignments
-    .Where(a => a.Id == id && a.Token <= token)
-    .ExecuteUpdateAsync(s => s.SetProperty(a => a.Worker, worker).SetProperty(a => a.Token, token));
-if (rows == 0) throw new InvalidOperationException("A newer leader has written this row. Step down.");`,
+        code: getRegion('fencing-ef-core'),
         excerpts: [['db.Assignments', '.Where', '.ExecuteUpdateAsync']],
         trap: 'The check must be inside the write. Use `<=`, or the leader’s own second write fails. A missing row also gives 0 rows, so create it first or upsert. A row is protected only after the new leader has written to it.',
       },
@@ -126,28 +106,17 @@ WHERE assignments.token <= excluded.token; -- 0 rows: step down`,
       {
         stacks: ['aws'],
         label: 'DynamoDB',
-        check: names('AWS’s API models'),
+        check: compiled('AWSSDK.DynamoDBv2 4.1'),
         language: 'csharp',
-        code: `\
-await dynamo.PutItemAsync(new PutItemRequest
-{
-    TableName = "assignments",
-    Item = new() { ["id"] = new() { S = id }, ["worker"] = new() { S = worker },
-                   ["fence"] = new() { N = $"{token}" } },
-    ConditionExpression = "attribute_not_exists(fence) OR fence <= :token",
-    ExpressionAttributeValues = new() { [":token"] = new() { N = $"{token}" } },
-}); // ConditionalCheckFailedException: step down`,
+        code: getRegion('fencing-dynamodb'),
         trap: 'The check must be inside the write. Use `<=`, or the leader’s own second write fails. Without `attribute_not_exists`, the first write is refused.',
       },
       {
         stacks: DOTNET,
         label: 'The fencing token, from a Kubernetes Lease',
-        check: names('Kubernetes’ C# client'),
+        check: compiled('KubernetesClient 21.0'),
         language: 'csharp',
-        code: `\
-var lease = await leaseLock.GetAsync();
-if (lease.HolderIdentity != leaseLock.Identity) return;
-var token = lease.LeaderTransitions;`,
+        code: getRegion('fencing-kubernetes'),
         trap: 'Read it once, when you start to lead. Check the holder in the same read, or a paused leader gets its successor’s fencing token. Use a new identity at each start. Deleting the Lease resets the number.',
       },
     ],

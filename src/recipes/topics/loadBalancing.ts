@@ -1,4 +1,5 @@
-import { NOT_RUN, names, run, validated } from '../checks.ts';
+import { compiled, NOT_RUN, names, run, validated } from '../checks.ts';
+import { getRegion } from '../getRegion.ts';
 import { POLLY_FEE } from '../notes.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET, TECH_STACKS } from '../techStack.ts';
@@ -72,10 +73,7 @@ readinessProbe:
         label: 'ASP.NET Core',
         check: run('.NET 10'),
         language: 'csharp',
-        code: `\
-builder.Services.AddHealthChecks();
-var app = builder.Build();
-app.MapHealthChecks("/healthz").DisableRateLimiting();`,
+        code: getRegion('health-check'),
         trap: 'Don’t check a shared database here: all workers would fail together.',
       },
     ],
@@ -143,13 +141,9 @@ profiles:
       {
         stacks: DOTNET,
         label: 'Grpc.Net.Client, in the client',
-        check: NOT_RUN,
+        check: compiled('Grpc.Net.Client 2.85'),
         language: 'csharp',
-        code: `\
-var channel = GrpcChannel.ForAddress("http://workers:8080", new GrpcChannelOptions
-{
-    HttpHandler = new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.FromMinutes(2) },
-});`,
+        code: getRegion('connection-age'),
         trap: 'All calls of one client still go to one worker at a time. With fewer clients than workers, balance each request instead.',
       },
       {
@@ -176,20 +170,9 @@ Server server = NettyServerBuilder.forPort(8080)
         label: 'YARP, in the load balancer',
         check: run('YARP 2.3'),
         language: 'csharp',
-        code: `\
-class FiveErrors(IDestinationHealthUpdater updater) : IPassiveHealthCheckPolicy
-{
-    readonly ConcurrentDictionary<DestinationState, int> failures = new();
-    public string Name => "FiveErrors";
-    public void RequestProxied(HttpContext context, ClusterState cluster, DestinationState worker)
-    {
-        var failed = context.Response.StatusCode >= 500;
-        if (failures.AddOrUpdate(worker, failed ? 1 : 0, (_, n) => failed ? n + 1 : 0) >= 5)
-            updater.SetPassive(cluster, worker, DestinationHealth.Unhealthy, TimeSpan.FromSeconds(30));
-    }
-}`,
+        code: getRegion('circuit-breaker-yarp'),
         excerpts: [['var failed', 'AddOrUpdate', 'SetPassive']],
-        note: 'Register it with `AddSingleton<IPassiveHealthCheckPolicy, FiveErrors>()`. Add `"Passive": { "Enabled": true, "Policy": "FiveErrors" }` to `HealthCheck`.',
+        note: `Register it with \`${getRegion('circuit-breaker-yarp-registration')}\`. Add \`"Passive": { "Enabled": true, "Policy": "FiveErrors" }\` to \`HealthCheck\`.`,
         trap: 'YARP’s own `TransportFailureRate` counts only transport errors, not a 500.',
       },
       {
@@ -197,20 +180,7 @@ class FiveErrors(IDestinationHealthUpdater updater) : IPassiveHealthCheckPolicy
         label: 'Polly, in the caller',
         check: run('Polly 8.7'),
         language: 'csharp',
-        code: `\
-// Build one for each destination, and keep it for the life of the process.
-var breaker = new ResiliencePipelineBuilder()
-    .AddCircuitBreaker(new CircuitBreakerStrategyOptions
-    {
-        ShouldHandle = new PredicateBuilder()
-            .Handle<HttpRequestException>(e => (int?)e.StatusCode is null or 408 or 429 or >= 500)
-            .Handle<TaskCanceledException>(e => e.InnerException is TimeoutException),
-        FailureRatio = 0.5,
-        MinimumThroughput = 10,
-        BreakDuration = TimeSpan.FromSeconds(15),
-    })
-    .Build();
-await breaker.ExecuteAsync(async ct => await StoreAsync(ct), stopping);`,
+        code: getRegion('circuit-breaker-polly'),
         excerpts: [['AddCircuitBreaker', 'FailureRatio', 'MinimumThroughput', 'BreakDuration']],
         note: POLLY_FEE,
         trap: 'By default the breaker needs 100 calls within 30 s, so it never opens for a quiet service. A breaker in front of a load balancer cuts off all workers, not one.',
@@ -252,15 +222,7 @@ outlier_detection: # in the cluster
         label: 'ASP.NET Core',
         check: run('.NET 10'),
         language: 'csharp',
-        code: `\
-builder.Services.AddRateLimiter(o => o.AddConcurrencyLimiter("work", limit =>
-{
-    limit.PermitLimit = 8; // at once, in this process
-    limit.QueueLimit = 16; // waiting; the rest get 503
-}));
-var app = builder.Build();
-app.UseRateLimiter();
-app.MapPost("/jobs", HandleAsync).RequireRateLimiting("work");`,
+        code: getRegion('load-shedding-limiter'),
         excerpts: [
           ['AddConcurrencyLimiter', '{', 'PermitLimit', 'QueueLimit', '}', 'UseRateLimiter', 'RequireRateLimiting'],
         ],
@@ -272,14 +234,7 @@ app.MapPost("/jobs", HandleAsync).RequireRateLimiting("work");`,
         label: 'Backpressure with a channel',
         check: run('.NET 10'),
         language: 'csharp',
-        code: `\
-var jobs = Channel.CreateBounded<string>(100);
-var worker = Task.Run(async () =>
-{
-    await foreach (var next in jobs.Reader.ReadAllAsync())
-        try { await DoWorkAsync(next); } catch (Exception e) { log.LogError(e, "Job failed"); }
-});
-await jobs.Writer.WriteAsync(job, stopping); // waits while 100 jobs are queued`,
+        code: getRegion('load-shedding-channel'),
         excerpts: [['CreateBounded', 'WriteAsync']],
         trap: '`TryWrite` doesn’t wait; it returns false. The channel is in memory, so a crash loses its jobs.',
       },
@@ -305,18 +260,7 @@ var result = bulkhead.executeCallable(() -> store(photo)); // answer BulkheadFul
         label: 'Polly',
         check: run('Polly 8.7'),
         language: 'csharp',
-        code: `\
-// One bucket for the whole process: 10 retries at once, then 2 a second.
-var budget = new TokenBucketRateLimiter(new()
-    { TokenLimit = 10, TokensPerPeriod = 2, ReplenishmentPeriod = TimeSpan.FromSeconds(1) });
-var retry = new ResiliencePipelineBuilder()
-    .AddRetry(new RetryStrategyOptions
-    {
-        ShouldHandle = a => ValueTask.FromResult(a.Outcome.Exception is HttpRequestException
-            && a.AttemptNumber < 3 && budget.AttemptAcquire().IsAcquired),
-        MaxRetryAttempts = 3, BackoffType = DelayBackoffType.Exponential, UseJitter = true,
-    })
-    .Build();`,
+        code: getRegion('retry-budget'),
         excerpts: [['var budget', 'TokenLimit', 'ShouldHandle', 'AttemptAcquire']],
         note: POLLY_FEE,
         trap: '`AddStandardResilienceHandler()` retries three times with no budget. If you add this on top, the retries multiply.',

@@ -1,4 +1,5 @@
-import { EF_CORE, names, POSTGRESQL, run } from '../checks.ts';
+import { EF_CORE, NOT_RUN, names, POSTGRESQL, run } from '../checks.ts';
+import { getRegion } from '../getRegion.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET } from '../techStack.ts';
 import { NEW_MESSAGE_ID_TRAP } from '../traps.ts';
@@ -12,10 +13,7 @@ export const sharedStateRecipes = {
         label: 'EF Core',
         check: EF_CORE,
         language: 'csharp',
-        code: `\
-await db.Photos
-    .Where(p => p.Id == id)
-    .ExecuteUpdateAsync(s => s.SetProperty(p => p.Likes, p => p.Likes + 1));`,
+        code: getRegion('atomic-update'),
         excerpts: [['db.Photos', '.Where', '.ExecuteUpdateAsync']],
         trap: 'It runs at once, not in `SaveChanges`. It doesn’t update loaded entities, and it ignores concurrency tokens.',
       },
@@ -41,16 +39,7 @@ RETURNING likes;`,
         label: 'EF Core',
         check: EF_CORE,
         language: 'csharp',
-        code: `\
-// In Photo: [ConcurrencyCheck] public int Version { get; set; }
-for (var attempt = 1; ; attempt++)
-{
-    var photo = await db.Photos.SingleAsync(p => p.Id == id);
-    photo.Likes++;
-    photo.Version++;
-    try { await db.SaveChangesAsync(); break; }
-    catch (DbUpdateConcurrencyException) when (attempt < 10) { db.ChangeTracker.Clear(); }
-}`,
+        code: getRegion('version-check'),
         excerpts: [['[ConcurrencyCheck]', 'Version++', 'SaveChangesAsync', 'catch']],
         trap: 'Without `Clear()`, the query returns the stale entity, and every retry fails. `Clear()` also drops your other unsaved changes. Without `Version++`, nothing is detected. On Azure SQL, `[Timestamp] public byte[] Version` changes by itself.',
       },
@@ -76,16 +65,7 @@ WHERE id = @id AND version = @version;`,
         label: 'EF Core',
         check: EF_CORE,
         language: 'csharp',
-        code: `\
-// Needs EnableRetryOnFailure() in the provider's options.
-await db.Database.CreateExecutionStrategy().ExecuteAsync(async () =>
-{
-    db.ChangeTracker.Clear();
-    await using var transaction = await db.Database.BeginTransactionAsync(IsolationLevel.Snapshot);
-    (await db.Photos.SingleAsync(p => p.Id == id)).Likes++;
-    await db.SaveChangesAsync();
-    await transaction.CommitAsync();
-});`,
+        code: getRegion('snapshot'),
         excerpts: [['CreateExecutionStrategy', 'BeginTransactionAsync', 'Likes++']],
         trap: 'You must retry the whole transaction. SQL Server’s `RepeatableRead` takes locks instead, and `Snapshot` must first be allowed on the database. Npgsql’s plain `BeginTransaction()` overrides `default_transaction_isolation`. A retry after a lost commit reply can count twice.',
       },
@@ -132,11 +112,7 @@ SELECT id FROM accounts WHERE id IN (@from, @to) ORDER BY id FOR UPDATE;`,
         label: 'EF Core',
         check: EF_CORE,
         language: 'csharp',
-        code: `\
-var rows = await db.Jobs
-    .Where(j => j.Id == id && j.Status == "new")
-    .ExecuteUpdateAsync(s => s.SetProperty(j => j.Status, "taken"));
-if (rows == 1) await DoWorkAsync(id); // 0: another worker has it`,
+        code: getRegion('claim'),
         excerpts: [['db.Jobs', '.Where', '.ExecuteUpdateAsync', 'rows == 1']],
         trap: 'Check the row count. If the worker crashes, the job stays taken; a claim that expires prevents that.',
       },
@@ -199,17 +175,7 @@ INSERT INTO runs (job, slot) VALUES ('report', @slot) ON CONFLICT DO NOTHING;`,
         label: 'EF Core',
         check: EF_CORE,
         language: 'csharp',
-        code: `\
-db.Photos.Add(photo);
-db.Outbox.Add(new OutboxEntry { Id = Guid.CreateVersion7(), Body = JsonSerializer.Serialize(job) });
-await db.SaveChangesAsync(); // both rows, or neither
-
-// The relay: a BackgroundService runs this every second, with a DbContext of its own, and logs any exception.
-foreach (var entry in await db.Outbox.AsNoTracking().OrderBy(e => e.Id).Take(100).ToListAsync())
-{
-    await SendAsync(entry.Id, entry.Body); // consumers deduplicate by this id
-    await db.Outbox.Where(e => e.Id == entry.Id).ExecuteDeleteAsync();
-}`,
+        code: getRegion('outbox-ef-core'),
         excerpts: [['db.Photos.Add', 'db.Outbox.Add', 'SaveChangesAsync']],
         note: 'On SQL Server, order by an identity column instead: it doesn’t sort these GUIDs by time.',
         trap: 'The relay can send a job twice, after a crash or when two instances run it, so add an inbox. Just sending after `SaveChanges` fixes the order, but a crash in between loses the job.',
@@ -217,20 +183,14 @@ foreach (var entry in await db.Outbox.AsNoTracking().OrderBy(e => e.Id).Take(100
       {
         stacks: DOTNET,
         label: 'MassTransit 8',
-        check: run('MassTransit 8.5, with its in-memory transport'),
+        check: NOT_RUN,
         language: 'csharp',
         code: `\
-x.AddEntityFrameworkOutbox<AppDb>(o => // inside AddMassTransit(x => …)
-{
-    o.UsePostgres(); // Azure SQL: o.UseSqlServer()
-    o.UseBusOutbox();
-});
+${getRegion('outbox-masstransit-bus')}
 
-modelBuilder.AddTransactionalOutboxEntities(); // in OnModelCreating; then add a migration
+${getRegion('outbox-masstransit-model')}
 
-db.Photos.Add(photo);
-await publishEndpoint.Publish(new PhotoUploaded(photo.Id)); // the scoped IPublishEndpoint, not IBus
-await db.SaveChangesAsync();`,
+${getRegion('outbox-masstransit-publish')}`,
         note: 'Version 8 is under Apache 2.0. Version 9 is commercial, and maintenance of version 8 is planned to end after 2026 (MassTransit’s “v9 announcement”). Version 8.5 sends usage telemetry unless you call `DisableUsageTelemetry()`.',
         trap: 'Without `UseBusOutbox()`, or through `IBus`, the message goes straight to the broker. Publish before `SaveChanges`.',
       },
@@ -263,16 +223,7 @@ COMMIT;`,
         label: 'EF Core',
         check: EF_CORE,
         language: 'csharp',
-        code: `\
-db.Inbox.Add(new InboxEntry { Id = jobId }); // Id is the primary key
-db.Thumbnails.Add(thumbnail);                // the effect, in the same SaveChanges
-try { await db.SaveChangesAsync(); }
-catch (DbUpdateException)
-{
-    db.ChangeTracker.Clear();
-    if (!await db.Inbox.AnyAsync(e => e.Id == jobId)) throw; // some other error
-    // A duplicate: acknowledge it, and do nothing else.
-}`,
+        code: getRegion('inbox'),
         excerpts: [['db.Inbox.Add', 'db.Thumbnails.Add', 'SaveChangesAsync', 'catch', 'A duplicate']],
         trap: `The id must come from the producer, and be the same in each delivery. ${NEW_MESSAGE_ID_TRAP} Don’t treat every failed save as a duplicate. This protects only writes to the same database; for a payment or an email, use an idempotency key.`,
       },

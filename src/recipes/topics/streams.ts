@@ -1,6 +1,9 @@
-import { names, run, validated } from '../checks.ts';
+import { compiled, names, run, validated } from '../checks.ts';
+import { getRegion } from '../getRegion.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET, TECH_STACKS } from '../techStack.ts';
+
+const EVENT_HUBS = compiled('Azure.Messaging.EventHubs.Processor 5.6');
 
 export const streamRecipes = {
   'commit-after': {
@@ -11,18 +14,7 @@ export const streamRecipes = {
         label: 'Confluent.Kafka',
         check: run('librdkafka’s mock broker'),
         language: 'csharp',
-        code: `\
-var config = new ConsumerConfig { BootstrapServers = servers, GroupId = group,
-    EnableAutoOffsetStore = false, AutoOffsetReset = AutoOffsetReset.Earliest };
-using var consumer = new ConsumerBuilder<string, string>(config).Build();
-consumer.Subscribe("photos");
-try {
-    while (true) {
-        var record = consumer.Consume(stopping);
-        await ProcessAsync(record.Message);
-        consumer.StoreOffset(record); // the background commit takes it from here
-    }
-} finally { consumer.Close(); }`,
+        code: getRegion('commit-after'),
         excerpts: [['EnableAutoOffsetStore', 'ProcessAsync', 'StoreOffset(record)']],
         trap: 'Leave `EnableAutoCommit` on. Don’t catch an error and go on: the next `StoreOffset` commits past the failed record. `StoreOffset` throws if the partition has just been revoked.',
       },
@@ -47,11 +39,9 @@ spring.kafka.listener.ack-mode=record`,
       {
         stacks: DOTNET,
         label: 'Confluent.Kafka',
-        check: names('Confluent.Kafka 2.15'),
+        check: compiled('Confluent.Kafka 2.15'),
         language: 'csharp',
-        code: `\
-config.MaxPollIntervalMs = 600_000; // longer than your slowest record, with its retries
-using var consumer = new ConsumerBuilder<string, string>(config).Build();`,
+        code: getRegion('max-poll'),
         trap: '`Consume` returns one record, so there is no batch to shrink. `MaxPollRecords` is only for share consumers. The interval must be at least the session timeout.',
       },
       {
@@ -76,9 +66,7 @@ spring.kafka.consumer.properties.max.poll.interval.ms=300000`,
         label: 'Confluent.Kafka',
         check: validated('Confluent.Kafka 2.15'),
         language: 'csharp',
-        code: `\
-config.GroupInstanceId = Environment.MachineName; // a StatefulSet's pod keeps its name
-config.SessionTimeoutMs = 60_000;                 // longer than a restart`,
+        code: getRegion('static-membership-instance-id'),
         excerpts: [['GroupInstanceId', 'SessionTimeoutMs']],
         note: 'With `group.protocol=consumer`, leave the session timeout out, or the client won’t start. Set the group’s `consumer.session.timeout.ms` instead.',
         trap: 'A Deployment’s pods get new names, so use a StatefulSet. A static member doesn’t leave when it stops, so its partitions wait for the session timeout.',
@@ -101,7 +89,7 @@ spring.kafka.consumer.properties.session.timeout.ms=60000`,
         label: 'The cooperative assignor, with Confluent.Kafka',
         check: validated('Confluent.Kafka 2.15'),
         language: 'csharp',
-        code: 'config.PartitionAssignmentStrategy = PartitionAssignmentStrategy.CooperativeSticky;',
+        code: getRegion('static-membership-cooperative'),
         note: 'With `group.protocol=consumer`, leave this setting out, or the client won’t start. The broker assigns the partitions.',
         trap: 'You can’t list the cooperative assignor together with the others, so a running group can’t change to it one consumer at a time.',
       },
@@ -124,16 +112,9 @@ spring.kafka.consumer.properties.session.timeout.ms=60000`,
       {
         stacks: ['azure'],
         label: 'Azure.Messaging.EventHubs.Processor',
-        check: names('the Event Hubs SDK'),
+        check: EVENT_HUBS,
         language: 'csharp',
-        code: `\
-var processor = new EventProcessorClient(checkpointContainer, consumerGroup, hubNamespace, hubName, credential,
-    new EventProcessorClientOptions
-    {
-        Identifier = Environment.MachineName, // stable, so a restarted processor gets its partitions back
-        LoadBalancingUpdateInterval = TimeSpan.FromSeconds(10),
-        PartitionOwnershipExpirationInterval = TimeSpan.FromSeconds(30),
-    });`,
+        code: getRegion('partition-leases-expiry'),
         excerpts: [['LoadBalancingUpdateInterval', 'PartitionOwnershipExpirationInterval']],
         trap: 'Keep the expiry at three cycles or more, or partitions move between healthy processors. Await `StopProcessingAsync` at shutdown: it releases the leases. Each processor needs its own `Identifier`, and a Deployment’s pods get new names, so use a StatefulSet.',
       },
@@ -141,13 +122,9 @@ var processor = new EventProcessorClient(checkpointContainer, consumerGroup, hub
         id: 'renew',
         stacks: ['azure'],
         label: 'More renewals in the same lease',
-        check: names('the Event Hubs SDK'),
+        check: EVENT_HUBS,
         language: 'csharp',
-        code: `\
-var options = new EventProcessorClientOptions
-{
-    LoadBalancingUpdateInterval = TimeSpan.FromSeconds(10), // the default is 30 s, in a lease of 2 min
-};`,
+        code: getRegion('partition-leases-renew'),
         trap: 'Leave the expiry as it is. With a shorter one, a pause costs a processor its partitions sooner.',
       },
       {
@@ -171,18 +148,7 @@ Scheduler scheduler = new Scheduler(configs.checkpointConfig(), configs.coordina
         label: 'Confluent.Kafka',
         check: run('librdkafka’s mock broker'),
         language: 'csharp',
-        code: `\
-// Run a second consumer for photos-retry, so that its wait doesn't block photos.
-var isRetry = record.Topic == "photos-retry";
-var wait = record.Message.Timestamp.UtcDateTime.AddSeconds(30) - DateTime.UtcNow;
-if (isRetry && wait > TimeSpan.Zero) await Task.Delay(wait, stopping);
-try { await ProcessAsync(record.Message); }
-catch (Exception) when (!stopping.IsCancellationRequested) // an HttpClient timeout is a cancellation too
-{
-    await producer.ProduceAsync(isRetry ? "photos-dlt" : "photos-retry",
-        new() { Key = record.Message.Key, Value = record.Message.Value, Headers = record.Message.Headers });
-}
-consumer.StoreOffset(record);`,
+        code: getRegion('retry-topic'),
         excerpts: [['ProcessAsync', 'catch', 'ProduceAsync', 'Key =', 'StoreOffset']],
         trap: 'Await the produce before you store the offset. Don’t reuse `record.Message`: it has the old timestamp. Keep the wait below the max poll interval. Later records of that key overtake the failed one.',
       },
@@ -214,11 +180,7 @@ void dead(String photo) { log.error("Gave up on {}", photo); }`,
         label: 'The key, with Confluent.Kafka',
         check: validated('Confluent.Kafka 2.15'),
         language: 'csharp',
-        code: `\
-var config = new ProducerConfig { BootstrapServers = servers, EnableIdempotence = true,
-    Partitioner = Partitioner.Murmur2Random }; // as in Java; for new topics only
-using var producer = new ProducerBuilder<string, string>(config).Build();
-await producer.ProduceAsync("photos", new() { Key = photoId, Value = json });`,
+        code: getRegion('partitions'),
         trap: '.NET and Java hash keys differently by default. Order holds only within one key.',
       },
       {
@@ -265,18 +227,9 @@ WHERE offsets.last_offset < excluded.last_offset;`,
       {
         stacks: ['azure'],
         label: 'EF Core',
-        check: names('EF Core 10'),
+        check: compiled('EF Core 10'),
         language: 'csharp',
-        code: `\
-// The partition's row must exist, and starts at -1.
-await using var transaction = await db.Database.BeginTransactionAsync();
-var rows = await db.Offsets
-    .Where(o => o.Group == group && o.Topic == topic && o.Part == part && o.Last < offset)
-    .ExecuteUpdateAsync(s => s.SetProperty(o => o.Last, offset));
-if (rows == 0) return; // a duplicate or a zombie
-db.Thumbnails.Add(thumbnail);
-await db.SaveChangesAsync();
-await transaction.CommitAsync();`,
+        code: getRegion('offsets-in-storage-ef-core'),
         excerpts: [
           [
             'db.Offsets',
@@ -295,11 +248,7 @@ await transaction.CommitAsync();`,
         label: 'The consumer, with Confluent.Kafka',
         check: run('librdkafka’s mock broker, with `Offset.Beginning` for `Offset.Unset`'),
         language: 'csharp',
-        code: `\
-using var consumer = new ConsumerBuilder<string, string>(config)
-    .SetPartitionsAssignedHandler((_, partitions) => partitions.Select(p =>
-        new TopicPartitionOffset(p, LastOffset(p) is long last ? new Offset(last + 1) : Offset.Unset)))
-    .Build();`,
+        code: getRegion('offsets-in-storage-kafka'),
         trap: 'Resume at the last offset plus one. Return the offsets from the handler; `Seek` works only on a partition that is already being consumed.',
       },
     ],

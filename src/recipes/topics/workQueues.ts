@@ -1,8 +1,11 @@
-import { NOT_RUN, names, run, validated } from '../checks.ts';
+import { compiled, NOT_RUN, names, run, validated } from '../checks.ts';
+import { getRegion } from '../getRegion.ts';
 import { POLLY_FEE } from '../notes.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET, TECH_STACKS } from '../techStack.ts';
 import { NEW_MESSAGE_ID_TRAP } from '../traps.ts';
+
+const SERVICE_BUS = compiled('Azure.Messaging.ServiceBus 7.21');
 
 const FAIR_QUEUE_TRAP =
   'On a FIFO queue, the same field orders a tenant’s jobs instead. A message without it counts as a tenant of its own.';
@@ -14,36 +17,18 @@ export const workQueueRecipes = {
       {
         stacks: ['azure'],
         label: 'Service Bus',
-        check: names('the Service Bus SDK'),
+        check: SERVICE_BUS,
         language: 'csharp',
-        code: `\
-var processor = client.CreateProcessor("jobs",
-    new ServiceBusProcessorOptions { AutoCompleteMessages = false });
-processor.ProcessMessageAsync += async args =>
-{
-    await DoWorkAsync(args.Message.Body.ToString());
-    await args.CompleteMessageAsync(args.Message);
-};
-processor.ProcessErrorAsync += args => { log.LogError(args.Exception, "Job failed"); return Task.CompletedTask; };
-await processor.StartProcessingAsync();`,
+        code: getRegion('ack-after-work-service-bus'),
         excerpts: [['DoWorkAsync', 'CompleteMessageAsync']],
         trap: '`ReceiveAndDelete` mode loses the job in a crash. In the default mode, an exception abandons the message, and it returns with no delay.',
       },
       {
         stacks: ['aws'],
         label: 'SQS',
-        check: names('AWS’s API models'),
+        check: compiled('AWSSDK.SQS 4.1'),
         language: 'csharp',
-        code: `\
-var request = new ReceiveMessageRequest { QueueUrl = url, MaxNumberOfMessages = 1, WaitTimeSeconds = 20 };
-while (!stopping.IsCancellationRequested)
-    foreach (var message in (await sqs.ReceiveMessageAsync(request, stopping)).Messages ?? [])
-        try
-        {
-            await DoWorkAsync(message.Body);
-            await sqs.DeleteMessageAsync(url, message.ReceiptHandle);
-        }
-        catch (Exception e) { log.LogError(e, "Job failed. SQS will deliver it again."); }`,
+        code: getRegion('ack-after-work-sqs'),
         excerpts: [['DoWorkAsync', 'DeleteMessageAsync']],
         trap: '`Messages` can be null when the queue is empty. The visibility timeout of a whole batch starts at once, so receive only as many as you work on at once (1 to 10).',
       },
@@ -69,16 +54,9 @@ void handle(String job) {
       {
         stacks: ['azure'],
         label: 'Service Bus',
-        check: names('the Service Bus SDK'),
+        check: SERVICE_BUS,
         language: 'csharp',
-        code: `\
-var options = new ServiceBusProcessorOptions
-{
-    MaxAutoLockRenewalDuration = TimeSpan.FromMinutes(30), // longer than your slowest job
-    PrefetchCount = 0,
-    MaxConcurrentCalls = 4,
-};
-var processor = client.CreateProcessor("jobs", options);`,
+        code: getRegion('renew-lock-service-bus'),
         excerpts: [
           ['new ServiceBusProcessorOptions', 'MaxAutoLockRenewalDuration'],
           ['new ServiceBusProcessorOptions', 'PrefetchCount'],
@@ -89,15 +67,9 @@ var processor = client.CreateProcessor("jobs", options);`,
       {
         stacks: ['aws'],
         label: 'SQS',
-        check: names('AWS’s API models'),
+        check: compiled('AWSSDK.SQS 4.1'),
         language: 'csharp',
-        code: `\
-var work = Task.Run(() => DoWorkAsync(message.Body));
-while (await Task.WhenAny(work, Task.Delay(TimeSpan.FromSeconds(10))) != work)
-    try { await sqs.ChangeMessageVisibilityAsync(url, message.ReceiptHandle, 30); } // 30 s from now
-    catch (Exception e) { log.LogWarning(e, "Renewal failed"); }
-await work; // throws if the work failed
-await sqs.DeleteMessageAsync(url, message.ReceiptHandle);`,
+        code: getRegion('renew-lock-sqs'),
         excerpts: [['DoWorkAsync', 'while (', 'ChangeMessageVisibilityAsync']],
         trap: 'The new timeout counts from the call, and the total can’t pass 12 hours. A renewal can fail, so the consumer must still be idempotent.',
       },
@@ -128,20 +100,7 @@ void handle(Job job, Visibility visibility) {
         label: 'Polly',
         check: run('Polly 8.7'),
         language: 'csharp',
-        code: `\
-var retry = new ResiliencePipelineBuilder()
-    .AddRetry(new RetryStrategyOptions
-    {
-        ShouldHandle = new PredicateBuilder()
-            .Handle<HttpRequestException>(e => (int?)e.StatusCode is null or 408 or 429 or >= 500)
-            .Handle<TaskCanceledException>(e => e.InnerException is TimeoutException),
-        BackoffType = DelayBackoffType.Exponential,
-        UseJitter = true,
-        Delay = TimeSpan.FromSeconds(1),
-        MaxRetryAttempts = 4,
-    })
-    .Build();
-await retry.ExecuteAsync(async ct => await StoreAsync(ct), stopping);`,
+        code: getRegion('backoff'),
         excerpts: [['AddRetry', 'BackoffType', 'UseJitter', 'Delay =', 'MaxRetryAttempts']],
         note: POLLY_FEE,
         trap: 'The defaults are a constant 2 s with no jitter. `MaxDelay` applies after the jitter, so clients that reach it all wait equally long. An HTTP 503 is not an exception until you call `EnsureSuccessStatusCode()`.',
@@ -171,33 +130,20 @@ var result = retry.executeCallable(() -> store(photo));`,
       {
         stacks: ['azure'],
         label: 'Service Bus',
-        check: names('the Service Bus SDK'),
+        check: SERVICE_BUS,
         language: 'csharp',
-        code: `\
-var attempt = args.Message.ApplicationProperties.TryGetValue("attempt", out var last) ? (int)last + 1 : 1;
-if (attempt > 5) { await args.DeadLetterMessageAsync(args.Message, "TooManyAttempts"); return; }
-var copy = new ServiceBusMessage(args.Message)
-{
-    MessageId = Guid.NewGuid().ToString(),
-    ScheduledEnqueueTime = DateTimeOffset.UtcNow.AddSeconds(Random.Shared.Next(1, 10 << attempt)),
-};
-copy.ApplicationProperties["attempt"] = attempt;
-await sender.SendMessageAsync(copy);
-await args.CompleteMessageAsync(args.Message);`,
+        code: getRegion('delayed-redelivery-service-bus'),
         excerpts: [['var copy', 'ScheduledEnqueueTime', 'SendMessageAsync', 'CompleteMessageAsync']],
         trap: 'With duplicate detection, a copy with the same `MessageId` is dropped silently. The copy is a new message, so `MaxDeliveryCount` no longer limits the attempts. Keep the job’s own id in the body, to recognise duplicates.',
       },
       {
         stacks: ['aws'],
         label: 'SQS',
-        check: names('AWS’s API models'),
+        check: compiled('AWSSDK.SQS 4.1'),
         language: 'csharp',
         code: `\
-request.MessageSystemAttributeNames = ["ApproximateReceiveCount"]; // before you receive
-// When the work fails:
-var deliveries = int.Parse(message.Attributes["ApproximateReceiveCount"]);
-var seconds = Random.Shared.Next(1, 10 << Math.Min(deliveries, 6));
-await sqs.ChangeMessageVisibilityAsync(url, message.ReceiptHandle, seconds);`,
+${getRegion('delayed-redelivery-sqs-request')}
+${getRegion('delayed-redelivery-sqs-delay')}`,
         excerpts: [['var seconds', 'ChangeMessageVisibilityAsync']],
         trap: 'The attribute is there only if you ask for it. Don’t delete the message. Each delivery counts towards `maxReceiveCount`.',
       },
@@ -216,19 +162,7 @@ await sqs.ChangeMessageVisibilityAsync(url, message.ReceiptHandle, seconds);`,
         label: 'System.Threading.RateLimiting',
         check: run('.NET 10'),
         language: 'csharp',
-        code: `\
-// One limiter for the whole process: 2 calls/s on average.
-var limiter = new TokenBucketRateLimiter(new TokenBucketRateLimiterOptions
-{
-    TokenLimit = 1,
-    TokensPerPeriod = 1,
-    ReplenishmentPeriod = TimeSpan.FromMilliseconds(500),
-    QueueLimit = 20,
-});
-
-using var lease = await limiter.AcquireAsync(1, cancellationToken);
-if (!lease.IsAcquired) throw new InvalidOperationException("Too many calls are waiting.");
-await CallStoreAsync(job, cancellationToken);`,
+        code: getRegion('rate-limit'),
         excerpts: [['TokensPerPeriod', 'ReplenishmentPeriod', 'AcquireAsync', 'IsAcquired', 'CallStoreAsync']],
         trap: 'After a pause, three calls can fall into one second. While 20 callers wait, any more get the exception. The limit holds for one process, so divide the quota by your instances. The visibility timeout runs while a job waits for its token.',
       },
@@ -251,15 +185,9 @@ gcloud tasks queues update thumbnails --location=europe-west1 \\
       {
         stacks: ['aws'],
         label: 'AWSSDK.SQS',
-        check: NOT_RUN,
+        check: compiled('AWSSDK.SQS 4.1'),
         language: 'csharp',
-        code: `\
-await sqs.SendMessageAsync(new SendMessageRequest
-{
-    QueueUrl = standardQueueUrl,
-    MessageBody = body,
-    MessageGroupId = tenantId,
-}, cancellationToken);`,
+        code: getRegion('fair-queue'),
         excerpts: [['SendMessageAsync', 'MessageGroupId']],
         trap: FAIR_QUEUE_TRAP,
       },
@@ -324,19 +252,9 @@ DeadJobs:
       {
         stacks: ['azure'],
         label: 'Service Bus',
-        check: names('the Service Bus SDK'),
+        check: SERVICE_BUS,
         language: 'csharp',
-        code: `\
-await using var dead = client.CreateReceiver("jobs",
-    new ServiceBusReceiverOptions { SubQueue = SubQueue.DeadLetter });
-for (var i = 0; i < 100 && await dead.ReceiveMessageAsync(TimeSpan.FromSeconds(5)) is { } message; i++)
-{
-    var copy = new ServiceBusMessage(message) { MessageId = Guid.NewGuid().ToString() };
-    copy.ApplicationProperties.Remove("attempt"); // reset your own retry counter, if you keep one
-    await sender.SendMessageAsync(copy);
-    await dead.CompleteMessageAsync(message);
-    await Task.Delay(200); // at most 5 jobs/s
-}`,
+        code: getRegion('redrive'),
         excerpts: [['CreateReceiver', 'SubQueue', 'SendMessageAsync', 'CompleteMessageAsync', 'Task.Delay']],
         trap: `Send before you complete. Keep the limit on the loop: a job that still fails comes back to this queue. ${NEW_MESSAGE_ID_TRAP}`,
       },
@@ -361,21 +279,9 @@ aws sqs start-message-move-task \\
       {
         stacks: ['aws'],
         label: 'The function',
-        check: run('.NET 10, without Lambda'),
+        check: NOT_RUN,
         language: 'csharp',
-        code: `\
-public async Task<SQSBatchResponse> Handle(SQSEvent batch)
-{
-    var response = new SQSBatchResponse();
-    foreach (var message in batch.Records)
-        try { await DoWorkAsync(message.Body); }
-        catch (Exception e)
-        {
-            log.LogError(e, "Job failed");
-            response.BatchItemFailures.Add(new() { ItemIdentifier = message.MessageId });
-        }
-    return response;
-}`,
+        code: getRegion('partial-batch'),
         excerpts: [['DoWorkAsync', 'catch', 'BatchItemFailures.Add']],
       },
       {
@@ -421,21 +327,9 @@ containers:
         check: run('.NET 10'),
         language: 'csharp',
         code: `\
-builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = TimeSpan.FromSeconds(45));
+${getRegion('graceful-shutdown-timeout')}
 
-protected override async Task ExecuteAsync(CancellationToken stopping) // in a BackgroundService
-{
-    while (!stopping.IsCancellationRequested)
-    {
-        var job = await ReceiveAsync(stopping); // stop taking jobs at once,
-        try
-        {
-            await DoWorkAsync(job, CancellationToken.None); // but finish this one
-            await CompleteAsync(job);
-        }
-        catch (Exception e) { log.LogError(e, "Job failed"); } // or the host stops
-    }
-}`,
+${getRegion('graceful-shutdown-worker')}`,
         excerpts: [['ReceiveAsync', 'DoWorkAsync', 'CompleteAsync']],
         trap: 'The host gives up after 30 s by default, whatever the grace period is. If you pass `stopping` to the work, SIGTERM cancels it at once. With Service Bus, await `processor.StopProcessingAsync()`, which waits for running handlers.',
         details: 'Source: azure-sdk-for-net, issue 10933.',

@@ -63,7 +63,7 @@ async function fetchText(url: string): Promise<string> {
 
 const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
   async dev() {
-    const url = await new TempProject('src', 'public', 'csharp', 'index.html', 'vite.config.ts').serve('dev');
+    const url = await new TempProject('src', 'public', 'index.html', 'vite.config.ts').serve('dev');
     const entry = /src="[./]*(src\/[^"]+)"/.exec(await fetchText(url))?.[1];
     expect(await fetchText(`${url}${entry}`)).toContain('import ');
   },
@@ -239,7 +239,7 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
   },
 
   async package() {
-    const project = withMinimalPage(new TempProject('src', 'csharp'));
+    const project = withMinimalPage(new TempProject('src'));
     await run(project, 'package');
     const file = `dist/lockstep-${manifest.version}.tgz`;
     expect(project.read('dist/index.html')).toContain('<meta name="package"');
@@ -286,7 +286,7 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
   },
 
   async prepare() {
-    const project = withMinimalPage(new TempProject('src', 'csharp'));
+    const project = withMinimalPage(new TempProject('src'));
     // The script only builds when npm packs the project.
     const { status, output } = await project.npm(['pack', '--dry-run']);
     expect(status, output).toBe(0);

@@ -56,6 +56,11 @@ test('includes the C# starter programs', async () => {
     );
 });
 
+test('prints C# recipes, and leaves out their project', async () => {
+  expect((await npx('why ack-first --recipes aws')).stdout).toContain('await sqs.DeleteMessageAsync(');
+  expect(readdirSync(join(home, 'node_modules/lockstep/terminal/csharp'))).not.toContain('recipes');
+});
+
 test('serves the page when no command is given', async () => {
   // Through npx the server would be a grandchild process, which `kill` doesn't reach.
   const server = spawn(process.execPath, [join(home, 'node_modules/lockstep/terminal/lockstep.mjs'), '--port', '0']);

@@ -25,22 +25,24 @@ export const KNOWN_DIFFERENCES = {
     real: 'etcd raises a short lease to its minimum: one and a half election timeouts, rounded up to whole seconds.',
     measured: 'Asked for a lease of 1 s, etcd 3.4.16 granted 2 s.',
   },
+  // RabbitMQ's sources: `rabbitAcknowledgements` and `rabbitQuorumQueues` in `failures/queueSources.ts`.
   autoAck: {
     world: 'work-queue',
     what: 'A worker that deletes each job before it starts loses only that job in a crash.',
     real: 'With autoAck, RabbitMQ ignores the prefetch count. It sends the backlog to the consumer, and deletes each job as it sends it. A manual acknowledgement before the work behaves as here.',
-    measured: 'In one crash, RabbitMQ 4.2.5 lost 98 of 100 waiting jobs, and Lockstep lost one.',
+    measured:
+      'In one crash of a worker, a quorum queue of RabbitMQ 4.2.5 lost 98 of 100 waiting jobs, and Lockstep lost one.',
   },
   deliveryLimit: {
     world: 'work-queue',
     what: 'Maximum deliveries includes the first delivery, so 5 allows five attempts.',
-    real: 'The delivery-limit of a RabbitMQ quorum queue counts only redeliveries, so set it one lower. A classic queue has no limit.',
+    real: 'The delivery-limit of a RabbitMQ quorum queue counts only redeliveries, so set it one lower. From 4.3, basic.nack doesn’t count. A classic queue has no limit.',
     measured: 'RabbitMQ 4.2.5 allowed six attempts with a limit of 5, and 21 with its default of 20.',
   },
   requeueOrder: {
     world: 'work-queue',
     what: 'A requeued job goes to the back of the queue, unless you change “Position of returned jobs”.',
-    real: 'RabbitMQ requeues at the front, so a poison message holds up the jobs behind it. The exception is a quorum queue without a delivery limit, which was the default before 4.0.',
+    real: 'RabbitMQ requeues at the front, so a poison message holds up the jobs behind it. The manuals of 3.13 and 4.2 name one exception: a quorum queue without a delivery limit, which was the default before 4.0.',
     measured:
       'Job 1 of 4 failed three times. RabbitMQ 4.2.5 delivered 1, 1, 1, 2, 3, 4, and Lockstep 1, 2, 3, 4, 1, 1.',
   },

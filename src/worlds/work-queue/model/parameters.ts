@@ -241,7 +241,7 @@ const definitions = [
     ),
     returnTo: choice(
       'Position of returned jobs',
-      'Where a job that comes back joins the queue. SQS guarantees no order; Service Bus puts it near the front.',
+      'Where a job that comes back joins the queue. SQS guarantees no order; Service Bus and usually RabbitMQ put it near the front.',
       {
         back: ['Back', 'Behind all waiting jobs.'],
         front: ['Front', 'Ahead of all waiting jobs.'],

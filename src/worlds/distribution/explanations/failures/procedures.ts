@@ -147,7 +147,7 @@ export const procedures = {
   'limit-deliveries': {
     name: 'Limit the deliveries',
     steps:
-      'Let the broker count them, because a killed worker can’t. Set up the dead-letter queue before the limit: without one, RabbitMQ discards the message. With `acks_late`, Celery’s task returns if the whole worker is killed. If only the child process is, that also takes `task_reject_on_worker_lost`. Celery limits neither kind of redelivery.',
+      'Let the broker count them, because a killed worker can’t. Set up the dead-letter queue before the limit: without one, RabbitMQ discards the message. Only its quorum queues have a limit, and 5 allows six attempts. With `acks_late`, Celery’s task returns if the whole worker is killed. If only the child process is, that also takes `task_reject_on_worker_lost`. Celery limits neither kind of redelivery.',
     price: 'Somebody has to look after the dead letters.',
   },
   'startup-probe': {

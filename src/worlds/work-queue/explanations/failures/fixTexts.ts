@@ -27,7 +27,7 @@ export const fixTexts = {
   'smaller-batch': {
     name: 'Fetch fewer jobs at once',
     steps:
-      'Fetch about as many jobs as the worker runs at once. A prefetch count of 0 turns prefetching off in Service Bus, but means no limit in RabbitMQ.',
+      'Fetch about as many jobs as the worker runs at once. A prefetch count of 0 turns prefetching off in Service Bus, but means no limit in RabbitMQ, which also ignores the count with `autoAck`.',
     price: 'The workers call the queue more often.',
     recipe: 'renew-lock',
     shows: ['PrefetchCount = 0'],
@@ -97,7 +97,7 @@ export const fixTexts = {
   'dead-letter-queue': {
     name: 'Move a job that keeps failing to a dead-letter queue',
     steps:
-      'Set up the dead-letter queue before the limit: without one, RabbitMQ discards the message. Only its quorum queues have a limit, which since 4.0 is 20 even if you set none. From 4.3, `basic.nack` doesn’t count towards it, so use `basic.reject`. In an ordered queue, later messages overtake a dead letter.',
+      'Set up the dead-letter queue before the limit: without one, RabbitMQ discards the message. Only its quorum queues have a limit, which since 4.0 is 20 even if you set none. It counts redeliveries, so 5 allows six attempts. From 4.3, `basic.nack` doesn’t count towards it, so use `basic.reject`. In an ordered queue, later messages overtake a dead letter.',
     price:
       'Somebody has to look after the dead letters. In an outage healthy jobs end up there too, and need a redrive.',
     recipe: 'dead-letter',

@@ -126,7 +126,7 @@ export const context: readonly Step[] = [
     minutes: 4.5,
     say: 'Now the queue hides a delivered job for {visibilityTimeoutMs}: its [visibility timeout](visibility-timeouts), drawn as a ring. The worker needs {processingMs}, and then deletes the job.',
     notes:
-      'Ask who told the queue about the crash: nobody. Someone may know RabbitMQ, which requeues a job when it notices that the connection has closed. If the machine loses power, that takes a timeout too. It also redelivers after `consumer_timeout`; from version 4.3, only in quorum queues. After the solution, play on for two minutes with “Everyone may break it” on.',
+      'Ask who told the queue about the crash: nobody. Someone may know RabbitMQ, which requeues a job, usually at the front, when it notices that the connection has closed. If the machine loses power, that takes a timeout too. It also redelivers after `consumer_timeout`; from version 4.3, only in quorum queues. After the solution, play on for two minutes with “Everyone may break it” on.',
     ifRunningLate: 'Leave out “Everyone may break it”.',
     sections: ['worker-dies'],
     goal: deliverAJobTwice,

@@ -63,7 +63,7 @@ const deliveryLimit: Step = {
             'The queue counts deliveries, not failures. An error, a crash, a slow worker and, in SQS, a look at the message in the console all count. The job moves only when its fourth delivery would be due.',
           misconception: 'The queue counts failures.',
           notes:
-            'If the third worker crashed, the job moves when its visibility timeout ends. Ask what happens to a healthy job whose worker is restarted three times by deploys.',
+            'If the third worker crashed, the job moves when its visibility timeout ends. Ask what happens to a healthy job whose worker is restarted three times by deploys. RabbitMQ’s `delivery-limit` counts only redeliveries, so three allows four attempts there.',
         },
       ],
     },

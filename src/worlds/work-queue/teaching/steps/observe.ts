@@ -20,7 +20,8 @@ const requeue: Step = {
   skipsBet: true,
   minutes: 2,
   say: 'Would another worker help? Now a worker puts a failed job at the end of the queue, for any worker to try. It still gets {maxAttempts} attempts.\n\nThe store goes down for {script.outage..recover}. Watch those jobs.',
-  notes: 'Ask for a show of hands before the run: all jobs saved, some, or none?',
+  notes:
+    'Ask for a show of hands before the run: all jobs saved, some, or none? RabbitMQ usually requeues at the front instead, so a job uses up its attempts sooner.',
   sections: ['requeue'],
 };
 

@@ -204,11 +204,11 @@ export const failedJobs = {
         'In most queues, every delivery counts against the limit, also one that ended in a transient error, a restart or an expired lock. With a low limit, healthy jobs become dead letters by chance.',
       confirm: [
         'The dead letters are spread over time, have nothing in common, and succeed when you redrive them.',
-        'Read the limit: `maxReceiveCount` in SQS, `MaxDeliveryCount` in Service Bus, `delivery-limit` in a RabbitMQ quorum queue. BullMQ limits interrupted runs separately, with `maxStalledCount`.',
+        'Read the limit: `maxReceiveCount` in SQS, `MaxDeliveryCount` in Service Bus, `delivery-limit` in a RabbitMQ quorum queue. RabbitMQ counts only redeliveries, so 5 allows six attempts. BullMQ limits interrupted runs separately, with `maxStalledCount`.',
       ],
       confirmSources: [
         QUEUE_SOURCES.serviceBusDeadLetters,
-        QUEUE_SOURCES.rabbitDeadLetters,
+        QUEUE_SOURCES.rabbitQuorumQueues,
         'https://github.com/taskforcesh/bullmq/issues/3282',
       ],
       confusedWith: [

@@ -30,9 +30,13 @@ export const stuckWork = {
         'One message fails on every delivery, and nothing limits its deliveries. It returns until it expires, takes the workers’ time, and blocks the messages behind it if the queue keeps their order.',
       confirm: [
         'One message id is delivered again and again, always with the same exception or crash.',
-        'Look for a missing limit: an SQS queue without a `RedrivePolicy`, or a RabbitMQ consumer that requeues on every error. Spring AMQP does that unless `defaultRequeueRejected` is false.',
+        'Look for a missing limit: an SQS queue without a `RedrivePolicy`, or a RabbitMQ consumer that requeues on every error. Spring AMQP does that unless `defaultRequeueRejected` is false. RabbitMQ usually requeues at the front, so the message returns at once.',
       ],
-      confirmSources: ['https://github.com/spring-projects/spring-amqp/issues/2437'],
+      confirmSources: [
+        'https://github.com/spring-projects/spring-amqp/issues/2437',
+        QUEUE_SOURCES.rabbitAcknowledgements,
+        QUEUE_SOURCES.rabbitQuorumQueues,
+      ],
       confusedWith: ['streams/poison-blocks-partition', 'work-queue/dead-lettered-poison', 'distribution/oom-killed'],
       fixes: ['dead-letter-queue', 'reject-message'],
     },

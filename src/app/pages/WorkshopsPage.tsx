@@ -1,4 +1,3 @@
-import { useEffect } from 'react';
 import { to } from '../../state/route.ts';
 import { getResumeStep, useWorkshopPlaces, type WorkshopPlace } from '../../state/workshopProgress.ts';
 import { LinkButton } from '../../ui/index.ts';
@@ -7,6 +6,7 @@ import { Thumbnail } from '../thumbnails/Thumbnail.tsx';
 import { ForTrainers } from './ForTrainers.tsx';
 import { ProgressBar } from './ProgressBar.tsx';
 import page from './page.module.css';
+import { useScrollToSection } from './useScrollToSection.ts';
 import styles from './WorkshopsPage.module.css';
 import { YourLessons } from './YourLessons.tsx';
 
@@ -15,10 +15,7 @@ const ROOM_MINUTES = Math.max(...workshops.map(({ minutes }) => minutes));
 /** The workshops, the lessons saved in this browser, and what a trainer needs. `section=` scrolls to one of its parts. */
 export function WorkshopsPage({ query }: { readonly query: URLSearchParams }) {
   const places = useWorkshopPlaces(workshops);
-  useEffect(() => {
-    const section = query.get('section');
-    if (section) document.getElementById(section)?.scrollIntoView?.({ block: 'start' });
-  }, [query]);
+  useScrollToSection(query);
   return (
     <article className={page.page}>
       <header>

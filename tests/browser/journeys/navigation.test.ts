@@ -1,5 +1,20 @@
 import type { Page } from 'playwright';
-import { button, expect, freezeClock, menuItem, readDetails, test, waitForSeek } from '../../support/journey.ts';
+import {
+  button,
+  CRASHED_LABEL,
+  chooseFromMenu,
+  expect,
+  freezeClock,
+  getPositionMicros,
+  LAPTOP,
+  menuItem,
+  node,
+  PHONE,
+  readDetails,
+  test,
+  waitForPlayer,
+  waitForSeek,
+} from '../../support/journey.ts';
 
 const scrubBar = (page: Page) => page.getByRole('slider', { name: 'Moment of the run' });
 const isPlaying = (page: Page) => button(page, 'Pause$').isVisible();
@@ -123,3 +138,22 @@ test('a tab opened before a deployment announces the new version, and loads it',
   await ready(page);
   faults.length = 0;
 });
+
+test.for([
+  { preset: 'sandbox-reads', victim: 'server-2', section: 'Raft', device: LAPTOP },
+  { preset: 'sandbox-overload', victim: 'worker-2', section: 'Load balancing', device: PHONE },
+])(
+  'the menu of $preset leads to its limits, and Back restores the run',
+  async ({ preset, victim, section, device }, { open }) => {
+    const { page } = await open(`#/play?s=${preset}&do=crash:${victim}@900&t=1100`, device);
+    await waitForPlayer(page);
+    await chooseFromMenu(page, /^What this does not model/);
+    const heading = page.getByRole('heading', { level: 2, name: section });
+    await expect.poll(async () => Math.abs((await heading.boundingBox())!.y)).toBeLessThan(100);
+    await page.getByRole('region', { name: section }).getByText('Measured:').first().waitFor();
+
+    await page.goBack();
+    await node(page, victim, CRASHED_LABEL).waitFor();
+    expect(await getPositionMicros(page)).toBe(1_100_000);
+  },
+);

@@ -6,6 +6,7 @@ import { createLink } from '../../../state/links.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
 import { navigate } from '../../../state/navigation.ts';
 import { getRepositoryLinks } from '../../../state/repository.ts';
+import { to } from '../../../state/route.ts';
 import { getViewKeys } from '../../../state/viewLink.ts';
 import { Menu, MenuButton, type MenuItem, type MenuProps, MoreIcon, useIsPhone } from '../../../ui/index.ts';
 import { findRemarkAt, openRemarkEditor } from '../../authoring/remarks.ts';
@@ -90,6 +91,7 @@ function Items({ menu, open, view, commands, round, hasShare, hasBuild, hasScena
         onSelect: commands.toggleFullscreen,
       },
       hasScenarios && { id: 'scenarios', label: 'Scenarios …', onSelect: () => open('scenarios') },
+      { id: 'limits', label: 'What this does not model', onSelect: () => navigate(to.worldLimits(scenario.world)) },
     ],
     [
       canAnnotate && {

@@ -3,6 +3,10 @@ import type { World } from '../../../simulation/scenarios/types.ts';
 /** What the leader-election world leaves out, and what a real service does instead. */
 export const notModelled: World['notModelled'] = [
   {
+    what: 'Kill is a power cut: the machine goes silent.',
+    real: 'If only the process crashes, its connections close. Its lease in etcd still has to expire, as here.',
+  },
+  {
     what: 'The lock service is one process with one disk.',
     real: 'etcd, Consul, ZooKeeper and the store behind Kubernetes are several servers that agree by consensus. One of them can crash, and the service carries on.',
   },

@@ -3,6 +3,10 @@ import type { World } from '../../../simulation/scenarios/types.ts';
 /** What the replicated queue leaves out, and what a real service does. */
 export const notModelled: World['notModelled'] = [
   {
+    what: 'Kill is a power cut: the machine goes silent.',
+    real: 'If only the process crashes, it refuses connections, so a client can try another server at once.',
+  },
+  {
     what: 'Every message takes the same time, however large it is.',
     real: 'Bandwidth is limited. A large snapshot delays the heartbeats behind it, so real servers send it more slowly or over a separate connection.',
   },

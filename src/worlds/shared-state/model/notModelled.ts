@@ -45,7 +45,7 @@ export const notModelled: World['notModelled'] = [
     real: 'PostgreSQL locks the row before it checks again, and keeps that lock until the transaction ends.',
   },
   {
-    what: 'A crash is silent. The app’s locks last until the idle transaction timeout, or until it connects again.',
+    what: 'Kill is a power cut: the machine goes silent. The app’s locks last until the idle transaction timeout, or until it connects again.',
     real: 'If only the process crashes, its socket closes, and PostgreSQL rolls back at once. A lost machine is silent, as here. But a new connection doesn’t end the old one, and the timeout is off by default.',
   },
   {

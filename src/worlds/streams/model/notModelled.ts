@@ -3,6 +3,10 @@ import type { World } from '../../../simulation/scenarios/types.ts';
 /** What the streams world leaves out, and what real services do instead. */
 export const notModelled: World['notModelled'] = [
   {
+    what: 'Kill is a power cut: the machine goes silent.',
+    real: 'If only the process crashes, its connections close. Kafka still waits for the session timeout, as here.',
+  },
+  {
     what: 'The group follows Kafka’s classic protocol: a rebalance waits until every member has joined again.',
     real: 'Since Kafka 4.0 you can choose a newer protocol, KIP-848 (group.protocol=consumer). It stops only the partitions that move and doesn’t wait for the whole group, and the broker sets the session timeout and the heartbeat interval. Offsets, lag and the max poll interval work as here. Kafka plans to retire the classic protocol (KIP-1274).',
   },

@@ -3,6 +3,10 @@ import type { World } from '../../../simulation/scenarios/types.ts';
 /** What the work-queue world leaves out, and what real services do instead. */
 export const notModelled: World['notModelled'] = [
   {
+    what: 'Kill is a power cut: the machine goes silent.',
+    real: 'If only the process crashes, its connections close. RabbitMQ then requeues its jobs at once, but SQS waits for the visibility timeout, as here.',
+  },
+  {
     what: 'The queue is one process with one disk.',
     real: 'A managed queue keeps each message on several machines. It keeps working when one of them crashes. It may deliver a message twice, because the machines can disagree.',
   },

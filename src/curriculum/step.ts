@@ -88,6 +88,8 @@ export type ReadStep = StillStep & {
   readonly moreFixes?: readonly TaughtFix[];
   /** For `takeaways`. */
   readonly operatorSection?: OperatorSection;
+  /** For `takeaways`: an experiment with a real program. `address` is a fragment. */
+  readonly lab?: { readonly title: string; readonly address: string };
 };
 
 /** A question for the learner to think about, or for the room to discuss. */

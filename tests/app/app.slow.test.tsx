@@ -264,6 +264,7 @@ describe('navigation', () => {
     ['#/cloud', 'In the cloud'],
     ['#/concepts/jitter', 'Concepts and patterns'],
     ['#/build', 'Build'],
+    ['#/lab', 'Do it to a real etcd'],
     ['#/limits', 'What this does not model'],
     ['#/reading', 'Further reading'],
   ])('%s shows %s, and passes axe', async (hash, heading) => {

@@ -60,6 +60,12 @@ test('etcd’s flags are set apart, with a link to the page about a lost quorum'
   expect(notes).toContain(`[${name}](<https://example.org/lockstep/#/failures/${pageId}>)`);
 });
 
+test('only the notes of the Raft workshop link to the lab', async () => {
+  const link = '[Do it to a real etcd](<https://example.org/lockstep/#/lab>)';
+  expect(await getNotes('replicated-queue', 'azure')).toContain(link);
+  expect(await getNotes('streams', 'azure')).not.toContain(link);
+});
+
 test('a wrong bet and a wrong choice come with their reasons', async () => {
   localStorage.setItem('lockstep.bet.naive', '0');
   localStorage.setItem('lockstep.choice.exponential', '[0, 1]');

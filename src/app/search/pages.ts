@@ -87,6 +87,13 @@ const PAGES: readonly Page[] = [
     names: ['c#', 'csharp'],
   },
   {
+    href: to.lab,
+    title: 'Do it to a real etcd',
+    about: 'A script that kills the leader and loses the quorum, on your computer.',
+    names: ['lab', 'etcd lab'],
+    needsWholeQuery: true,
+  },
+  {
     href: to.limits,
     title: 'What this does not model',
     about: 'What is different in a real service.',

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright';
 import { button, expect, waitForPlayer } from '../../support/journey.ts';
 import { type Host, OFFLINE_NOTICE, test } from '../../support/staticHost.ts';
@@ -89,4 +90,18 @@ test('offline, the search finds a failure’s page, with its picture and its cod
   await page.getByText('Show the code').first().click();
   await button(page, '.NET on Azure').click();
   await page.getByText('MaxAutoLockRenewalDuration').first().waitFor();
+});
+
+test('offline, Workshop 4 leads to the lab, which offers its script and hides the outcome', async ({ page, host }) => {
+  await cacheAndDisconnect(page, host);
+  await page.goto(`${host.url}#/learn/04-consensus?step=recap`);
+  await page.getByRole('link', { name: 'Do it to a real etcd' }).click();
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download etcd-lab').click()]);
+  expect(download.suggestedFilename()).toBe('etcd-lab.sh');
+  expect(readFileSync(await download.path(), 'utf8')).toBe(readFileSync('src/app/pages/lab/etcd-lab.sh', 'utf8'));
+
+  const surprise = page.getByText('The write that timed out is there after all.');
+  expect(await surprise.isVisible()).toBe(false);
+  await page.getByText('Show what happens, and why').click();
+  await surprise.waitFor();
 });

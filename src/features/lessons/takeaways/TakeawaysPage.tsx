@@ -10,7 +10,7 @@ import { StackSwitch } from '../../recipes/StackSwitch.tsx';
 import { useTechStack } from '../../recipes/techStackStore.ts';
 import { useIsPlainWall } from '../wallContext.ts';
 import { collectTakeaways, type FixSection, type Mistake, type Takeaways, type TakeawaysSource } from './collect.ts';
-import { getFixesHeading, HEADINGS, LINK_LABEL, toMarkdown } from './markdown.ts';
+import { getFixesHeading, HEADINGS, LAB_LABEL, LINK_LABEL, toMarkdown } from './markdown.ts';
 import styles from './Takeaways.module.css';
 
 /** The learner's program. It is passed in, so that a workshop without one loads none. */
@@ -35,7 +35,8 @@ export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...sourc
   const siteUrl = getPermanentUrl('', useLiveSession());
   const isPlainWall = useIsPlainWall();
   const takeaways = collectTakeaways(source, isPrivate);
-  const { title, checklist, sections } = takeaways;
+  const { title, checklist, lab, sections } = takeaways;
+  const labLink = lab && <LinkLine label={LAB_LABEL} link={lab} />;
   const keepButton = onKeep && (
     <Button size={isPlainWall ? undefined : 'small'} icon={<DownloadIcon />} onClick={onKeep}>
       Keep this workshop
@@ -52,6 +53,7 @@ export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...sourc
           ))}
         </ul>
       </Section>
+      {lab && <LinkLine label={LAB_LABEL} link={lab} siteUrl={siteUrl} />}
       {programPart?.printout}
       <Section heading={getFixesHeading(stack)}>
         {sections.map((section) => (
@@ -76,6 +78,7 @@ export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...sourc
                 ))}
             </ul>
           </Section>
+          {labLink}
         </div>
         {programPart?.view}
         <div>{keepButton}</div>
@@ -84,6 +87,7 @@ export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...sourc
     );
   return (
     <div className={styles.page}>
+      {labLink}
       {programPart?.view}
       <div className={styles.tools}>
         <StackSwitch stack={stack} />
@@ -147,13 +151,22 @@ function Fixes({ section: { title, fixes, link }, siteUrl = '', children }: Fixe
         </p>
       ))}
       {children}
-      {link && (
-        <p>
-          {LINK_LABEL} <a href={siteUrl + link.address}>{link.title}</a>
-          {siteUrl ? `: ${siteUrl}${link.address}` : '.'}
-        </p>
-      )}
+      {link && <LinkLine label={LINK_LABEL} link={link} siteUrl={siteUrl} />}
     </div>
+  );
+}
+
+type LinkLineProps = Pick<FixesProps, 'siteUrl'> & {
+  readonly label: string;
+  readonly link: NonNullable<FixSection['link']>;
+};
+
+function LinkLine({ label, link, siteUrl = '' }: LinkLineProps) {
+  return (
+    <p>
+      {label} <a href={siteUrl + link.address}>{link.title}</a>
+      {siteUrl ? `: ${siteUrl}${link.address}` : '.'}
+    </p>
   );
 }
 

@@ -37,6 +37,7 @@ export type FixSection = {
 export type Takeaways = {
   readonly title: string;
   readonly checklist: readonly string[];
+  readonly lab: ReadStep['lab'];
   readonly sections: readonly FixSection[];
   readonly cloud: readonly ProviderLinks[];
   readonly rules: readonly Rule[];
@@ -138,6 +139,7 @@ export function collectTakeaways({ title, step, content }: TakeawaysSource, isPr
   return {
     title,
     checklist: toPlainLines(step.say, getLoadedPreset(step.preset)),
+    lab: step.lab,
     sections: getSections(content, step),
     cloud: workshop ? getCloudLinks(workshop.number) : [],
     rules: getRules(steps),

@@ -28,6 +28,7 @@ type MarkdownOptions = {
   readonly program?: string | undefined;
 };
 
+export const LAB_LABEL = 'On your computer:';
 export const LINK_LABEL = 'In an incident, see';
 
 export const formatLink = ({ title, address }: NonNullable<FixSection['link']>, siteUrl: string): string =>
@@ -64,10 +65,11 @@ const formatRule = ({ title, code }: Rule): readonly string[] => [
 ];
 
 export function toMarkdown(takeaways: Takeaways, options: MarkdownOptions): string {
-  const { title, checklist, sections, cloud, rules, mistakes, notes } = takeaways;
+  const { title, checklist, lab, sections, cloud, rules, mistakes, notes } = takeaways;
   const paragraphs = [
     `# ${escapeMarkdown(title)}`,
     ...toSection(HEADINGS.checklist, [toList(checklist)]),
+    ...(lab ? [`${LAB_LABEL} ${formatLink(lab, options.siteUrl)}.`] : []),
     ...(options.program ? [options.program] : []),
     ...toSection(
       getFixesHeading(options.stack),

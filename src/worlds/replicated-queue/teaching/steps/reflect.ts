@@ -85,6 +85,7 @@ export const reflect: readonly Step[] = [
         price: 'Every commit waits for a round trip to another zone.',
       },
     ],
+    lab: { title: 'Do it to a real etcd', address: '#/lab' },
     operatorSection: {
       fixId: 'read-index',
       title: 'If you run etcd',

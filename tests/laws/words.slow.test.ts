@@ -51,7 +51,7 @@ const findMatches = (phrase: RegExp, candidates: readonly SourceText[]) =>
 const isAboutRealSystems = ({ where }: SourceText) => /failures\/(?:texts\/|unsimulated\/|procedures\.ts)/.test(where);
 /** Around a learner's code, these name a call, JavaScript's type and a place in the code. */
 const withoutCodeTerms = (source: SourceText): SourceText =>
-  /\/(?:programs?|cli\/build)\//.test(source.where)
+  /\/(?:programs?|cli\/build|pages\/lab)\//.test(source.where)
     ? { ...source, text: source.text.replace(/\b(?:sleep|promises?|in line)\b/gi, '…') }
     : source;
 const simulationTexts = texts.filter((text) => !isAboutRealSystems(text)).map(withoutCodeTerms);

@@ -17,6 +17,10 @@ beforeEach(() => {
   requireProgram('etcdctl');
 });
 
+/** The client and the server share the deadline, and the one that notices first words the error. */
+const normalizeTimeouts = (text: string) =>
+  text.replace(/^Error: .*(?:deadline exceeded|request timed out).*$/gm, 'Error: context deadline exceeded');
+
 function hasProcesses(groupId: number): boolean {
   try {
     return process.kill(-groupId, 0);
@@ -45,7 +49,8 @@ async function startLab(scope: Scope, { script = SCRIPT, port, env }: LabOptions
   });
   const result = once(shell, 'close').then(([status]) => ({
     status,
-    ...output,
+    stdout: normalizeTimeouts(output.stdout),
+    stderr: output.stderr,
     leftProcesses,
     leftFiles: readdirSync(folder),
   }));
@@ -79,7 +84,7 @@ test('each step prints what the page says, whatever the user’s etcd and proxy 
     expect(readdirSync(scope.folder)).not.toContain('wal');
   }));
 
-test('with the page’s suggested delay, the write gets the same error and is lost', () =>
+test('with the page’s suggested delay, the write times out and is lost', () =>
   withScope(async (scope) => {
     const script = join(scope.folder, 'delayed.sh');
     writeFileSync(script, readFileSync(SCRIPT, 'utf8').replace('ask "$leader" put x 3', 'sleep 10; $&'));

@@ -74,7 +74,8 @@ function Explanation() {
     <>
       <p className={page.paragraph}>
         Two of three servers are a quorum, so step 2 succeeds. One server alone can’t commit a write, or confirm that
-        its data is the latest. It answers only the serializable read, which may be stale.
+        its data is the latest. It answers only the serializable read, which may be stale. Both errors are timeouts, and
+        their wording varies.
       </p>
       <p className={page.paragraph}>
         <strong>The write that timed out is there after all.</strong> In step 3, the leader hadn’t yet noticed that it
@@ -82,8 +83,8 @@ function Explanation() {
         the election. It copied the entry, and committed it.
       </p>
       <p className={page.paragraph}>
-        Now put <code>sleep 10;</code> before the write in step 3. The leader steps down first, so you get the same
-        error, but x stays 2.
+        Now put <code>sleep 10;</code> before the write in step 3. The leader steps down first, so the write still times
+        out, but x stays 2.
       </p>
       <p className={page.paragraph}>
         A timeout doesn’t tell you whether a write happened, as{' '}

@@ -9,7 +9,7 @@ for p in $(seq "$port" $((port + 5))); do
   urls+=("http://127.0.0.1:$p") # Three for clients, then three for the servers' own messages.
 done
 data=$(mktemp -d) || exit
-trap 'exec 2>/dev/null; kill -9 $(jobs -p); wait; rm -rf "$data"' EXIT
+trap 'exec 2>/dev/null; kill -9 $(jobs -p); wait; rm -rf "$data"' EXIT # Stops the servers, however the lab ends.
 trap 'exit 1' INT TERM HUP
 
 # "env -i" hides your own etcd and proxy settings. The long election timeout gives a slow computer time for step 3.

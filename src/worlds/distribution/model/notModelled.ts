@@ -33,7 +33,7 @@ export const notModelled: World['notModelled'] = [
     real: 'AWS load balancers then send requests to all of them, and so does YARP by default. Envoy does so when fewer than half are healthy.',
   },
   {
-    what: 'No message gets lost.',
+    what: 'A message gets lost only in a crash or on a link that you cut.',
     real: 'A job or its answer can get lost. Then you need timeouts and retries; Workshop 1 is about them.',
   },
   {

@@ -11,7 +11,7 @@ export const notModelled: World['notModelled'] = [
     real: 'A managed queue keeps each message on several machines. It keeps working when one of them crashes. It may deliver a message twice, because the machines can disagree.',
   },
   {
-    what: 'A worker that takes several jobs at once does one after the other, and renews only the job that it works on.',
+    what: 'A worker that takes several jobs at once does one after the other, and renews only the job or batch that it works on.',
     real: 'Many consumers work on several messages at the same time. Some client libraries also renew those that wait. RabbitMQ requeues all messages of a consumer as soon as its connection breaks.',
   },
   {

@@ -29,7 +29,7 @@ public sealed class WorkerClient
     /// <param name="timeout">How long to wait, by default 10 s.</param>
     /// <param name="ct">Ends your wait, but not the request.</param>
     /// <param name="line">Set by the compiler.</param>
-    /// <exception cref="ServiceException"><c>ServerError</c>: the job failed.</exception>
+    /// <exception cref="ServiceException"><c>ServerError</c>: the job or its connection failed.</exception>
     /// <exception cref="TimeoutException">No answer in time. The worker keeps the job.</exception>
     public Task SendAsync(
         string worker,

@@ -42,6 +42,8 @@ type FinalProcess = {
   readonly status: 'up' | 'paused' | 'crashed';
   /** How a planned stop took it down. */
   readonly stop?: StopKind;
+  /** Only its process has crashed, and not its machine. */
+  readonly refusesConnections?: true;
   /** It has been sent SIGTERM, and is still running. */
   readonly draining?: true;
   /** Only once a deploy has started. */
@@ -165,6 +167,7 @@ function getFinalProcesses(simulation: Simulation): { readonly [address: string]
       kind,
       status,
       ...(stop !== undefined && { stop }),
+      ...(view.refusesConnections && { refusesConnections: true }),
       ...(termination !== undefined && { draining: true }),
       ...(version !== undefined && { version }),
       state,

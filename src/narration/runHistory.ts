@@ -152,6 +152,8 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
       case 'crashed': {
         const signal = findSignal(entry, this);
         if (signal !== undefined) return formatStop(entry, signal, name);
+        if (entry.data.isProcessOnly)
+          return isOwn ? `You crashed the process of ${name} ${when}.` : `The process of ${name} crashed ${when}.`;
         const root = this.rootCause(entry);
         const isClean = isKind(root, 'commandGiven') && root.data.command.do === 'stop';
         if (isOwn) return `You ${isClean ? 'shut down' : 'killed'} ${name} ${when}.`;

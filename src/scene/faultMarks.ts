@@ -233,11 +233,12 @@ function drawTag({ kind, countdown }: FaultAppearance, label: string, box: Box, 
 const { x: HAND_X, y: HAND_Y } = directionAt(0.35);
 
 /**
- * Path data around the origin, in layout units: a cross, a square, two bars, an exclamation mark, a downward arrow, an
+ * Path data around the origin, in layout units: a cross, a no-entry bar, a square, two bars, an exclamation mark, a downward arrow, an
  * hourglass, a clock's hands.
  */
 const ICONS: { readonly [kind in FaultAppearance['kind']]: string } = {
   crashed: 'M-3.5 -3.5L3.5 3.5M3.5 -3.5L-3.5 3.5',
+  refusing: 'M-4.4 0H4.4',
   stopped: 'M-3 -3H3V3H-3Z',
   paused: 'M-2.6 -3.8V3.8M2.6 -3.8V3.8',
   broken: 'M0 -4.6V0.8M0 4.4V4.6',

@@ -9,10 +9,10 @@ export function getFaults(
   nowMicros: Micros,
   own: readonly FaultAppearance[] = [],
 ): FaultAppearance[] {
-  const { status, stop, termination, slowFactor, clock } = process;
+  const { status, termination, slowFactor, clock } = process;
   const isCrashed = status === 'crashed';
   const kernel: (FaultAppearance | undefined)[] = [
-    status === 'up' ? undefined : { kind: stop === 'exited' ? 'stopped' : status, labels: [getStatusLabel(process)] },
+    getStatusFault(process),
     termination && getDrainingFault(termination, nowMicros),
     isCrashed ? undefined : getSpeedFault(slowFactor),
     isCrashed ? undefined : getClockFault(clock),
@@ -20,8 +20,16 @@ export function getFaults(
   return BY_SEVERITY.flatMap((kind) => [...own, ...kernel].find((fault) => fault?.kind === kind) ?? []);
 }
 
+function getStatusFault(process: ProcessView): FaultAppearance | undefined {
+  const { status, stop, refusesConnections } = process;
+  if (status === 'up') return undefined;
+  if (refusesConnections) return { kind: 'refusing', labels: ['refuses connections', 'refusing'] };
+  return { kind: stop === 'exited' ? 'stopped' : status, labels: [getStatusLabel(process)] };
+}
+
 const BY_SEVERITY: readonly FaultAppearance['kind'][] = [
   'crashed',
+  'refusing',
   'stopped',
   'paused',
   'broken',

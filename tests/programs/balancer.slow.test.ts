@@ -119,3 +119,13 @@ describe('the evidence', () => {
     expect(getEvidence(calls, harm, () => 'It').crash).toMatch(/^It crashed in line \d+: uncaught Timeout\./);
   });
 });
+
+test('a crashed process makes http.send throw at once, so a retry without a timeout serves every job', async () => {
+  const level = getLevel('dead-worker');
+  const script = [{ atMs: 2_000, do: 'crash', target: 'worker-2', processOnly: true }];
+  const scenario = { ...getLevelScenario(program, level, 1), script };
+  const result = await runProgram(program, level, scenario, compile(program, getLevel('broken-worker').solution));
+  const kinds = recordRun(result.scenario, world).entries.map(({ kind }) => kind);
+  expect(kinds).toContain('connectionFailed');
+  expect(result.harms.filter(Boolean)).toEqual([]);
+});

@@ -87,7 +87,7 @@ const balancer: CSharpTexts = {
     'requests.reject': 'requests.RejectAsync(request)',
     'http.send': 'http.SendAsync(worker, request, timeout?)',
     'error.name': describeErrors(
-      '"ServerError": the job failed. No answer, by default in 10 s, is a `TimeoutException`, and the worker keeps the job.',
+      '"ServerError": the job or connection failed. No answer, by default in 10 s, is a `TimeoutException`, and the worker keeps the job.',
     ),
   },
   levels: {

@@ -207,7 +207,7 @@ export const concepts: readonly ConceptEntry[] = [
     name: 'Circuit breakers',
     aliases: ['circuit breaking'],
     kind: 'pattern',
-    what: 'After too many failed calls, further calls are refused at once for a while. Then a few are let through as a test: one in Polly, ten in resilience4j by default.',
+    what: 'After too many errors or timeouts, further calls are refused at once for a while. Then a few are let through as a test: one in Polly, ten in resilience4j by default.',
     when: 'For calls to a service that others need too, and that recovers faster if it gets fewer calls.',
     whenNot: 'For work that can simply wait in a queue. Backoff does that with fewer settings.',
     costs:

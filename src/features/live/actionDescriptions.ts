@@ -49,12 +49,16 @@ const ACTION_TEMPLATES: { readonly [verb: string]: string } = {
 /** Returns undefined if the verb has no template. */
 export const getActionTemplate = (verb: string): string | undefined => ACTION_TEMPLATES[verb];
 
+function findTemplate(command: Command): string | undefined {
+  if (command.do === 'slow' && command.factor === 1) return 'returned {target} to normal speed';
+  if (command.do === 'crash' && command.processOnly) return 'crashed the process of {target}';
+  return getActionTemplate(command.do);
+}
+
 /** Describes an action, to follow a participant's name: "killed worker 2", "set failure rate to 50%". */
 export function describeParticipantAction(command: Command, world: World): string {
   const parameter = world.parameters.find(({ name }) => name === command.parameter);
-  const isSpeedRestored = command.do === 'slow' && command.factor === 1;
-  const template = isSpeedRestored ? 'returned {target} to normal speed' : getActionTemplate(command.do);
-  return (template ?? command.do).replace(/\{(\w+)\}/g, (_, field: string) => {
+  return (findTemplate(command) ?? command.do).replace(/\{(\w+)\}/g, (_, field: string) => {
     if (parameter === undefined || !isKernelCommand(command) || command.do !== 'set') {
       const value = command[field];
       return typeof value === 'string' ? formatTarget(value, world) : String(value);

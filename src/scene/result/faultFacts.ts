@@ -58,7 +58,7 @@ export function getFaultFacts(
         periods.begin(process, atMicros, () => ({
           kind: 'down',
           process,
-          label: isPlanned ? 'stopped' : 'crashed',
+          label: isPlanned ? 'stopped' : entry.data.isProcessOnly ? 'process crashed' : 'crashed',
           shortLabel: 'down',
           tone,
           shape: 'dashed',

@@ -77,6 +77,7 @@ function step(state: FaultPeriods, { kind, address, atMicros, data }: EntryOf<Fa
     case 'crashed':
       if (data.stop === 'exited') return begin(address, 'stopped', `${address} is stopped`, 'stopped');
       if (data.stop === 'killed') return begin(address, 'down', `${address} was killed`, 'killed');
+      if (data.isProcessOnly) return begin(address, 'down', `${address} refuses connections`, 'refusing');
       if (state.stopping === address) return begin(address, 'down', `${address} is shut down`, 'stopped', 'down');
       return begin(address, 'down', `${address} is crashed`, 'crashed', 'down');
     case 'paused':

@@ -4,8 +4,8 @@ import type { ProcessView } from '../../../simulation/kernel/types.ts';
 const STOPS = { exited: 'It stopped after SIGTERM. ', killed: 'It was killed at the end of its grace period. ' };
 
 /** Describes a process that is down. */
-export const describeDown = ({ stop }: ProcessView): string =>
-  `${stop === undefined ? '' : STOPS[stop]}Its memory is gone. What was on its disk is still there.`;
+export const describeDown = ({ stop, refusesConnections }: ProcessView): string =>
+  `${stop === undefined ? '' : STOPS[stop]}${refusesConnections ? 'Its machine is up, and refuses connections. ' : ''}Its memory is gone. What was on its disk is still there.`;
 
 /** Sentences on a process's signal and grace period, its restart, and its version. */
 export function describePlannedStop(process: ProcessView): readonly string[] {

@@ -47,7 +47,9 @@ export function useToolInstruction(): string | undefined {
   const isUntouched = useSession((state) =>
     state.isPlayground ? state.scenario.script.length === 0 : tool !== 'inspect' && !hasBegun(state),
   );
-  const instruction = `${useClickVerb()} ${useSession(nameMainProcess)} ${PURPOSES[tool]}.`;
+  const killsMachine = useSession(({ world }) => world.kernel.pool?.router !== undefined);
+  const purpose = tool === 'kill' && killsMachine ? 'to kill its machine, or a link to cut it' : PURPOSES[tool];
+  const instruction = `${useClickVerb()} ${useSession(nameMainProcess)} ${purpose}.`;
   return isUntouched || pickCount > 0 ? instruction : undefined;
 }
 

@@ -36,7 +36,7 @@ function nameGesture(commands: readonly Command[], { world, fixes }: Track): str
     commands.some((command) => command.parameter === parameter && command.value === value);
   for (const row of fixes) {
     const chosen = row.options.find(({ values }) => Object.entries(values).every(isIssued));
-    if (chosen !== undefined) return `${row.label}: ${isSwitch(row) ? chosen.id : chosen.label}`;
+    if (chosen !== undefined) return `${row.label}: ${isSwitch(row) ? chosen.label.toLowerCase() : chosen.label}`;
   }
   return formatCommand(commands[0]!, world);
 }

@@ -2,12 +2,12 @@ import { group, max } from 'd3-array';
 import { formatNumber } from '../../../format/format.ts';
 import { isKind } from '../../../simulation/kernel/trace.ts';
 import type { Address, Micros, TraceEntry } from '../../../simulation/kernel/types.ts';
-import { getCommands } from '../../../simulation/scenarios/commands.ts';
+import { getCommandLabel, getCommands } from '../../../simulation/scenarios/commands.ts';
 import { getFaultEnd, isRecoveryOf } from '../../../simulation/scenarios/recoveries.ts';
 import type { World } from '../../../simulation/scenarios/types.ts';
 import { uncapitalize } from '../../../utils/text.ts';
 import type { ResultFact } from '../fact.ts';
-import { type Action, getActionTarget, getCommandLabel, getSetting } from './actions.ts';
+import { type Action, getActionTarget, getSetting } from './actions.ts';
 
 /** What an action is aimed at: a process, a link, the network or a setting. */
 type Subject = { readonly key: string; readonly name: string; readonly process?: Address };

@@ -1,7 +1,7 @@
 import { isKernelCommand, isPoolCommand } from '../../../simulation/kernel/kernelCommand.ts';
 import { isKind, type KernelEntryKind, SCRIPT_ADDRESS } from '../../../simulation/kernel/trace.ts';
 import type { Address, Command, Micros, TraceEntry } from '../../../simulation/kernel/types.ts';
-import { getCommands } from '../../../simulation/scenarios/commands.ts';
+import { getCommandLabel, getCommands } from '../../../simulation/scenarios/commands.ts';
 import { formatTarget } from '../../../simulation/scenarios/formatCommand.ts';
 import { formatParameterValue } from '../../../simulation/scenarios/formatParameter.ts';
 import type { World } from '../../../simulation/scenarios/types.ts';
@@ -50,9 +50,6 @@ export function getActionTarget({ effects }: Action): Address | undefined {
   return addresses.size === 1 ? [...addresses][0] : undefined;
 }
 
-export const getCommandLabel = (command: Command, world: World): string =>
-  getCommands(world).find((description) => description.do === command.do)?.label ?? command.do;
-
 /** The label and the formatted value of the parameter that a `set` command changes. */
 export function getSetting(command: Command, world: World): { readonly label: string; readonly value: string } {
   const parameter = world.parameters.find(({ name }) => name === command.parameter)!;
@@ -80,7 +77,7 @@ export function describeAction(command: Command, address: Address | undefined, w
       return typeof command.value === 'boolean' ? `turned “${label}” ${value}` : `set “${label}” to ${value}`;
     }
     case 'crash':
-      return `killed ${target}`;
+      return command.processOnly ? `crashed the process of ${target}` : `killed ${target}`;
     case 'restart':
       return `restarted ${target}`;
     case 'wipeDisk':

@@ -126,6 +126,12 @@ export function describeDistributionEntry(
       return followsKubernetes || data.reason !== 'unhealthy'
         ? kernelSentence(entry, view)
         : createSentence('milestone', `${address} is shut down for its ${replace.noun}`);
+    case 'crashed':
+      if (data.stop !== undefined || !entry.address.startsWith('worker-')) return kernelSentence(entry, view);
+      return createSentence(
+        'trouble',
+        `${address} crashes: its machine ${data.isProcessOnly ? 'is up, and refuses connections' : 'is down, and silent'}`,
+      );
     case 'restarted':
       // A service starts a new instance, which keeps nothing of the old one.
       return followsKubernetes

@@ -36,7 +36,7 @@ export const distributionActions: readonly StageAction<Distribution>[] = [
     kind: 'press',
     label: 'Kill a worker',
     icon: 'kill',
-    sentence: 'The worker with the longest queue crashes. Its jobs are gone.',
+    sentence: 'Takes down the machine of the worker with the longest queue. Its jobs are gone.',
     key: 'K',
     command(view) {
       const target = getBusiestWorker(view);

@@ -122,3 +122,13 @@ test('explanations never use later events', () => {
   const early = ask('one-slow-worker', job(15), 9_500);
   expect(early.question).toBe('Why does job 15 wait?');
 });
+
+test.each<[string, boolean, object, RegExp]>([
+  ['a crashed process', true, { dispatchPolicy: 'leastBusy' }, /process of worker 2.*refused.*looks idle/],
+  ['a breaker without a timeout', false, { breakerFailures: 2 }, /breaker has no timeout/],
+  ['a breaker with one', false, { breakerFailures: 2, breakerTimeoutMs: 3_000 }, /takes 2 failures/],
+])('explains a job that went to a crashed worker, with %s', (_, processOnly, changes, expected) => {
+  const script = [{ atMs: 100, do: 'crash', target: 'worker-2', processOnly }];
+  const parameters = { ...complete('sandbox-uneven').parameters, ...changes };
+  expect(words(ask('sandbox-uneven', job(2), 3_000, { script, parameters }))).toMatch(expected);
+});

@@ -81,7 +81,7 @@ function listChangedFixes({ playground }: PlaygroundRun, before: Parameters, aft
   return playground.fixes.flatMap((row) => {
     const option = readOption(row, after);
     if (option === undefined || option === readOption(row, before)) return [];
-    const label = `${row.label}: ${isSwitch(row) ? option.id : option.label}`;
+    const label = `${row.label}: ${isSwitch(row) ? option.label.toLowerCase() : option.label}`;
     return { label, issues: (command: Command) => setsRow(command, row) };
   });
 }

@@ -108,12 +108,16 @@ function countedPriority(entry: AnyEntry, run: DistributionCaptionContext): Prio
 function describeCrash(address: Address, run: DistributionCaptionContext): CaptionSentence | undefined {
   if (address === DISPATCHER) return { text: 'No job reaches a worker now.' };
   if (parseAddress(address).kind !== 'worker') return undefined;
-  const crashId = run.last('crashed', (entry) => entry.address === address)?.id ?? 0;
+  const crash = run.last('crashed', (entry) => entry.address === address);
+  const crashId = crash?.id ?? 0;
+  const isRefusing = () => run.view.process(address)?.refusesConnections === true;
+  if (isRefusing()) return { text: 'Its machine is up, and refuses connections.', holds: isRefusing };
+  const isMachineDown = crash?.data.stop === undefined;
   if (run.last('jobLost', (entry) => entry.address === address && entry.causeId >= crashId))
-    return { text: 'Its jobs are gone.' };
+    return { text: isMachineDown ? 'Its machine is down. Its jobs are gone.' : 'Its jobs are gone.' };
   if (run.last('connectionFailed', ({ id, data }) => data.worker === address && id > crashId))
     return { text: 'Its jobs fail.' };
-  return undefined;
+  return isMachineDown ? { text: 'Its machine is down.' } : undefined;
 }
 
 export const captionRules: readonly CaptionRule[] = [
@@ -253,8 +257,8 @@ export const captionRules: readonly CaptionRule[] = [
         : undefined),
     format({ data: { worker, reason, isUnhealthy } }, run, batch) {
       const ids = batch.filter(({ data }) => data.worker === worker && data.reason === reason).map(getJobId);
-      // The caption of the restart says more.
-      if (isUnhealthy) return undefined;
+      // The caption of the restart or the crash says more.
+      if (isUnhealthy || reason === 'reset') return undefined;
       // The caption of the kill follows.
       if (reason === 'killed') return { text: `${run.subject(worker)} could not finish ${formatJobs(ids)} in time.` };
       const past = `${capitalize(formatJobs(ids))} failed: ${run.name(worker)} ${CONNECTION_FAILURES[reason]}.`;
@@ -415,14 +419,17 @@ export const captionRules: readonly CaptionRule[] = [
     on: ['breakerOpened'],
     maxCount: 2,
     priority: () => Priority.Key,
-    format({ data: { worker, isAgain } }, run) {
+    format(entry, run) {
+      const { worker, isAgain } = entry.data;
+      const isTimeout = run.trigger(entry)?.kind === 'timerFired';
       const count = run.parameters.breakerFailures;
+      const jobs = count === 1 ? 'a job' : `${count} jobs in a row`;
       const isSameState = run.untilNext('breakerClosed', 'crashed', 'parameterChanged');
       const isOpen = () => getDispatcher(run)?.breakers.get(parseAddress(worker).number!)?.is === 'open';
       return {
         text: isAgain
           ? `The test fails. The circuit breaker of ${run.name(worker)} opens again.`
-          : `${run.subject(worker)} failed ${count === 1 ? 'a job' : `${count} jobs in a row`}. Its circuit breaker opens.`,
+          : `${run.subject(worker)} failed ${isTimeout ? `to finish ${jobs} in time` : jobs}. Its circuit breaker opens.`,
         holds: () => isSameState() && isOpen(),
         past: `The circuit breaker of ${run.name(worker)} opened.`,
       };

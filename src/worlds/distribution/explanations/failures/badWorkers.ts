@@ -9,6 +9,7 @@ import { capitalize } from '../../../../utils/text.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getCopyId, getPolicy, getWorkerNumber } from '../../model/protocol/index.ts';
 import { KEEPALIVE_TIMEOUT_MS } from '../../model/protocol/keepalive.actions.ts';
+import { prefersIdleWorkers } from '../../model/protocol/policies/index.ts';
 import type { Entry } from '../../model/types.ts';
 import { findBlips, findBrokenPeriod } from './blips.ts';
 import {
@@ -43,7 +44,10 @@ import {
 const USUAL_RETRY_BUDGET = 0.2;
 const USUAL_ATTEMPTS = 3;
 
-/* A dead backend doesn't answer. */
+/* A dead backend doesn't answer, or refuses connections. */
+
+const isProcessCrash = ({ command }: DistributionFault): boolean =>
+  command.do === 'crash' && command.processOnly === true;
 
 /** A fault that made workers silent while they had jobs, or were sent some. */
 type Outage = {
@@ -73,14 +77,21 @@ function findOutages(run: DistributionEvidence): readonly Outage[] {
   const outages = faults.map(({ fault, workers }) => {
     const jobs = run.all('jobDispatched', ({ data }) => workers.includes(data.to));
     const sent = jobs.filter((job) => isDuring(job, fault)).length;
-    const affected = jobs.filter((job) => getEntryMs(job) <= fault.toMs && getEndMs(job) > fault.fromMs);
+    // A reset ends its jobs at the very moment of the crash.
+    const isOpen = (endMs: number) => endMs > fault.fromMs || (endMs === fault.fromMs && isProcessCrash(fault));
+    const affected = jobs.filter((job) => getEntryMs(job) <= fault.toMs && isOpen(getEndMs(job)));
     return { fault, workers, sent, affectedJobIds: affected.map(({ data }) => data.itemId) };
   });
   return outages.filter(({ affectedJobIds }) => affectedJobIds.length > 0);
 }
 
-function findDeadBackend(run: DistributionEvidence): DeadBackend | undefined {
-  const outages = findOutages(run);
+/** A crashed process fails its jobs. Every other outage loses them, or makes them wait. */
+function canCause(fault: DistributionFault, harmId: string): boolean {
+  return harmId === 'takenOut' || isProcessCrash(fault) === (harmId === 'failures');
+}
+
+function findDeadBackend(run: DistributionEvidence, harmId: string): DeadBackend | undefined {
+  const outages = findOutages(run).filter(({ fault }) => canCause(fault, harmId));
   const [first] = outages;
   if (first === undefined) return undefined;
   // Without any worker, health checks and retries would only keep the jobs waiting for ever.
@@ -90,7 +101,8 @@ function findDeadBackend(run: DistributionEvidence): DeadBackend | undefined {
   const { fault, workers, sent } = first;
   const parameters = run.getParametersAt(fault.fromMs);
   const affectedJobIds = new Set(outages.flatMap((outage) => outage.affectedJobIds));
-  const fillsLimit = parameters.openJobsLimit > 0 && affectedJobIds.size >= parameters.openJobsLimit / 2;
+  const fillsLimit =
+    !isProcessCrash(fault) && parameters.openJobsLimit > 0 && affectedJobIds.size >= parameters.openJobsLimit / 2;
   const timeouts = run.all('clientGaveUp');
   const affectedTimeouts = timeouts.filter(({ data }) => affectedJobIds.has(data.itemId));
   const causesMostTimeouts = affectedTimeouts.length >= timeouts.length / 2;
@@ -139,7 +151,22 @@ function getRetries(run: DistributionEvidence, { clientTimeoutMs, maxAttempts, r
 const canUseHealthChecks = (run: DistributionEvidence, parameters: Params): boolean =>
   parameters.healthCheckMs > 0 || getFasterChecks(run, parameters) !== undefined;
 
-function getDeadBackendFixes({ sent, parameters }: DeadBackend, run: DistributionEvidence): DistributionFix[] {
+/** A circuit breaker that sees this fault. Undefined if the run has one, or no timeout suits its jobs. */
+function findBreakerFix(
+  run: DistributionEvidence,
+  fault: DistributionFault,
+  parameters: Params,
+): DistributionFix | undefined {
+  const { breakerFailures, breakerTimeoutMs } = parameters;
+  if (isProcessCrash(fault))
+    return breakerFailures === 0 ? { id: 'circuit-breaker', changes: { breakerFailures: USUAL_THRESHOLD } } : undefined;
+  // For a silent worker, health checks come first, because a breaker learns only from lost jobs.
+  if (breakerFailures === 0 || breakerTimeoutMs > 0) return undefined;
+  const timeoutMs = getClientTimeoutMs(run);
+  return timeoutMs === undefined ? undefined : { id: 'breaker-timeout', changes: { breakerTimeoutMs: timeoutMs } };
+}
+
+function getDeadBackendFixes({ sent, fault, parameters }: DeadBackend, run: DistributionEvidence): DistributionFix[] {
   const checks = getFasterChecks(run, parameters);
   const retries = getRetries(run, parameters);
   const usesChecks = canUseHealthChecks(run, parameters);
@@ -147,7 +174,9 @@ function getDeadBackendFixes({ sent, parameters }: DeadBackend, run: Distributio
   // Health checks protect only the jobs that are sent after the fault.
   if (checks !== undefined && sent > 0) fixes.push({ id: 'health-checks', changes: checks });
   // With a shared queue, a silent worker gets at most one more job.
-  if (!usesChecks && sent > 1) fixes.push(SHARED_QUEUE);
+  if (!usesChecks && sent > 1 && !isProcessCrash(fault)) fixes.push(SHARED_QUEUE);
+  const breaker = findBreakerFix(run, fault, parameters);
+  if (breaker !== undefined && sent > USUAL_THRESHOLD) fixes.push(breaker);
   if (retries !== undefined) {
     const id = usesChecks ? 'health-checks-and-retries' : 'client-retries';
     fixes.push({ id, changes: { ...checks, ...retries }, trades: ['gaveUp'] });
@@ -162,16 +191,28 @@ function describeHealthChecks({ healthCheckMs, healthTimeoutMs, unhealthyAfter }
 
 function describeDeadBackend(backend: DeadBackend, harmId: string, run: DistributionEvidence): string {
   const { fault, workers, sent, parameters, fillsLimit } = backend;
+  const latest = run.getParametersAt(fault.toMs);
   const who = formatProcesses(workers, run.name);
   const sentences: string[] = [];
   if (sent > 0) {
     sentences.push(`After ${fault.text}, the load balancer still sent ${formatCounted(sent, 'job')} to ${who}.`);
     sentences.push(describeHealthChecks(parameters));
+    if (isProcessCrash(fault))
+      sentences.push(
+        `The machine refused each connection at once${prefersIdleWorkers(parameters.dispatchPolicy) ? ', so the worker looked idle' : ''}.`,
+      );
+    if (latest.breakerFailures > 0)
+      sentences.push(
+        isProcessCrash(fault) || latest.breakerTimeoutMs > 0
+          ? describeBreaker(latest)
+          : 'The circuit breaker counts no timeouts.',
+      );
   } else {
     sentences.push(`${capitalize(fault.text)} hit the jobs that ${who} already had.`);
   }
   if (parameters.maxAttempts === 1) sentences.push('Clients don’t retry.');
-  else if (parameters.clientTimeoutMs === 0) sentences.push('Clients have no timeout, so they never retry.');
+  else if (parameters.clientTimeoutMs === 0 && !isProcessCrash(fault))
+    sentences.push('Clients have no timeout, so they never retry.');
   if (fillsLimit && harmId !== 'lost') {
     sentences.push(`The unanswered jobs still counted against the concurrency limit of ${parameters.openJobsLimit}.`);
   }
@@ -180,9 +221,9 @@ function describeDeadBackend(backend: DeadBackend, harmId: string, run: Distribu
 
 export const deadBackend: DistributionFailure = {
   id: 'dead-backend',
-  harms: ['lost', ...CONGESTION_HARMS, 'takenOut'],
+  harms: ['lost', 'failures', ...CONGESTION_HARMS, 'takenOut'],
   detect(run, harmId) {
-    const backend = findDeadBackend(run);
+    const backend = findDeadBackend(run, harmId);
     if (backend === undefined || !explainsHarm(backend, harmId)) return undefined;
     const { fault, parameters, fillsLimit } = backend;
     return {
@@ -213,8 +254,6 @@ type FailingBackend = {
   /** A worker that fails fast looks idle, so a policy that prefers idle workers sends it more than its share. */
   readonly attractsJobs: boolean;
 };
-
-const LOAD_AWARE_POLICIES: readonly Params['dispatchPolicy'][] = ['leastBusy', 'twoChoices', 'sharedQueue'];
 
 /** Nobody could react to a fault this short. */
 const TRANSIENT_MS = 5 * SECOND_MS;
@@ -247,7 +286,7 @@ function findFailingBackend(run: DistributionEvidence): FailingBackend | undefin
     parameters,
     areAllWorkersBroken,
     isTransient: failures.every((failure) => isTransientFailure(run, failure)),
-    attractsJobs: failsFast && !areAllWorkersBroken && LOAD_AWARE_POLICIES.includes(parameters.dispatchPolicy),
+    attractsJobs: failsFast && !areAllWorkersBroken && prefersIdleWorkers(parameters.dispatchPolicy),
   };
 }
 

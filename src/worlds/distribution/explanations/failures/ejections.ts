@@ -1,11 +1,12 @@
 import { formatProcedure } from '../../../../failures/advice.ts';
-import { blocks, SILENCING_FAULTS } from '../../../../failures/faults.ts';
+import { SILENCING_FAULTS, separates } from '../../../../failures/faults.ts';
 import { HEADROOM, MINUTE_MS, roundUp } from '../../../../failures/formulas.ts';
 import { formatExactMs, formatMs } from '../../../../format/duration.ts';
 import { formatCounted } from '../../../../format/format.ts';
 import { formatTimes } from '../../../../format/inWords.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { timeLink } from '../../../../narration/wording.ts';
+import type { Address } from '../../../../simulation/kernel/types.ts';
 import { sumBy } from '../../../../utils/math.ts';
 import type { Params } from '../../model/parameters.ts';
 import { DISPATCHER, getWorkerNumber } from '../../model/protocol/index.ts';
@@ -22,10 +23,11 @@ import {
 } from './fixes.ts';
 import { fixTexts } from './fixTexts.ts';
 import { getLongestBusyMs, getLongestWorkMs, getPhases, getSlowedMs, getUtilisation } from './load.ts';
-import { getCheckPeriod, isDuring } from './outages.ts';
+import { getCheckPeriod, isDuring, type Span } from './outages.ts';
 import { procedures } from './procedures.ts';
 import {
   CONGESTION_HARMS,
+  type DistributionDetection,
   type DistributionEvidence,
   type DistributionFailure,
   type DistributionFix,
@@ -42,6 +44,9 @@ const MAX_USUAL_HEALTHY_AFTER = 5;
 
 type Ejection = Entry<'workerTakenOut' | 'workerReplaced'>;
 
+const isCutOff = (run: DistributionEvidence, worker: Address, span: Span): boolean =>
+  run.findFaults(SILENCING_FAULTS, span).some((fault) => separates(fault, DISPATCHER, worker));
+
 const findSlowdown = (run: DistributionEvidence, ejection: Ejection) =>
   run.findFault('slow', { target: ejection.data.worker, ...getCheckPeriod(run, ejection) });
 
@@ -54,9 +59,7 @@ function wasBusy(run: DistributionEvidence, ejection: Ejection): boolean {
   const { worker } = ejection.data;
   const { fromMs, toMs } = getCheckPeriod(run, ejection);
   const { routingDelayMs } = run.getParametersAt(toMs);
-  const isSilent = run
-    .findFaults(SILENCING_FAULTS, { fromMs, toMs })
-    .some((fault) => blocks(fault, DISPATCHER, worker) || blocks(fault, worker, DISPATCHER));
+  const isSilent = isCutOff(run, worker, { fromMs, toMs });
   const hasSlowLink = run.findFault('slowLink', { target: worker, fromMs, toMs }) !== undefined;
   const stopping = { fromMs: fromMs - routingDelayMs, toMs };
   return (
@@ -232,13 +235,30 @@ function hasLastingOverload(run: DistributionEvidence): boolean {
   return sumBy(overloads, ({ fromMs, toMs }) => toMs - fromMs) >= LASTING_SHARE * run.endMs;
 }
 
+/** A circuit breaker is a passive health check. With a timeout below a healthy job's time, it ejects healthy workers. */
+function detectHastyBreaker(run: DistributionEvidence): DistributionDetection | undefined {
+  const neededMs = getLongestWorkMs(run) + 2 * run.parameters.linkMs;
+  const getTimeoutMs = (entry: Entry<'breakerOpened'>) => run.getParametersAt(getEntryMs(entry)).breakerTimeoutMs;
+  const first = run.first('breakerOpened', (opened) => {
+    const [toMs, timeoutMs] = [getEntryMs(opened), getTimeoutMs(opened)];
+    if (timeoutMs === 0 || timeoutMs > neededMs) return false;
+    const isTimeout = run.first('replyTimedOut', ({ causeId }) => causeId === opened.causeId) !== undefined;
+    return isTimeout && !isCutOff(run, opened.data.worker, { fromMs: toMs - timeoutMs, toMs });
+  });
+  if (first === undefined) return undefined;
+  return {
+    cause: `A job takes up to ${formatMs(neededMs)} with the round trip, but the circuit breaker counts it as failed after ${formatExactMs(getTimeoutMs(first))}. So the breaker of a healthy worker opened ${timeLink(first)}.`,
+    fixes: [{ id: 'longer-breaker-timeout', changes: { breakerTimeoutMs: roundUp(HEADROOM * neededMs) } }],
+  };
+}
+
 export const probeCascade: DistributionFailure = {
   id: 'probe-cascade',
   harms: [...CONGESTION_HARMS, 'takenOut'],
   detect(run) {
     const ejections = run.all('workerTakenOut', (ejection) => wasHealthy(run, ejection));
     const [first] = ejections;
-    if (first === undefined) return undefined;
+    if (first === undefined) return detectHastyBreaker(run);
     const parameters = run.getParametersAt(getEntryMs(first));
     const { healthCheckMs, healthTimeoutMs, unhealthyAfter, linkMs } = parameters;
     const timeoutMs = Math.max(healthTimeoutMs, getProbeTimeoutMs(run, parameters));
@@ -282,7 +302,8 @@ const findLongBreak = (run: DistributionEvidence) =>
     const { breakerOpenMs } = run.getParametersAt(getEntryMs(opened));
     const halfwayMs = (getEntryMs(opened) + Math.min(run.endMs, getEntryMs(opened) + breakerOpenMs)) / 2;
     const isBroken = run.getParametersAt(halfwayMs).brokenWorkers.includes(getWorkerNumber(opened.data.worker));
-    return breakerOpenMs >= HEADROOM * USUAL_BREAK_MS && !isBroken;
+    const isOut = isCutOff(run, opened.data.worker, { fromMs: halfwayMs, toMs: halfwayMs });
+    return breakerOpenMs >= HEADROOM * USUAL_BREAK_MS && !isBroken && !isOut;
   });
 
 /** Even a usual ejection is too long if it costs more time than its fault did. */

@@ -3,6 +3,7 @@ import { blocks, SILENCING_FAULTS } from '../../../../failures/faults.ts';
 import { formatExactMs, formatMs } from '../../../../format/duration.ts';
 import { capitalize } from '../../../../utils/text.ts';
 import { RESULTS } from '../../model/protocol/addresses.ts';
+import { isFromProcessCrash } from '../../model/protocol/facts.ts';
 import { getService } from '../../model/services.ts';
 import { findPeak, getUtilisation } from './load.ts';
 import { findBalancerFaults, findTotalOutage, isDuring } from './outages.ts';
@@ -40,8 +41,10 @@ export const balancerUnreachable: DistributionFailure = {
 
 export const noWorkers: DistributionFailure = {
   id: 'no-workers',
-  harms: ['lost', ...CONGESTION_HARMS, 'takenOut'],
-  detect(run) {
+  harms: ['lost', 'failures', ...CONGESTION_HARMS, 'takenOut'],
+  detect(run, harmId) {
+    if (harmId === 'failures' && !run.first('connectionFailed', ({ data }) => isFromProcessCrash(data)))
+      return undefined;
     const outage = findTotalOutage(run);
     if (outage === undefined) return undefined;
     const { fault, count, fromMs, toMs } = outage;

@@ -6,6 +6,7 @@ import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { timeLink } from '../../../../narration/wording.ts';
 import { maxOf, sumBy } from '../../../../utils/math.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
+import { isFromPlannedStop } from '../../model/protocol/facts.ts';
 import { getPlatform } from '../../model/services.ts';
 import type { Entry } from '../../model/types.ts';
 import { getLongestWorkMs, getWorkMsByJob } from './load.ts';
@@ -58,7 +59,7 @@ function findRoutingRace(
     const signal = run.last('terminated', ({ address, id }) => address === entry.data.worker && id < entry.id);
     const parameters = run.getParametersAt(getEntryMs(signal ?? entry));
     const stopsTooSoon = getServingMs(parameters) < parameters.routingDelayMs;
-    return entry.data.reason !== 'killed' && !entry.data.isUnhealthy && stopsTooSoon;
+    return entry.data.reason !== 'killed' && isFromPlannedStop(entry.data) && stopsTooSoon;
   });
   const [first] = failed;
   if (first === undefined) return undefined;

@@ -27,7 +27,7 @@ export function getLossFacts(trace: readonly AnyEntry[]): ResultFact[] {
     if (kind === 'workFinished' || kind === 'workFailed' || kind === 'connectionFailed')
       holders.delete(getCopyId(data));
     if (kind === 'restarted') crashed.delete(address);
-    if (kind !== 'crashed' || data.stop !== undefined) return [];
+    if (kind !== 'crashed' || data.stop !== undefined || data.isProcessOnly) return [];
     crashed.add(address);
     const held = [...holders.keys()].filter((copyId) => holders.get(copyId) === address);
     for (const copyId of held) holders.delete(copyId);

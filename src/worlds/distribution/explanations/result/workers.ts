@@ -51,7 +51,13 @@ export function getWorkerFacts(trace: readonly AnyEntry[], untilMicros: Micros, 
           severity: FACT_SEVERITY.minor,
         };
       case 'checkFailed':
-        return { ...at(LANES.checks), kind: 'failedCheck', label: 'no answer', tone: 'suspect', shape: 'cross' };
+        return {
+          ...at(LANES.checks),
+          kind: 'failedCheck',
+          label: data.isRefused ? 'refused' : 'no answer',
+          tone: 'suspect',
+          shape: 'cross',
+        };
       case 'workerTakenOut':
         periods.begin(`out ${data.worker}`, atMicros, () => ({
           kind: 'takenOut',

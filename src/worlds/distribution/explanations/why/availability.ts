@@ -8,12 +8,13 @@ import { findDowntime, NOW, type Sentences } from '../../../shared/explanations/
 import {
   explainUndelivered,
   findDowntimes,
+  findProcessImpediments,
   findTrafficImpediments,
   type Impediments,
   withFaults,
 } from '../../../shared/explanations/jobImpediments.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
-import { DISPATCHER } from '../../model/protocol/index.ts';
+import { DISPATCHER, getCopyId } from '../../model/protocol/index.ts';
 import { parseTimerId } from '../../model/protocol/timers.ts';
 import type { AnyEntry, Distribution, Entry } from '../../model/types.ts';
 import { type DistributionHistory, getLoadsBefore, getRunPlatform } from './queries.ts';
@@ -112,24 +113,35 @@ export function explainOpenBreaker(opened: Entry<'breakerOpened'>, run: Distribu
   const failures = [
     ...run.all('workFailed', ({ address }) => address === worker),
     ...run.all('connectionFailed', ({ data }) => data.worker === worker),
+    ...run.all('replyTimedOut', ({ data }) => data.worker === worker),
   ]
     .filter(({ id }) => id < opened.id)
     .sort((a, b) => a.id - b.id)
     .slice(-threshold);
   const jobs = isAgain ? 'the job that was sent as a test' : threshold === 1 ? 'a job' : `${threshold} jobs in a row`;
   const openFor = formatExactMs(run.setting('breakerOpenMs', opened.id));
+  const last = failures.at(-1);
+  const sent = last && run.last('jobDispatched', ({ data }) => getCopyId(data) === getCopyId(last.data));
+  const isTimeout = last?.kind === 'replyTimedOut';
+  const timeout = formatExactMs(run.setting('breakerTimeoutMs', sent?.id));
+  const failed = isTimeout ? `failed to finish ${jobs} within ${timeout}` : `failed ${jobs}`;
+  const faults = sent && last.kind !== 'workFailed' ? findProcessImpediments(worker, run, sent.id, opened.id) : [];
   const isStillOpen = findOpenBreaker(worker, run, NOW) !== undefined;
   return {
     kind: 'trouble',
     question: `Why ${isStillOpen ? 'does' : 'did'} ${run.name(worker)} get no jobs?`,
-    sentences: [
-      cite(
-        `${run.capitalisedName(worker)} failed ${jobs}, and its circuit breaker opened ${timeLink(opened)}.`,
-        opened,
-        ...failures,
-      ),
-      cite(`An open breaker lets nothing through. After ${openFor}, one job is sent as a test.`),
-    ],
+    sentences: withFaults(
+      [
+        cite(
+          `${run.capitalisedName(worker)} ${failed}, and its circuit breaker opened ${timeLink(opened)}.`,
+          opened,
+          ...failures,
+        ),
+        cite(`An open breaker lets nothing through. After ${openFor}, one job is sent as a test.`),
+      ],
+      faults,
+      run,
+    ),
   };
 }
 
@@ -169,10 +181,18 @@ function traceFailedCheck(ejection: Ejection, run: DistributionHistory) {
 export function explainFailedChecks(ejection: Ejection, subject: string, run: DistributionHistory): Sentences {
   const { worker } = ejection.data;
   const { request = ejection, fault, busyWith } = traceFailedCheck(ejection, run);
-  const count = run.last('checkFailed', ({ id, data }) => data.worker === worker && id < ejection.id)?.data.inARow ?? 1;
+  const lastCheck = run.last('checkFailed', ({ id, data }) => data.worker === worker && id < ejection.id);
+  const count = lastCheck?.data.inARow ?? 1;
   const checks = count === 1 ? 'a health check' : `${count} health checks in a row`;
   const timeout = formatExactMs(run.setting('healthTimeoutMs', request.id));
   const outcome = ejection.kind === 'workerTakenOut' ? 'taken out' : getRunPlatform(run).replace.participle;
+  if (lastCheck?.data.isRefused) {
+    const crash = run.last('crashed', ({ address, id }) => address === worker && id < ejection.id)!;
+    return [
+      cite(`${subject} failed ${checks}, and was ${outcome} ${timeLink(ejection)}.`, ejection),
+      run.explainFault(crash),
+    ];
+  }
   return withFaults(
     [
       cite(

@@ -19,7 +19,7 @@ export type CopyTrace = {
   readonly holder: Address;
   readonly started: Entry<'workStarted'> | undefined;
   readonly ended: Entry<'workFinished' | 'workFailed'> | undefined;
-  /** The error that a planned stop gave its client. */
+  /** The error that a planned stop or a process crash gave its client. */
   readonly failed: Entry<'connectionFailed'> | undefined;
   /** The dropped message that carried it or its answer, or the crash of its holder. */
   readonly lost: Entry<'messageDropped' | 'crashed'> | undefined;

@@ -1,8 +1,17 @@
+import { cite } from '../../../../narration/runHistory.ts';
 import type { Reason, Reasons } from '../../../../narration/why.ts';
+import { isFromProcessCrash } from '../../model/protocol/facts.ts';
 import type { Distribution, Entry } from '../../model/types.ts';
 import { explainOpenBreaker, explainTakenOut } from './availability.ts';
 import { explainScaleFromZero } from './emptyPool.ts';
-import { explainDuplicate, explainFailure, explainLoss, explainRefusal, explainTimeout } from './outcomes.ts';
+import {
+  explainCrashFailure,
+  explainDuplicate,
+  explainFailure,
+  explainLoss,
+  explainRefusal,
+  explainTimeout,
+} from './outcomes.ts';
 import { explainPending } from './pods.ts';
 import { explainIdleViolation, explainProcess } from './processes.ts';
 import { type DistributionHistory, isAboutJob } from './queries.ts';
@@ -11,6 +20,9 @@ import { explainKill, explainStopFailure } from './stopFailures.ts';
 import { explainScaleIn, explainStopEntry } from './stops.ts';
 import { getBacklog } from './waitGroups.ts';
 import { explainDispatch, explainSteal, explainUndispatched } from './waits.ts';
+
+const explainConnectionFailure = (failure: Entry<'connectionFailed'>, run: DistributionHistory) =>
+  isFromProcessCrash(failure.data) ? explainCrashFailure(failure, run) : explainStopFailure(failure, run);
 
 /** Explains the most significant thing that has happened to a job. */
 function explainJob(itemId: number, run: DistributionHistory): Reason<Distribution> | undefined {
@@ -24,7 +36,7 @@ function explainJob(itemId: number, run: DistributionHistory): Reason<Distributi
   if (timeout !== undefined) return explainTimeout(timeout, run);
   const failure = run.last(['workFailed', 'connectionFailed'], isThisJob);
   if (failure?.kind === 'workFailed') return explainFailure(failure, run);
-  if (failure !== undefined) return explainStopFailure(failure, run);
+  if (failure !== undefined) return explainConnectionFailure(failure, run);
   const repeat = run.last('effectApplied', (result) => isThisJob(result) && result.data.times > 1);
   const duplicate = repeat && explainDuplicate(repeat, run);
   if (duplicate !== undefined) return duplicate;
@@ -45,11 +57,20 @@ function explainDown(down: Entry<'crashed'>, run: DistributionHistory): Reason<D
   return down.data.stop === 'killed' ? explainKill(down, run) : explainStopEntry(down, run);
 }
 
+function explainCrashedWorker(fault: Entry<'crashed' | 'paused'>, run: DistributionHistory) {
+  if (fault.kind !== 'crashed' || fault.data.stop !== undefined || !fault.address.startsWith('worker-'))
+    return undefined;
+  const effect = fault.data.isProcessOnly
+    ? 'Its machine is up, and refuses each connection at once.'
+    : 'Its machine is down, so it doesn’t even send errors.';
+  return { sentences: [run.explainFault(fault), cite(effect, fault)] };
+}
+
 /** The distribution world's answers to "Why?". */
 export const reasons: Reasons<Distribution> = {
   entry: {
     itemCreated: ({ data }, run) => explainJob(data.itemId, run),
-    connectionFailed: explainStopFailure,
+    connectionFailed: explainConnectionFailure,
     jobDispatched: explainDispatch,
     jobStolen: explainSteal,
     jobRefused: explainRefusal,
@@ -69,6 +90,7 @@ export const reasons: Reasons<Distribution> = {
     workerReplaced: explainReplacement,
     podPending: explainPending,
   },
+  inactive: explainCrashedWorker,
   job: explainJob,
   address: explainProcess,
   promise: ({ id, atMicros }, run) => (id === 'noIdleBesideQueue' ? explainIdleViolation(run, atMicros) : undefined),

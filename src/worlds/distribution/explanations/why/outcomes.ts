@@ -14,7 +14,9 @@ import {
 } from '../../../shared/explanations/faultExplanations.ts';
 import { withFaults } from '../../../shared/explanations/jobImpediments.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
+import { isFromProcessCrash } from '../../model/protocol/facts.ts';
 import { DISPATCHER, getCopyId } from '../../model/protocol/index.ts';
+import { prefersIdleWorkers } from '../../model/protocol/policies/index.ts';
 import { ADMIT, CHOOSE_WORKER } from '../../model/protocol/rules.ts';
 import type { AnyEntry, Distribution, Entry } from '../../model/types.ts';
 import { explainBusyEjections, explainMissingWorkers } from './availability.ts';
@@ -140,7 +142,7 @@ function explainPosition(
   const Holder = run.capitalisedName(holder);
   if (failed !== undefined)
     return cite(
-      `A ${failed.data.isUnhealthy ? getRunPlatform(run).replace.noun : 'planned stop'} failed it ${timeLink(failed)}, and the error was still on its way.`,
+      `A ${failed.data.isUnhealthy ? getRunPlatform(run).replace.noun : isFromProcessCrash(failed.data) ? 'crash' : 'planned stop'} failed it ${timeLink(failed)}, and the error was still on its way.`,
       failed,
     );
   if (ended !== undefined)
@@ -193,6 +195,14 @@ function explainUndetectedFailure(
     return cite('The rule of this run could see how many of a worker’s last ten jobs failed.');
   if (threshold === 0)
     return cite('The load balancer hears that a job is finished, not whether it was done or has failed.');
+  return explainBreakerPass(dispatched, threshold, run);
+}
+
+function explainBreakerPass(
+  dispatched: AnyEntry | undefined,
+  threshold: number,
+  run: DistributionHistory,
+): ExplanationSentence {
   const test =
     dispatched && run.first('breakerTested', ({ id, causeId }) => causeId === dispatched.causeId && id > dispatched.id);
   if (test !== undefined && dispatched?.kind === 'jobDispatched' && test.data.itemId === dispatched.data.itemId)
@@ -200,6 +210,33 @@ function explainUndetectedFailure(
   return cite(
     `It takes ${threshold === 1 ? '1 failure' : `${threshold} failures in a row`} to open the circuit breaker.`,
   );
+}
+
+/** Explains a job whose connection a crashed process's machine has reset or refused. */
+export function explainCrashFailure(
+  failure: Entry<'connectionFailed'>,
+  run: DistributionHistory,
+): Reason<Distribution> {
+  const { itemId, worker, reason } = failure.data;
+  const crash = run.last(
+    'crashed',
+    ({ address, id, data }) => address === worker && id < failure.id && data.isProcessOnly === true,
+  )!;
+  const { dispatched } = traceCopy(failure.data, run);
+  const wasSentAfterCrash = dispatched?.data.to === worker && dispatched.id > crash.id;
+  const isDone = run.last('effectApplied', isAboutJob(itemId)) !== undefined;
+  return {
+    kind: 'trouble',
+    question: `Why did ${isDone ? 'an attempt at ' : ''}job ${itemId} fail?`,
+    sentences: [
+      run.explainFault(crash),
+      cite(
+        `Its machine ${reason} the connection of job ${itemId}, and the load balancer tries no other worker.`,
+        failure,
+      ),
+      wasSentAfterCrash ? explainUndetectedCrash(dispatched, 'refusing', run) : undefined,
+    ],
+  };
 }
 
 export function explainLoss(loss: Entry<'jobLost'>, run: DistributionHistory): Reason<Distribution> {
@@ -238,7 +275,7 @@ export function explainLoss(loss: Entry<'jobLost'>, run: DistributionHistory): R
     question,
     sentences: [
       ...explainLostCopy(itemId, dropped, run),
-      wasSentAfterCrash ? explainUndetectedCrash(dispatched, run) : undefined,
+      wasSentAfterCrash ? explainUndetectedCrash(dispatched, 'silent', run) : undefined,
     ],
   };
 }
@@ -246,10 +283,18 @@ export function explainLoss(loss: Entry<'jobLost'>, run: DistributionHistory): R
 /** Why the dispatcher still sent a job to a crashed worker. */
 function explainUndetectedCrash(
   dispatched: Entry<'jobDispatched'>,
+  machine: 'silent' | 'refusing',
   run: DistributionHistory,
 ): ExplanationSentence | undefined {
   if (dispatched.data.policy === 'byHand') return explainChoice(dispatched, run);
   const intervalMs = run.setting('healthCheckMs', dispatched.id);
+  const breakerFailures = run.setting('breakerFailures', dispatched.id);
+  if (intervalMs === 0 && breakerFailures > 0)
+    return machine === 'refusing' || run.setting('breakerTimeoutMs', dispatched.id) > 0
+      ? explainBreakerPass(dispatched, breakerFailures, run)
+      : cite('The circuit breaker has no timeout, so it doesn’t notice a silent worker.', dispatched);
+  if (intervalMs === 0 && machine === 'refusing' && prefersIdleWorkers(dispatched.data.policy))
+    return cite('Each job there fails at once, so the worker looks idle and keeps getting jobs.', dispatched);
   if (intervalMs === 0)
     return cite('The load balancer doesn’t notice a crash, and goes on sending jobs there.', dispatched);
   const threshold = run.setting('unhealthyAfter', dispatched.id);

@@ -72,7 +72,10 @@ export function explainChoice(entry: Entry<'jobDispatched'>, run: DistributionHi
       if (had === 0)
         return others.every(({ counted }) => counted > 0)
           ? cite(`Only ${worker} had no unfinished job.`, entry)
-          : cite(`${Worker} had no unfinished job, and was next in turn.`, entry);
+          : cite(
+              `${Worker} had no unfinished job, and ${run.setting('tieBreak', entry.id) === 'nextInTurn' ? 'was next in turn' : 'had been idle for longest'}.`,
+              entry,
+            );
       if (others.some(({ counted }) => counted < had))
         return cite(`${Worker} had ${unfinished}, and no other worker that could get jobs had fewer.`, entry);
       const working = loads.find((load) => load.worker === to)?.working;

@@ -4,6 +4,7 @@ import { type Dare, type DareMoment, isInStage, isInTouch, typedConditions } fro
 import { formatSeconds } from '../../../shared/picture/outcome.ts';
 import { formatPercent } from '../../../shared/picture/playgroundControls.ts';
 import type { DistributionMetricId } from '../../model/metrics/index.ts';
+import { getWorkerNumber } from '../../model/protocol/addresses.ts';
 import type { Distribution } from '../../model/types.ts';
 
 type Moment = DareMoment<Distribution>;
@@ -201,12 +202,20 @@ const emptyItsQueue: Dare<Distribution> = {
     'Work stealing corrects a bad assignment afterwards: idle workers took jobs that were already waiting.',
 };
 
+/** A crashed process fails its jobs at once, as a broken worker does. */
+function countFailingWorkers(view: Moment['view']): number {
+  const refusing = getProcesses(view, 'worker').filter(({ refusesConnections }) => refusesConnections);
+  return new Set([...view.parameters.brokenWorkers, ...refusing.map(({ address }) => getWorkerNumber(address))]).size;
+}
+
 /** Round robin would give each worker the same share of the jobs. */
 function readExtraFailures(moment: Moment): number {
   const { view } = moment;
-  const workerCount = getProcesses(view, 'worker').filter((worker) => isInTouch(view, worker, 'dispatcher')).length;
+  const workerCount = getProcesses(view, 'worker').filter(
+    (worker) => worker.refusesConnections || isInTouch(view, worker, 'dispatcher'),
+  ).length;
   if (view.parameters.dispatchPolicy === 'roundRobin' || workerCount === 0) return 0;
-  return rise('failures')(moment) - (rise('arrivals')(moment) * view.parameters.brokenWorkers.length) / workerCount;
+  return rise('failures')(moment) - (rise('arrivals')(moment) * countFailingWorkers(view)) / workerCount;
 }
 
 const sinkhole: Dare<Distribution> = {
@@ -222,7 +231,7 @@ const sinkhole: Dare<Distribution> = {
     {
       say: 'Without a repair, serve the load for 10 s',
       when: [
-        flag('Worker', ['repaired', 'broken'], ({ parameters }) => parameters.brokenWorkers.length > 0),
+        flag('Worker', ['repaired', 'broken'], (view) => countFailingWorkers(view) > 0),
         count('Failed', rise('failures'), { max: 2 }),
         count('Lost', rise('lost'), { max: 0 }),
         count('In time', rise('inTime'), { min: 18 }),
@@ -231,10 +240,14 @@ const sinkhole: Dare<Distribution> = {
     },
   ],
   hint: 'Break worker 2 at 4 jobs/s, with least outstanding requests. Then use the circuit breaker.',
-  getLesson: (moment) =>
-    isInStage(findLast(moment, ['breakerOpened']), moment)
-      ? 'A worker that fails fast looks idle and attracts jobs, until a circuit breaker counts its failures.'
-      : 'A worker that fails fast looks idle and attracts jobs. Nothing here noticed that, so you had to step in.',
+  getLesson(moment) {
+    if (isInStage(findLast(moment, ['breakerOpened']), moment))
+      return 'A worker that fails fast looks idle and attracts jobs, until a circuit breaker counts its failures.';
+    const { brokenWorkers, healthCheckMs } = moment.view.parameters;
+    return brokenWorkers.length === 0 && healthCheckMs > 0
+      ? 'A crashed process looks idle and attracts jobs. Unlike a broken worker, it fails its health checks too.'
+      : 'A worker that fails fast looks idle and attracts jobs. Nothing here noticed that, so you had to step in.';
+  },
 };
 
 export const unevenWorkersDares = [oneSlowWorker, emptyItsQueue, sinkhole] as const;

@@ -16,6 +16,7 @@ import {
   NEW_DISPATCHER,
 } from '../../model/protocol/dispatcher.ts';
 import { addLoad, admit } from '../../model/protocol/dispatching.ts';
+import type { ConnectionFailed } from '../../model/protocol/facts.ts';
 import type { Job } from '../../model/protocol/job.ts';
 import { CHOOSE_WORKER } from '../../model/protocol/rules.ts';
 import type { View } from '../../model/types.ts';
@@ -115,15 +116,28 @@ function handleUpload(turn: BalancerTurn, job: Job): void {
   deliverRequest(turn);
 }
 
-function handleReply(turn: BalancerTurn, worker: Address, jobId: number, isDone: boolean): void {
-  if (isDone) update(turn, { open: turn.data.open.delete(jobId) });
+function handleReply(turn: BalancerTurn, worker: Address, jobId: number, error?: string): void {
+  if (error === undefined) update(turn, { open: turn.data.open.delete(jobId) });
   const call = turn.pending.find(
     (sent) => sent.name === 'http.send' && sent.args[0] === worker && findJob(sent, turn.data)?.id === jobId,
   );
   if (call === undefined) return;
   endSend(turn, call);
-  if (isDone) turn.resolve(call.id);
-  else turn.reject(call.id, 'ServerError', 'the worker has failed the job');
+  if (error === undefined) turn.resolve(call.id);
+  else turn.reject(call.id, 'ServerError', error);
+}
+
+function failSends(
+  turn: BalancerTurn,
+  worker: Address,
+  jobs: readonly Job[],
+  reason: ConnectionFailed['reason'],
+): void {
+  const error = `the connection was ${reason === 'reset' || reason === 'killed' ? 'reset' : 'refused'}`;
+  for (const { id: itemId } of jobs) {
+    emit(turn, { kind: 'note', fact: { kind: 'connectionFailed', itemId, worker, reason } });
+    handleReply(turn, worker, itemId, error);
+  }
 }
 
 export const balancerDriver = programProcess<Data, Params>({
@@ -152,7 +166,9 @@ export const balancerDriver = programProcess<Data, Params>({
     if (event.type !== 'message') return;
     const message = event.message as DispatcherSpec['receives'];
     if (message.kind === 'upload') handleUpload(turn, message.job);
-    else if (message.kind === 'finished') handleReply(turn, event.from, message.itemId, message.isDone === true);
+    else if (message.kind === 'finished')
+      handleReply(turn, event.from, message.itemId, message.isDone ? undefined : 'the worker has failed the job');
+    else if (message.kind === 'connectionsClosed') failSends(turn, event.from, message.jobs, message.reason);
   },
   settle: () => 'dispatching',
 });

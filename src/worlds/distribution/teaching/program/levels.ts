@@ -103,7 +103,7 @@ const crashedWorker: Level<Distribution> = {
   id: 'dead-worker',
   title: 'Crashed worker',
   brief:
-    'A worker is killed, and never answers. A healthy one takes 1 s for each job that it holds. A client times out after 10 s.',
+    'A worker’s machine goes down, and never answers. A healthy one takes 1 s for each job that it holds. A client times out after 10 s.',
   idea: 'Only a timeout turns silence into an error. It must be long enough for a busy worker, and leave time for a retry.',
   hint: 'Give `http.send` a timeout of a few seconds: long enough for three jobs, and short enough for two attempts in 10 s. Catch the `Timeout`, and retry on another worker.',
   getPattern: getTimeoutPattern,

@@ -86,6 +86,7 @@ export function countCalls(run: Run): CallCounts {
   for (const { kind, address, data } of run.entries as readonly TraceEntry[]) {
     if (kind === 'crashed' && address === DISPATCHER) for (const worker of workers) worker.open = 0;
     if (kind === 'workFailed' && byWorker.has(address)) byWorker.get(address)!.failed++;
+    if (kind === 'connectionFailed' && byWorker.has(String(data.worker))) byWorker.get(String(data.worker))!.failed++;
     if (kind !== 'programCalled' && kind !== 'programResumed') continue;
     const { name, args, error } = data as PendingCall & CallOutcome;
     const worker = name === 'http.send' ? byWorker.get(String(args[0])) : undefined;

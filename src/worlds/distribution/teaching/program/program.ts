@@ -24,7 +24,8 @@ export const balancerProgram: Program<Distribution> = {
     { signature: 'workers', sentence: 'An array of four names. A worker does a job in 1 s, and queues the others.' },
     {
       signature: 'error.name',
-      sentence: 'ServerError (the job failed), or Timeout (by default after 10 s; the worker keeps the job).',
+      sentence:
+        'ServerError (the job or connection failed), or Timeout (by default after 10 s; the worker keeps the job).',
     },
   ],
   backgroundCalls: ['requests.reject', 'http.send'],

@@ -18,11 +18,11 @@ const healthChecks: RunStep = {
   id: 'health-checks',
   title: 'One worker crashes',
   preset: 'dead-worker',
-  say: 'A crashed worker doesn’t even send errors. So the load balancer on the second side asks: the grey dots are [health checks](health-checks) and their answers. Both sides use round robin.',
+  say: 'A machine that is down doesn’t even send errors. So the load balancer on the second side asks: the grey dots are [health checks](health-checks) and their answers. Both sides use round robin.',
   minutes: 2.5,
   sections: ['breaker'],
   notes:
-    'These checks missed the worker that failed every job, and a breaker misses one that is silent. That is why you need both. An Application Load Balancer checks every 30 seconds by default, and 2 failures count.',
+    'These checks missed the worker that failed every job, and a breaker finds a silent one only if it counts timeouts, at the cost of clients’ requests. So use both. An Application Load Balancer checks every 30 seconds by default, and 2 failures count.',
 };
 
 const strictChecks: RunStep = {
@@ -74,11 +74,11 @@ export const failureSteps: readonly Step[] = [
     id: 'tune-checks',
     title: 'Busy, or crashed?',
     preset: 'tune-checks',
-    say: 'One worker will crash, and lose the jobs sent to it. [Health checks](health-checks) ask each worker, and take out one that keeps failing to answer. But a busy worker answers late.',
+    say: 'One worker’s machine will crash, and lose the jobs sent to it. [Health checks](health-checks) ask each worker, and take out one that keeps failing to answer. But a busy worker answers late.',
     minutes: 6,
     goal: tuneTheChecks,
     notes:
-      'Everyone tries it on their own phone. The grey dots are the checks and their answers. Run the lowest values on the screen: each busy worker that is taken out overloads the rest, which is a cascading failure.\n\nSuch checks missed the worker that failed every job, and a breaker misses one that is silent. That is why you need both. An Application Load Balancer checks every 30 seconds by default, and 2 failures count.',
+      'Everyone tries it on their own phone. The grey dots are the checks and their answers. Run the lowest values on the screen: each busy worker that is taken out overloads the rest, which is a cascading failure.\n\nSuch checks missed the worker that failed every job, and a breaker finds a silent one only if it counts timeouts, at the cost of clients’ requests. So use both. An Application Load Balancer checks every 30 seconds by default, and 2 failures count.',
     ifRunningLate: 'Show the solution after two attempts.',
     replaces: [healthChecks, strictChecks],
     more: [

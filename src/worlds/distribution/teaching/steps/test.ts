@@ -85,9 +85,9 @@ export const test: readonly Step[] = [
     task: 'break',
     levels: ['free-play'],
     minutes: 3,
-    say: 'Kill a worker. No [health checks](health-checks) run here, so how does your code find out? Then kill the load balancer itself.',
+    say: 'Kill a worker’s machine. No [health checks](health-checks) run here, so how does your code find out? Then kill the load balancer itself.',
     notes:
-      'Pairs swap laptops. With our solution, the first requests to the killed worker wait 4 s for their timeout, and succeed on another. Health checks would find the crash without a client’s request. When the load balancer is killed, clients time out, and no code in it can help. That takes a standby: Workshop 3.',
+      'Pairs swap laptops. With our solution, the first requests to the killed worker wait 4 s for their timeout, and succeed on another. After *Crash the process* in a worker’s menu, they fail at once instead. Health checks would find the crash without a client’s request. When the load balancer is killed, clients time out, and no code in it can help. That takes a standby: Workshop 3.',
     ifRunningLate: 'Try one fault, on the screen only.',
     sections: [],
   },

@@ -148,7 +148,14 @@ export const failedRequests = {
       ],
       confirmSources: [ALB_HEALTH_CHECKS, ENVOY_CLUSTER_STATS],
       confusedWith: ['distribution/failing-backend', 'distribution/deregistration-race'],
-      fixes: ['health-checks', 'health-checks-and-retries', 'client-retries', 'shared-queue'],
+      fixes: [
+        'health-checks',
+        'health-checks-and-retries',
+        'client-retries',
+        'shared-queue',
+        'circuit-breaker',
+        'breaker-timeout',
+      ],
       productNotes: [
         {
           product: 'nginx',
@@ -345,7 +352,7 @@ export const failedRequests = {
         'distribution/overload',
         'distribution/deep-health-check',
       ],
-      fixes: ['more-workers', 'tolerant-checks', 'check-outside-queue'],
+      fixes: ['more-workers', 'tolerant-checks', 'check-outside-queue', 'longer-breaker-timeout'],
       productNotes: [
         {
           product: 'nginx',

@@ -21,3 +21,5 @@ export const policies: readonly DispatchPolicy[] = [
 const byId = new Map(policies.map((policy) => [policy.id, policy]));
 
 export const getPolicy = (id: PolicyId): DispatchPolicy => byId.get(id)!;
+
+export const prefersIdleWorkers = (id: string): boolean => ['leastBusy', 'twoChoices', 'sharedQueue'].includes(id);

@@ -85,7 +85,10 @@ const NAME_RULES: readonly NameRule[] = [
   { say: 'scenario', not: /\b(?:a|the|this|each|another) preset\b/i },
   { say: 'the name of the simulation', not: /\b(?:in|for|of|the) (?:the|this) world\b(?! outside)|\bthe world “/i },
   { say: 'workshop, or step', not: /\bBack to the lesson\b/i },
-  { say: 'Kill', not: /\b[Yy]ou crashed\b|(?:^|[.!?] |\*)Crash (?:a|an|the|it|one|any|\w+ \d)\b|\*Crash\*/ },
+  {
+    say: 'Kill',
+    not: /\b[Yy]ou crashed\b(?! the process)|(?:^|[.!?] |\*)Crash (?!the process)(?:a|an|the|it|one|any|\w+ \d)\b|\*Crash\*/,
+  },
   {
     say: 'Freeze',
     not: /\b[Yy]ou paused\b|(?:^|[.!?] |\*)Pause (?:a|an|the|one|any) (?:worker|server|leader|consumer|coordinator|app)\b/,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findOfferedGesture } from '../../../src/features/live/participantActions.ts';
+import { findPlaygroundGesture } from '../../../src/features/live/playgroundGestures.ts';
 import { getNodeActions } from '../../../src/features/panels/NodeMenu/nodeActions.ts';
 import { readOption } from '../../../src/simulation/scenarios/fixRows.ts';
 import { openLink } from '../../forks/support.ts';
@@ -21,9 +21,8 @@ test.each([
 });
 
 test('a participant in a live room may crash a process', () => {
-  const gesture = findOfferedGesture(open('sandbox-uneven').state, [
-    { do: 'crash', target: 'worker-2', processOnly: true },
-  ]);
+  const { state, playground } = open('sandbox-uneven');
+  const gesture = findPlaygroundGesture(state, playground, [{ do: 'crash', target: 'worker-2', processOnly: true }]);
   expect(gesture?.description).toBe('crashed the process of worker 2');
 });
 

@@ -199,7 +199,7 @@ function describeDeadBackend(backend: DeadBackend, harmId: string, run: Distribu
     sentences.push(describeHealthChecks(parameters));
     if (isProcessCrash(fault))
       sentences.push(
-        `The machine refused each connection at once${prefersIdleWorkers(parameters.dispatchPolicy) ? ', so the worker looked idle' : ''}.`,
+        `Each connection was refused at once${prefersIdleWorkers(parameters.dispatchPolicy) ? ', so the worker looked idle' : ''}.`,
       );
     if (latest.breakerFailures > 0)
       sentences.push(

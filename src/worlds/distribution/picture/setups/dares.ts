@@ -239,7 +239,7 @@ const sinkhole: Dare<Distribution> = {
       forMs: 10_000,
     },
   ],
-  hint: 'Break worker 2 at 4 jobs/s, with least outstanding requests. Then use the circuit breaker.',
+  hint: 'Break worker 2 at 4 jobs/s, with least outstanding requests. Then add the circuit breaker and a worker.',
   getLesson(moment) {
     if (isInStage(findLast(moment, ['breakerOpened']), moment))
       return 'A worker that fails fast looks idle and attracts jobs, until a circuit breaker counts its failures.';

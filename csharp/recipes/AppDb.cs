@@ -22,6 +22,13 @@ public class Photo
     [ConcurrencyCheck] public int Version { get; set; }
 }
 
+public class AzureSqlPhoto
+{
+    #region version-check-row-version
+    [Timestamp] public byte[]? Version { get; set; }
+    #endregion
+}
+
 public class Thumbnail
 {
     public int Id { get; set; }

@@ -41,7 +41,7 @@ RETURNING likes;`,
         language: 'csharp',
         code: getRegion('version-check'),
         excerpts: [['[ConcurrencyCheck]', 'Version++', 'SaveChangesAsync', 'catch']],
-        trap: 'Without `Clear()`, the query returns the stale entity, and every retry fails. `Clear()` also drops your other unsaved changes. Without `Version++`, nothing is detected. On Azure SQL, `[Timestamp] public byte[] Version` changes by itself.',
+        trap: `Without \`Clear()\`, the query returns the stale entity, and every retry fails. \`Clear()\` also drops your other unsaved changes. Without \`Version++\`, nothing is detected. On Azure SQL, \`${getRegion('version-check-row-version')}\` changes by itself, so drop \`Version++\`.`,
       },
       {
         stacks: ['java'],

@@ -1,7 +1,7 @@
 /* How a block was checked. Whoever changes its code without checking it again must lower its mark. */
 
 export type BlockCheck = {
-  readonly mark: 'run' | 'validated' | 'compiled' | 'names' | 'none';
+  readonly mark: 'run' | 'emulated' | 'validated' | 'compiled' | 'names' | 'none';
   readonly text: string;
 };
 
@@ -28,13 +28,15 @@ export const names = (source: string): BlockCheck => ({
 /** For a block whose sources have no recorded version, and for C# that no test compiles. */
 export const NOT_RUN: BlockCheck = { mark: 'none', text: 'Not run' };
 
-/** Notes to take home are `brief`: they only warn of code that was not run. */
+/** Notes to take home are `brief`: they only warn of code that was not run, or only against an emulator. */
 export type CheckDetail = 'full' | 'brief';
 
 export function describeCheck({ mark, text }: BlockCheck, detail: CheckDetail): string | undefined {
-  if (detail === 'full') return `${text}.`;
+  if (detail === 'full' || mark === 'emulated') return `${text}.`;
   return mark === 'run' ? undefined : 'Not run.';
 }
 
+/** `tests/real/sqs.test.ts` runs the block, and observes its effect. */
+export const MOTO: BlockCheck = { mark: 'emulated', text: 'Run only against Moto, an AWS emulator' };
 export const POSTGRESQL = run('PostgreSQL 15');
 export const EF_CORE = run('EF Core 10 with PostgreSQL 15, not SQL Server');

@@ -1,4 +1,4 @@
-import { compiled, NOT_RUN, names, run, validated } from '../checks.ts';
+import { compiled, MOTO, NOT_RUN, names, run, validated } from '../checks.ts';
 import { getRegion } from '../getRegion.ts';
 import { POLLY_FEE } from '../notes.ts';
 import type { Recipes } from '../recipe.ts';
@@ -26,7 +26,7 @@ export const workQueueRecipes = {
       {
         stacks: ['aws'],
         label: 'SQS',
-        check: compiled('AWSSDK.SQS 4.1'),
+        check: MOTO,
         language: 'csharp',
         code: getRegion('ack-after-work-sqs'),
         excerpts: [['DoWorkAsync', 'DeleteMessageAsync']],
@@ -67,10 +67,11 @@ void handle(String job) {
       {
         stacks: ['aws'],
         label: 'SQS',
-        check: compiled('AWSSDK.SQS 4.1'),
+        check: MOTO,
         language: 'csharp',
         code: getRegion('renew-lock-sqs'),
         excerpts: [['DoWorkAsync', 'while (', 'ChangeMessageVisibilityAsync']],
+        note: 'The first renewal comes after 10 s, so the queue’s visibility timeout must be longer than that.',
         trap: 'The new timeout counts from the call, and the total can’t pass 12 hours. A renewal can fail, so the consumer must still be idempotent.',
       },
       {
@@ -139,7 +140,7 @@ var result = retry.executeCallable(() -> store(photo));`,
       {
         stacks: ['aws'],
         label: 'SQS',
-        check: compiled('AWSSDK.SQS 4.1'),
+        check: MOTO,
         language: 'csharp',
         code: `\
 ${getRegion('delayed-redelivery-sqs-request')}
@@ -185,7 +186,7 @@ gcloud tasks queues update thumbnails --location=europe-west1 \\
       {
         stacks: ['aws'],
         label: 'AWSSDK.SQS',
-        check: compiled('AWSSDK.SQS 4.1'),
+        check: validated('Moto, an AWS emulator'),
         language: 'csharp',
         code: getRegion('fair-queue'),
         excerpts: [['SendMessageAsync', 'MessageGroupId']],
@@ -226,7 +227,7 @@ resource jobs 'Microsoft.ServiceBus/namespaces/queues@2021-11-01' = {
       {
         stacks: ['aws', 'java'],
         label: 'SQS, in CloudFormation',
-        check: names('AWS’s API models'),
+        check: MOTO,
         language: 'yaml',
         code: `\
 Jobs:

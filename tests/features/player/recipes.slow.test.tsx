@@ -94,7 +94,9 @@ describe('a workshop’s last page', () => {
     await press('Copy as Markdown');
     const markdown = await navigator.clipboard.readText();
     expect(markdown).toContain('### Exponential backoff with jitter');
-    expect(markdown).toMatch(/The price: .*\n\nSQS, in CloudFormation\. Not run\.\n\n```yaml\nJobs:/);
+    expect(markdown).toMatch(
+      /The price: .*\n\nSQS, in CloudFormation\. Run only against Moto, an AWS emulator\.\n\n```yaml\nJobs:/,
+    );
     expect(markdown).not.toMatch(/ServiceBus|Where you were wrong|\{\w+\}(?!["`])/);
     expect(markdown.endsWith(`\n\n\`\`\`\`text\n${NOTE}\n\`\`\`\`\n`)).toBe(true);
   });

@@ -33,7 +33,8 @@ export class Scope {
   readonly #cleanups: (() => unknown)[] = [];
   readonly #logs = new Map<ChildProcess, string>();
 
-  constructor() {
+  /** The parent outlives this scope, and owns what several tests share. */
+  constructor(readonly parent?: Scope) {
     // The delay lets the other watchdogs stop the programs that write there.
     const watchdog = startWatchdog('sleep 1; rm -rf "$1"', this.folder);
     this.defer(() => {
@@ -82,6 +83,7 @@ export class Scope {
   }
 
   printLogs(): void {
+    this.parent?.printLogs();
     for (const [child, log] of this.#logs) console.error(`The last output of ${basename(child.spawnfile)}:\n${log}`);
   }
 
@@ -95,8 +97,8 @@ export class Scope {
 }
 
 /** Stops everything that `run` has started, however it ends. */
-export async function withScope<T>(run: (scope: Scope) => Promise<T>): Promise<T> {
-  const scope = new Scope();
+export async function withScope<T>(run: (scope: Scope) => Promise<T>, parent?: Scope): Promise<T> {
+  const scope = new Scope(parent);
   try {
     return await run(scope);
   } catch (error) {

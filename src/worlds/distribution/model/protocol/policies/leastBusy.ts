@@ -1,6 +1,6 @@
 import { type DispatchPolicy, findNextWorker } from './policy.ts';
 
-/** The worker with the fewest unfinished jobs; among equals the next in turn, as NGINX does (`least_conn`). */
+/** The worker with the fewest unfinished jobs; among equals the next in turn. */
 export const leastBusy: DispatchPolicy = {
   id: 'leastBusy',
   label: 'Least outstanding requests',

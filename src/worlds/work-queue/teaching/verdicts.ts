@@ -161,7 +161,7 @@ const texts: Verdicts = {
     tone: 'bad',
     concept: 'At-most-once delivery',
     say: 'The job had left the queue, so no timeout can bring it back. You have to choose: a crash loses a job, or it can duplicate one.',
-    code: { vendor: 'RabbitMQ', say: 'An ack before the work. `autoAck` is worse: one crash lost 98 of 100 jobs' },
+    code: { vendor: 'RabbitMQ', say: 'An ack before the work. `autoAck` is worse: one crash can lose the backlog' },
     fix: {
       preset: 'worker-dies',
       ...getFix('ack-after-work', { price: 'A crash between the result and the delete causes a duplicate.' }),

@@ -2,6 +2,7 @@ import { getCommands } from '../simulation/scenarios/commands.ts';
 import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
+import { getNotModelled } from '../worlds/registry/notModelled.ts';
 import type { CliCommand } from './context.ts';
 import { write } from './output.ts';
 
@@ -44,7 +45,7 @@ function describeWorld(world: World) {
     measures: world.metrics.flatMap((measure) =>
       measure.getValues(measure.start, 0).map(({ id, label, unit, window }) => ({ id, label, unit, window })),
     ),
-    notModelled: world.notModelled,
+    notModelled: getNotModelled(world.id),
   };
 }
 

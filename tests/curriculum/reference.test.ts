@@ -5,6 +5,7 @@ import { databaseFixes, databaseRules, databaseSources } from '../../src/curricu
 import { reading } from '../../src/curriculum/reference/reading.ts';
 import { streamSettings, streamSources, streamTerms } from '../../src/curriculum/reference/streamServices.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getNotModelled } from '../../src/worlds/registry/notModelled.ts';
 import { getPresetWorld, presetIds } from './support/library.ts';
 
 describe('the concepts', () => {
@@ -104,7 +105,7 @@ describe('the cloud reference', () => {
 });
 
 it('what a world leaves out links to existing scenarios, also for replicas', () => {
-  const links = catalogue.worlds.flatMap(({ notModelled }) => notModelled.flatMap(({ seeAlso = [] }) => seeAlso));
+  const links = catalogue.worlds.flatMap(({ id }) => getNotModelled(id).flatMap(({ seeAlso = [] }) => seeAlso));
   const presets = links.map(({ preset }) => preset);
   expect(presets).toEqual(expect.arrayContaining(['stale-read', 'github-2018']));
   for (const preset of presets) expect(presetIds).toContain(preset);

@@ -214,7 +214,6 @@ export const belfry: World = {
   },
   checkers: [noBellCracks as Checker, everyoneRings as Checker],
   metrics: [counts as Metric],
-  notModelled: [{ what: 'Sound.', real: 'A real belfry is loud.' }],
   panels: ['promises', 'log'],
   describeEntry(entry) {
     if (entry.kind === 'crashed') return { text: `${entry.address} crashed`, level: 'trouble' };

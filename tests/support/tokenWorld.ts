@@ -208,7 +208,6 @@ export const tokenWorld: World = {
   kernel,
   checkers: [nobodyCrashes as Checker],
   metrics: [deliveries as Metric],
-  notModelled: [],
   panels: ['promises', 'log'],
   describeEntry(entry) {
     switch (entry.kind) {

@@ -9,7 +9,6 @@ import { MAY_BREAK } from './model/mayBreak.ts';
 import { leaderElectionMetric } from './model/metrics/index.ts';
 import { leadershipLanes } from './model/metrics/leadershipBands.ts';
 import { electionTimelineMarkers } from './model/metrics/timelineMarkers.ts';
-import { notModelled } from './model/notModelled.ts';
 import { leaderElectionParameters } from './model/parameters.ts';
 import { processes } from './model/processes.ts';
 import { generateLeaderElectionFaults } from './model/randomFaults.ts';
@@ -37,6 +36,5 @@ export const world: World<LeaderElection> = {
   panels: ['leadership'],
   headline: formatLeaderElectionHeadline,
   checkers: leaderElectionCheckers,
-  notModelled,
   describeEntry: describeLeaderElectionEntry,
 };

@@ -12,7 +12,6 @@ import { groupPeriodsMetric } from './model/metrics/bands.ts';
 import { streamsMetric } from './model/metrics/index.ts';
 import { leaseTakesMetric } from './model/metrics/leaseTakes.ts';
 import { removalsMetric } from './model/metrics/removals.ts';
-import { notModelled } from './model/notModelled.ts';
 import { isParameterUsed, streamsParameters } from './model/parameters.ts';
 import { processes } from './model/processes.ts';
 import { getTerms } from './model/terms.ts';
@@ -77,6 +76,5 @@ export const world: World<Streams> = {
   panels: [],
   headline: formatStreamsHeadline,
   checkers: streamsCheckers,
-  notModelled,
   describeEntry: describeStreamsEntry,
 };

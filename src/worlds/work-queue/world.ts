@@ -8,7 +8,6 @@ import { workQueueCheckers } from './model/invariants/index.ts';
 import { workQueueKernelWorld } from './model/kernelWorld.ts';
 import { MAY_BREAK } from './model/mayBreak.ts';
 import { workQueueMetric } from './model/metrics/index.ts';
-import { notModelled } from './model/notModelled.ts';
 import { isParameterUsed, workQueueParameters } from './model/parameters.ts';
 import { processes } from './model/processes.ts';
 import { validateWorkQueueStart } from './model/start.ts';
@@ -89,6 +88,5 @@ export const world: World<WorkQueue> = {
   panels: [],
   headline: formatWorkQueueHeadline,
   checkers: workQueueCheckers,
-  notModelled,
   describeEntry: describeWorkQueueEntry,
 };

@@ -1,7 +1,7 @@
-import type { World } from '../../../simulation/scenarios/types.ts';
+import type { Limitation } from '../../../simulation/scenarios/types.ts';
 
 /** What the distribution world leaves out, and what real services do instead. */
-export const notModelled: World['notModelled'] = [
+export const notModelled: readonly Limitation[] = [
   {
     what: 'There is one load balancer, and it counts correctly.',
     real: 'Usually there are many load balancers, and each one knows only its own jobs.',

@@ -1,7 +1,7 @@
-import type { World } from '../../../simulation/scenarios/types.ts';
+import type { Limitation } from '../../../simulation/scenarios/types.ts';
 
 /** What the leader-election world leaves out, and what a real service does instead. */
-export const notModelled: World['notModelled'] = [
+export const notModelled: readonly Limitation[] = [
   {
     what: 'Kill is a power cut: the machine goes silent.',
     real: 'If only the process crashes, its connections close. Its lease in etcd still has to expire, as here.',

@@ -1,7 +1,7 @@
-import type { World } from '../../../simulation/scenarios/types.ts';
+import type { Limitation } from '../../../simulation/scenarios/types.ts';
 
 /** What the replicated queue leaves out, and what a real service does. */
-export const notModelled: World['notModelled'] = [
+export const notModelled: readonly Limitation[] = [
   {
     what: 'Kill is a power cut: the machine goes silent.',
     real: 'If only the process crashes, it refuses connections, so a client can try another server at once.',

@@ -1,7 +1,7 @@
-import type { World } from '../../../simulation/scenarios/types.ts';
+import type { Limitation } from '../../../simulation/scenarios/types.ts';
 
 /** What the shared-state world leaves out, and what real databases do instead. */
-export const notModelled: World['notModelled'] = [
+export const notModelled: readonly Limitation[] = [
   {
     what: 'The database has at most one replica, with a fixed lag. A failover needs no election, and the old primary never returns.',
     real: 'DynamoDB keeps three copies and Cosmos DB four, and their lag varies. An old primary that is only cut off can go on answering.',

@@ -1,7 +1,7 @@
-import type { World } from '../../../simulation/scenarios/types.ts';
+import type { Limitation } from '../../../simulation/scenarios/types.ts';
 
 /** What the streams world leaves out, and what real services do instead. */
-export const notModelled: World['notModelled'] = [
+export const notModelled: readonly Limitation[] = [
   {
     what: 'Kill is a power cut: the machine goes silent.',
     real: 'If only the process crashes, its connections close. Kafka still waits for the session timeout, as here.',

@@ -471,6 +471,45 @@ const readings: Vocabulary['readings'] = [
     hadSetting('healthCheckMs', (value) => value === 0, context),
   ),
 
+  // The two kinds of crash, and the breaker timeout.
+  templateVerifier('Its machine is down, so it doesn’t even send errors', ({ asked, view }) =>
+    asked.some((worker) => view.process(worker)?.status === 'crashed' && !view.process(worker)!.refusesConnections),
+  ),
+  templateVerifier('Its machine is up, and refuses each connection at once', ({ asked, view }) =>
+    asked.some((worker) => view.process(worker)?.refusesConnections),
+  ),
+  ...['The process of {who} crashed {at}', 'You crashed the process of {who} {at}'].map((template) =>
+    templateVerifier(template, (context, { who, at }) =>
+      findMatchingEntries('crashed', context, { who, at }).some(({ data }) => data.isProcessOnly),
+    ),
+  ),
+  ...['reset', 'refused'].map((reason) =>
+    templateVerifier(
+      `Its machine ${reason} the connection of {job}, and the load balancer tries no other worker`,
+      (context, { job }) =>
+        findMatchingEntries('connectionFailed', context, { job }).some(({ data }) => data.reason === reason),
+    ),
+  ),
+  templateVerifier('so the worker looks idle and keeps getting jobs', (context) =>
+    hadSetting('dispatchPolicy', (value) => /leastBusy|twoChoices|sharedQueue/.test(String(value)), context),
+  ),
+  templateVerifier('The circuit breaker has no timeout', (context) =>
+    hadSetting('breakerTimeoutMs', (value) => value === 0, context),
+  ),
+  templateVerifier(
+    '{who} failed to finish (?:a job|{n} jobs in a row|the job that was sent as a test) within {span}, and its circuit breaker opened {at}',
+    (context, { who, span, at }) =>
+      ['replyTimedOut', 'breakerOpened'].every((kind) => findMatchingEntries(kind, context, { who, at }).length > 0) &&
+      hadDuration('breakerTimeoutMs', span, context),
+  ),
+  templateVerifier(
+    '(?:It|{who}) failed (?:a health check|{n} health checks in a row), and was (?:taken out|restarted) {at}',
+    (context, { n = '1', at }) =>
+      findMatchingEntries('checkFailed', context, { at }).some(
+        ({ data }) => data.isRefused && data.inARow === Number(n),
+      ),
+  ),
+
   // The clients and the album.
   templateVerifier('(?:No client waits|One client waits|{n} clients wait) for an answer', (context, { n }) => {
     const { size } = getProcessState<ClientsData>('clients', context).waiting ?? { size: 0 };

@@ -111,6 +111,11 @@ export const distributionVerifiers: readonly CaptionVerifier[] = [
   verifier(`${JOBS} failed: @ (had stopped accepting|had already stopped)`, (truth, jobs, who, reason) =>
     haveFailed(jobs, who, reason.endsWith('stopped') ? 'down' : 'refusing', truth),
   ),
+  verifier(`${JOBS} failed: @ refused the connection`, (truth, jobs, who) => haveFailed(jobs, who, 'refused', truth)),
+  verifier(
+    String.raw`@ crashes\. Its machine is (up|down)`,
+    (truth, who, state) => truth.view.process(parseProcess(who))?.refusesConnections === (state === 'up'),
+  ),
   verifier(`@ could not finish ${JOBS} in time`, (truth, who, jobs) => haveFailed(jobs, who, 'killed', truth)),
   verifier(String.raw`@ is killed\. Its jobs fail`, (truth, who) =>
     truth.has('connectionFailed', { worker: parseProcess(who) }),

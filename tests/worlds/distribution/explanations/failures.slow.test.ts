@@ -41,6 +41,8 @@ testFailures('distribution', {
     breaker: FIXED_IDLE_LIMIT,
     'breaker@second': FIXED_IDLE_LIMIT,
     'dead-worker': PROBE_CEILING,
+    's=sandbox-uneven&until=20000&do=crash:worker-2;processOnly=true@2000': PROBE_CEILING,
+    's=sandbox-uneven&until=20000&set=breakerFailures:2&do=crash:worker-2@2000': PROBE_CEILING,
     'busy-or-dead': PROBE_CEILING,
     'gmail-2009': PROBE_CEILING,
     'reports/h2-liveness-one-replica': 'No probe timeout of at most 2 min outlasts the jobs.',

@@ -139,6 +139,7 @@ test('captions and answers are true under any mix of stops and faults', () => {
   const target = oneOf('worker-1', 'worker-2', 'worker-3');
   const command = fc.oneof(
     fc.record({ do: fc.constant('terminate'), target, forMs: oneOf(100, 4_000) }),
+    fc.record({ do: fc.constant('crash'), target, processOnly: fc.constant(true) }),
     fc.record({ do: fc.constant('deploy'), downMs: oneOf(0, 2_000) }),
     fc.record({ do: fc.constant('set'), parameter: fc.constant('workers'), value: oneOf(1, 2, 4) }),
     fc.record({
@@ -154,6 +155,7 @@ test('captions and answers are true under any mix of stops and faults', () => {
     gracePeriodMs: oneOf(0, 300, 2_500),
     healthCheckMs: oneOf(0, 500),
     breakerFailures: oneOf(0, 1),
+    breakerTimeoutMs: oneOf(0, 2_000),
     maxAttempts: oneOf(1, 2),
   });
   const actions = fc.array(fc.tuple(fc.integer({ min: 2_000, max: 9_000 }), command), { minLength: 1, maxLength: 4 });

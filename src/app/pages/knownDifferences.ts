@@ -51,21 +51,21 @@ export const KNOWN_DIFFERENCES = {
     what: 'When a worker refuses a connection, the load balancer doesn’t try another worker. Only the client retries.',
     real: 'By default, nginx tries the next worker. So does HAProxy with “option redispatch”.',
     measured:
-      'With round robin and one of four processes killed, nginx 1.22.1 served all 60 jobs, and so did HAProxy 2.6.12 with that option. Lockstep left 14 unserved.',
+      'With round robin and one of four processes crashed, nginx 1.22.1 served all 60 jobs, and so did HAProxy 2.6.12 with that option. Lockstep left 14 unserved.',
   },
   connectRetries: {
     world: 'distribution',
-    what: 'A refused connection fails at once, so a crashed process looks idle and attracts jobs.',
+    what: 'A refused connection fails at once, so a crashed process looks idle and keeps getting jobs.',
     real: 'By default, HAProxy retries the same worker three times, a second apart. The job holds its slot meanwhile, so that worker looks less idle.',
     measured:
-      'With least outstanding requests and one of four processes killed, HAProxy 2.6.12 left 7 of 60 jobs unserved, and 22 with “retries 0”.',
+      'With least outstanding requests and one of four processes crashed, HAProxy 2.6.12 left 7 of 60 jobs unserved, and 22 with “retries 0”.',
   },
   tieBreak: {
     world: 'distribution',
     what: 'Workers with equally few unfinished jobs take turns, unless you change “Tie-break”.',
     real: 'HAProxy chooses the one that has had that number for longest, and nginx shares out only the ties. So a worker that fails at once can attract even more jobs.',
     measured:
-      'With least outstanding requests and one of four processes killed, HAProxy 2.6.12 without retries left 22 of 60 jobs unserved. Lockstep left 14, and 22 with “Least recently used”. With a broken worker, nginx 1.22.1 left 33, HAProxy 29, and Lockstep 24.',
+      'With least outstanding requests and one of four processes crashed, HAProxy 2.6.12 without retries left 22 of 60 jobs unserved. Lockstep left 14, and 22 with “Least recently used”. With a broken worker, nginx 1.22.1 left 33, HAProxy 29, and Lockstep 24.',
   },
   tcpChecks: {
     world: 'distribution',
@@ -79,6 +79,6 @@ export const KNOWN_DIFFERENCES = {
     what: 'A worker answers health checks only between jobs, so a slow worker fails them and is taken out.',
     real: 'A slow server usually still answers its checks, and keeps getting jobs.',
     measured:
-      'With one of four workers slow, HAProxy 2.6.12 left 14 of 60 jobs unserved, and Lockstep 3. HAProxy left as many when each check had to wait for the current job, probably because its checks don’t overlap.',
+      'With one of four workers slow, HAProxy 2.6.12 left 14 of 60 jobs unserved, and Lockstep 3. HAProxy also left 14 when each check had to wait for the current job, probably because its checks don’t overlap.',
   },
 } as const satisfies Record<string, KnownDifference>;

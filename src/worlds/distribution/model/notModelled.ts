@@ -7,6 +7,18 @@ export const notModelled: readonly Limitation[] = [
     real: 'Usually there are many load balancers, and each one knows only its own jobs.',
   },
   {
+    what: 'Without a concurrency limit, jobs that a silent worker has lost stay in its count, so least outstanding requests avoids it for good.',
+    real: 'A proxy ends those requests at its own timeout. The worker then looks idle, and gets more.',
+  },
+  {
+    what: 'The shared queue is in the load balancer, which sends a job to any worker that has none, even a crashed one.',
+    real: 'HAProxy’s queue does that too. A message broker delivers only to consumers that are connected.',
+  },
+  {
+    what: 'A circuit breaker tests a worker with a client’s job, so each failed test costs one. Its timeout only counts a failure, and the client goes on waiting.',
+    real: 'Polly also tests with a real call, but HAProxy uses a health check. At its timeout, HAProxy answers with 504.',
+  },
+  {
     what: 'A worker does one job at a time, unless it is a node.',
     real: 'A server handles dozens of requests at once. A broken one then attracts even more of them.',
   },

@@ -181,6 +181,24 @@ describe('a URL update', () => {
 });
 
 describe('the playback time', () => {
+  it.each<[string, (pause: () => void) => void]>([
+    ['a pause', (pause) => pause()],
+    ['hiding the page', hide],
+    ['leaving the page', () => window.dispatchEvent(new Event('pagehide'))],
+  ])('is saved about every five seconds, and exactly after %s', async (_, end) => {
+    const { advance, pause } = startSync().getState();
+    await vi.advanceTimersByTimeAsync(500);
+    const replaceState = vi.spyOn(history, 'replaceState');
+    for (let frame = 0; frame < 120; frame++) {
+      vi.advanceTimersByTime(100);
+      advance(1);
+    }
+    expect(replaceState).toHaveBeenCalledTimes(2);
+    end(pause);
+    await vi.advanceTimersByTimeAsync(200);
+    expect(getSavedViewMs()).toBe(2_120);
+  });
+
   it('is saved in the history state, not in the URL', () => {
     const session = startSync();
     session.getState().pause();

@@ -7,9 +7,8 @@ import { mean } from 'd3-array';
 import { chromium } from 'playwright';
 import { findBrowser } from '../scripts/browser.mjs';
 import { EMPTY_PAGE, measureFirstRenderMs, measureFrames, p95, servePage } from './pages.mjs';
-import { median, ROOT, startSide, withCommit } from './sides.mjs';
+import { LAST_RELEASE, median, ROOT, startSide, withCommit } from './sides.mjs';
 
-const LAST_RELEASE = { version: '1.5.0', commit: '50308bcf' };
 /** The goal is to be no slower than the last release. This allows for noise. */
 const MAX_RATIO = 1.1;
 const TURNS = 5;

@@ -87,7 +87,7 @@ async function benchClicks(browser, url) {
     `page · the dearest run on its way to a far moment, CPU ${SLOWDOWN} times as slow, ${presses.length} presses`,
   );
   console.log(`  waited for the run   ${times('waitedMs')}`);
-  console.log(`  answered after       ${times('answeredMs')} (aim ≤ 100 ms)`);
+  console.log(`  answered after       ${times('answeredMs')}`);
   await page.close();
 }
 

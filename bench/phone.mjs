@@ -4,24 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from 'playwright';
 import { findBrowser } from '../scripts/browser.mjs';
-import {
-  EMPTY_PAGE,
-  FRAME_CATEGORIES,
-  getCpuMs,
-  measureFrames,
-  p95,
-  parseTraceEvents,
-  SLOWDOWN,
-  servePage,
-} from './pages.mjs';
+import { EMPTY_PAGE, FIRST_RENDER_MARK, markFirstRender, measureFrames, p95, SLOWDOWN, servePage } from './pages.mjs';
 import { median, ROOT } from './sides.mjs';
-import { openTab, sleep } from './tab.mjs';
+import { openTab } from './tab.mjs';
 
-const PHONE = { width: 390, height: 664, isPhone: true };
+import { measureTap, PHONE, THIRD_PROCESS, tap } from './taps.mjs';
+
 const TURNS = 5;
 
-/** The tap latency goal, and the empty page's frame time on the machine where the goal was set. */
-const GOAL = { pressMs: 100, emptyPageMs: 4.4 };
+const PROGRAMS = ['worker', 'balancer', 'coordinator', 'client'];
 
 /** @typedef {{ label: string, selector?: string, name?: string, opens?: boolean }} Tap */
 
@@ -45,8 +36,7 @@ const SCENARIO_TAPS = [
 
 /** @type {Tap[]} */
 const PLAYGROUND_TAPS = [
-  { label: 'Kill', name: 'Kill' },
-  { label: 'a node', selector: '[data-address="worker-3"], [data-address="server-3"]' },
+  { label: 'Kill', ...THIRD_PROCESS },
   { label: 'Fix it', name: 'Fix it' },
   { label: 'a fix', selector: '[role="switch"]' },
   { label: 'tools', name: 'What a click does', opens: true },
@@ -61,17 +51,6 @@ const TAPPED_RUNS = [
 ];
 
 /**
- * Runs in the page: the centre of the first visible matching element.
- * @param {{ selector?: string, name?: string }} press
- */
-function findCentre({ selector = 'button', name = '' }) {
-  const box = [...document.querySelectorAll(selector)]
-    .find((one) => one.checkVisibility() && (one.ariaLabel ?? one.textContent).startsWith(name))
-    ?.getBoundingClientRect();
-  return box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-}
-
-/**
  * Main-thread CPU milliseconds for each tap, from pointerup to the next rendered frame.
  * @param {import('playwright').Browser} browser
  * @param {string} url
@@ -84,30 +63,48 @@ async function measureTaps(browser, url, taps) {
   await tab.until(() => navigator.serviceWorker.controller !== null);
   const work = [];
   for (const press of taps) {
-    const point = await tab.until(findCentre, press);
-    await tab.slowDown(SLOWDOWN);
-    await browser.startTracing(undefined, { categories: FRAME_CATEGORIES });
-    await sleep(200);
-    await tab.tap(point);
-    await sleep(800);
-    work.push(getTapCpuMs(parseTraceEvents(await browser.stopTracing())));
-    await tab.slowDown(1);
+    work.push((await measureTap(browser, tab, press, SLOWDOWN)).frameMs);
     if (press.opens) await tab.press('Escape');
   }
   await tab.close();
   return work;
 }
 
-/** @param {import('./pages.mjs').TraceEvent[]} events */
-function getTapCpuMs(events) {
-  const sorted = events.filter(({ ph }) => ph === 'X').sort((a, b) => a.ts - b.ts);
-  const [up, click] = ['pointerup', 'click'].map((type) => sorted.find(({ args }) => args?.data?.type === type));
-  const mainThread = sorted.filter(({ pid, tid }) => pid === up?.pid && tid === up.tid);
-  const commit = mainThread.find(({ name, ts }) => name === 'Commit' && click !== undefined && ts > click.ts);
-  if (up === undefined || commit === undefined) throw new Error('A press was not answered within 800 ms.');
-  return mainThread
-    .filter(({ name, ts, dur }) => name === 'RunTask' && ts + dur > up.ts && ts < commit.ts)
-    .reduce((sum, event) => sum + getCpuMs(event), 0);
+/**
+ * A link to a program's starter without its recording, which shows no picture until the code has run.
+ * @param {import('playwright').Browser} browser
+ * @param {string} url
+ */
+async function getCodeLink(browser, url) {
+  const tab = await openTab(browser, PHONE);
+  await tab.go(url);
+  await tab.until(() => document.querySelector('[data-address]') !== null);
+  await tap(tab, { name: 'Share' });
+  const link = await tab.until(
+    () => [...document.querySelectorAll('input')].find(({ value }) => value.includes('#/build/'))?.value,
+  );
+  await tab.close();
+  return link.replace(/&tape=.*/, '');
+}
+
+/**
+ * Elapsed milliseconds from a page's first *Run* to its picture, including the start of the JavaScript engine.
+ * @param {import('playwright').Browser} browser
+ * @param {string} link
+ */
+async function measureRunWait(browser, link) {
+  const tab = await openTab(browser, PHONE);
+  const source = `(${markFirstRender})(); addEventListener('pointerup', () => performance.mark('tap'), true);`;
+  await tab.send('Page.addScriptToEvaluateOnNewDocument', { source });
+  await tab.go(link);
+  await tab.until(() => navigator.serviceWorker.controller !== null);
+  await tap(tab, { name: 'Run this code' });
+  const waitMs = await tab.until(
+    (mark) => performance.getEntriesByName(mark).length > 0 && performance.measure('wait', 'tap', mark).duration,
+    FIRST_RENDER_MARK,
+  );
+  await tab.close();
+  return Number(waitMs);
 }
 
 /** The presets of the real outages. */
@@ -125,10 +122,7 @@ export async function benchPhone() {
     console.log(
       `390 × 664, processor ${SLOWDOWN} × slower; an empty page needs ${emptyPageMs.toFixed(1)} ms for a frame (p95)`,
     );
-    const scaled = (GOAL.pressMs * emptyPageMs) / GOAL.emptyPageMs;
-    console.log(
-      `\nwork until a press is answered: ms (goal ${GOAL.pressMs}; scaled by the empty page ${scaled.toFixed(0)})`,
-    );
+    console.log('\nwork until a tap is answered: ms');
     for (const { taps, presets } of TAPPED_RUNS) {
       console.log(''.padEnd(24) + taps.map(({ label }) => label.padStart(8)).join(''));
       for (const preset of presets) {
@@ -139,6 +133,13 @@ export async function benchPhone() {
         const medians = taps.map((_, press) => median(turns.map((turn) => turn[press] ?? Number.NaN)));
         console.log(preset.padEnd(24) + medians.map((ms) => ms.toFixed(0).padStart(8)).join(''));
       }
+    }
+    console.log('\nfrom Run to the picture, without slowdown: elapsed ms');
+    for (const program of PROGRAMS) {
+      const link = await getCodeLink(browser, `${url}#/build/${program}`);
+      const waits = [];
+      for (let turn = 0; turn < TURNS; turn++) waits.push(await measureRunWait(browser, link));
+      console.log(program.padEnd(24) + median(waits).toFixed(0).padStart(8));
     }
     console.log(`\n${'while it plays'.padEnd(24)}frames a second   work of a frame: p50     p95`);
     for (const preset of getOutagePresets()) {

@@ -8,6 +8,8 @@ import { viteImportGlobPlugin } from 'rolldown/experimental';
 
 export const ROOT = join(import.meta.dirname, '..');
 
+export const LAST_RELEASE = { version: '1.6.0', commit: '81062cd7' };
+
 /**
  * Runs git in the project, and returns its output.
  * @param {string[]} args

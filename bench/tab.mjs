@@ -1,7 +1,7 @@
 // A browser tab without an attached debugger. In a Playwright page, Chromium records stack traces, which makes V8 parse
 // the scripts twice. Real browsers don't do that work.
 
-/** @typedef {{ width: number, height: number, isPhone?: boolean }} Device */
+/** @typedef {{ width: number, height: number, isPhone?: boolean, pixelRatio?: number }} Device */
 
 const POLL_TIMEOUT_MS = 60_000;
 
@@ -13,7 +13,7 @@ export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
  * @param {import('playwright').Browser} browser
  * @param {Device} device
  */
-export async function openTab(browser, { width, height, isPhone = false }) {
+export async function openTab(browser, { width, height, isPhone = false, pixelRatio = 1 }) {
   const session = await browser.newBrowserCDPSession();
   // Playwright only attaches to tabs in contexts that it made itself.
   const { browserContextId } = await session.send('Target.createBrowserContext');
@@ -43,7 +43,7 @@ export async function openTab(browser, { width, height, isPhone = false }) {
     });
 
   await send('Page.enable');
-  await send('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: 1, mobile: isPhone });
+  await send('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: pixelRatio, mobile: isPhone });
   await send('Emulation.setTouchEmulationEnabled', { enabled: isPhone });
   await send('Emulation.setFocusEmulationEnabled', { enabled: true });
 

@@ -3,6 +3,7 @@
 // Individual components in detail: npm run bench -- parts
 // The first picture on a throttled network: npm run bench -- load
 // Taps and frames on a slow phone: npm run bench -- phone
+// A phone's taps and playback compared with the last release: npm run bench -- ratios
 // An action, a frame and the memory as a playground grows older: npm run bench -- playground
 // The live server's resource use: npm run bench -- room
 import process from 'node:process';
@@ -11,12 +12,14 @@ import { benchGoals } from '../bench/goals.mjs';
 import { benchLoad } from '../bench/load.mjs';
 import { benchPage } from '../bench/page.mjs';
 import { benchPhone } from '../bench/phone.mjs';
+import { benchRatios } from '../bench/ratios.mjs';
 import { bundleAndRun } from './bundle.mjs';
 
 const [mode, ...rest] = process.argv.slice(2);
 if (mode === 'against') process.exitCode = await benchAgainst(rest);
 else if (mode === 'load') await benchLoad();
 else if (mode === 'phone') await benchPhone();
+else if (mode === 'ratios') await benchRatios();
 else if (mode === 'playground') await bundleAndRun('bench/playground.ts');
 else if (mode === 'room') await bundleAndRun('bench/room.ts');
 else if (mode === 'parts') {

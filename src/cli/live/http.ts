@@ -22,14 +22,16 @@ export async function readRequestBody(request: IncomingMessage, maxLength: numbe
   return text;
 }
 
+export const refuseTakenPort = (port: number) =>
+  refuse('--port', `Port ${port} is taken: choose another one with --port`);
+
 /**
  * Starts listening and resolves with the port. The error handler stays, so later server errors don't crash the process.
  */
 export function listen(server: Server, port: number, host: string): Promise<Checked<number>> {
   return new Promise((resolve) => {
     server.on('error', ({ code, message }: NodeJS.ErrnoException) => {
-      const isTaken = code === 'EADDRINUSE';
-      resolve(refuse('--port', isTaken ? `Port ${port} is taken: choose another one with --port` : message));
+      resolve(code === 'EADDRINUSE' ? refuseTakenPort(port) : refuse('--port', message));
     });
     server.listen(port, host, () => resolve(accept((server.address() as AddressInfo).port)));
   });

@@ -1,12 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import { join } from 'node:path';
 import process from 'node:process';
 import { parseCommandArgs, parseIntegerOption } from '../options.ts';
 import { openInBrowser } from './browser.ts';
-import { listen } from './http.ts';
+import { servePage } from './pageServer.ts';
 import { toSiteBaseUrl } from './site.ts';
-import { createFileServer } from './staticFiles.ts';
 
 const formatHelp = (
   commandPrefix: string,
@@ -50,18 +46,8 @@ export async function main(
   const port = parseIntegerOption('--port', values.get('--port') ?? '4321', 0, 65_535);
   if (!port.ok) return fail(port.problem.sentence);
 
-  const site = toSiteBaseUrl(homepage) ?? '';
-  const index = readFileSync(join(pageFolder, 'index.html'), 'utf8').replace('<html ', `<html data-site="${site}" `);
-  const files = createFileServer(pageFolder);
-  const server = createServer((request, response) => {
-    if (/^\/(index\.html)?(\?|$)/.test(request.url ?? ''))
-      response.setHeader('Content-Type', 'text/html; charset=utf-8').end(index);
-    else files(request, response);
-  });
-  const listening = await listen(server, port.value, '127.0.0.1');
-  if (!listening.ok) return fail(listening.problem.sentence);
-  const url = `http://localhost:${listening.value}/`;
-  process.stdout.write(`Lockstep is at ${url} until you press Ctrl+C.\n`);
-  openInBrowser(url, () => {});
+  const url = await servePage({ pageFolder, port: port.value, site: toSiteBaseUrl(homepage) });
+  if (!url.ok) return fail(url.problem.sentence);
+  openInBrowser(url.value, () => {});
   return undefined;
 }

@@ -14,8 +14,8 @@ type FileHandler = (path: string, request: IncomingMessage, response: ServerResp
 const STATIC_PAGE_WITHOUT_SLASH = /^\/failures(\/[\w-]+\/[\w-]+)?$/;
 
 /** Serves the build's files. Adds the trailing slash that a static page's relative links need. */
-export function createFileServer(pageFolder: string) {
-  const files = sirv(pageFolder, { etag: true, gzip: true });
+function createFileServer(pageFolder: string, isMutable: boolean) {
+  const files = sirv(pageFolder, { etag: true, gzip: true, dev: isMutable });
   return (request: IncomingMessage, response: ServerResponse, onNotFound?: () => void): void => {
     const [path = ''] = (request.url ?? '').split('?');
     // The redirect is relative, because a proxy may serve the site under a sub-path.
@@ -42,10 +42,13 @@ async function unregister() {
     if (tab.url === self.registration.scope && tab.visibilityState === 'visible') tab.navigate(tab.url);
 }`;
 
-/** Serves the built page. If it should join a live session, the session's name is injected into `index.html`. */
-export function createPageHandlers(pageFolder: string, site: string) {
+/**
+ * Serves the built page. If it should join a live session, the session's name is injected into `index.html`. With
+ * `isMutable`, each request looks its file up on disk, and browsers must revalidate their copy.
+ */
+export function createPageHandlers(pageFolder: string, site: string, { isMutable = false } = {}) {
   const index = readIndex(pageFolder);
-  const files = createFileServer(pageFolder);
+  const files = createFileServer(pageFolder, isMutable);
   return {
     serveIndex(response: ServerResponse, name?: string): void {
       const attributes = `${name === undefined ? '' : `data-live="${name}" `}data-site="${site}"`;

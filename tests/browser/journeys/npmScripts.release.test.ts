@@ -30,7 +30,7 @@ function withBuiltPage(project: TempProject): TempProject {
 
 /** Adds a Vitest project with one passing test for each of ours. Like ours, they leave slow and release files out of the quick tier. */
 function withVitestProjects(project: TempProject): TempProject {
-  const names = ['unit', 'components', 'alone', 'browser', 'journeys', 'engines'];
+  const names = ['unit', 'components', 'alone', 'browser', 'journeys', 'engines', 'real'];
   for (const name of names) project.write(`${name}.test.js`, "test('adds', () => expect(1 + 1).toBe(2));");
   return project.write(
     'vitest.config.js',
@@ -62,6 +62,18 @@ async function fetchText(url: string): Promise<string> {
 }
 
 const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
+  async start() {
+    const project = withMinimalPage(new TempProject('src'));
+    const url = await project.serve('start');
+    expect(await fetchText(url)).toContain('Minimal page');
+    project.write('index.html', project.read('index.html').replace('Minimal page', 'Pulled page'));
+    expect(await fetchText(await project.serve('start'))).toContain('Pulled page');
+    expect(await project.npm(['start', '--port=8080'])).toEqual({
+      status: 2,
+      output: expect.stringContaining('npm start -- --port 8080'),
+    });
+  },
+
   async dev() {
     const url = await new TempProject('src', 'public', 'index.html', 'vite.config.ts').serve('dev');
     const entry = /src="[./]*(src\/[^"]+)"/.exec(await fetchText(url))?.[1];
@@ -154,6 +166,11 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
   async 'test:browsers'() {
     const output = await run(withVitestProjects(new TempProject()), 'test:browsers', ['--reporter=verbose']);
     expect(output.match(/\w+(?=\.test\.js)/g)).toEqual(['engines']);
+  },
+
+  async 'test:real'() {
+    const output = await run(withVitestProjects(new TempProject()), 'test:real');
+    expect(output.match(/\w+(?=\.test\.js)/g)).toEqual(['real']);
   },
 
   async 'test:watch'() {

@@ -1,0 +1,5 @@
+// Builds the page if needed, and serves it: npm start -- --help
+import { buildPageIfStale, PAGE } from './build.mjs';
+import { bundleAndRun } from './bundle.mjs';
+
+await bundleAndRun('src/cli/live/start.ts', { pageFolder: PAGE, build: buildPageIfStale }, { needsWorker: false });

@@ -1,0 +1,41 @@
+import process from 'node:process';
+import { parseCommandArgs, parseIntegerOption } from '../options.ts';
+import { servePage } from './pageServer.ts';
+
+/** The port of `npm run dev`. A browser stores people's progress by origin, so both commands share it. */
+const DEFAULT_PORT = '5173';
+const EXIT_BAD_INPUT = 2;
+
+const HELP = `Builds the page if it has changed, and serves it to this computer. Ctrl+C ends it.
+
+  --port ${DEFAULT_PORT}    the port. Your browser keeps separate progress for each one.
+
+For example: npm start -- --port 8080
+`;
+
+type StartEnvironment = { readonly pageFolder: string; readonly build: () => void };
+
+/** `npm start`. Returns an exit status if it did not start. */
+export async function main(
+  argv: readonly string[],
+  { pageFolder, build }: StartEnvironment,
+): Promise<number | undefined> {
+  const fail = (sentence: string) => {
+    process.stderr.write(`${sentence}\n`);
+    return EXIT_BAD_INPUT;
+  };
+  const args = parseCommandArgs(argv, 'npm start', ['--port', '--help']);
+  if (!args.ok) return fail(args.problem.sentence);
+  const { values, flags, operands } = args.value;
+  if (flags.has('--help')) {
+    process.stdout.write(HELP);
+    return 0;
+  }
+  // Without the first "--", npm keeps the option for itself.
+  if (operands.length > 0 || (process.env.npm_config_port !== undefined && !values.has('--port')))
+    return fail('npm start takes only a port, after two more dashes: npm start -- --port 8080');
+  const port = parseIntegerOption('--port', values.get('--port') ?? DEFAULT_PORT, 0, 65_535);
+  if (!port.ok) return fail(port.problem.sentence);
+  const url = await servePage({ pageFolder, build, port: port.value });
+  return url.ok ? undefined : fail(url.problem.sentence.replace(/--port$/, 'npm start -- --port NUMBER'));
+}

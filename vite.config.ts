@@ -47,12 +47,16 @@ export default defineConfig({
     license: { fileName: 'licenses.md' },
     rolldownOptions: {
       checks: { pluginTimings: false },
+      // Only tests lack workers. This drops their main-thread substitutes, which would repeat the workers' code.
+      transform: { define: { 'typeof Worker': '"function"' } },
       output: { chunkFileNames: getChunkFileName, codeSplitting: { groups: chunkGroups } },
     },
   },
   worker: {
     format: 'es',
     plugins: () => [preparedNestedPlugin()],
-    rolldownOptions: { checks: { pluginTimings: false } },
+    rolldownOptions: {
+      checks: { pluginTimings: false },
+    },
   },
 });

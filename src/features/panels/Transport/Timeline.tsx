@@ -1,5 +1,5 @@
 import { type ChangeEvent, type KeyboardEvent, useRef } from 'react';
-import { formatDuration, formatTime } from '../../../ui/index.ts';
+import { formatDuration, formatTime, lazyComponent } from '../../../ui/index.ts';
 import { scrubbing } from '../scrubbing.ts';
 import { SMALL_STEP_MICROS } from '../togglePlayback.ts';
 import { useSelectedSession } from '../useSecondSession.ts';
@@ -8,7 +8,9 @@ import { useHasVisibleRange } from '../visibleRangeStore.ts';
 import { Bands } from './Bands.tsx';
 import { TimelineMarkers } from './TimelineMarkers.tsx';
 import styles from './Transport.module.css';
-import { WindowFrame } from './WindowFrame.tsx';
+
+// Only Messages has a visible range, so the frame comes in that view's chunk.
+const WindowFrame = lazyComponent('the visible range', () => import('./WindowFrame.tsx'), { silent: true });
 
 /**
  * The seek bar for the whole run, with the frontier, bands, playhead and markers. Everything is positioned inside the

@@ -23,7 +23,7 @@ type Drag = {
  * Shows the Messages view's visible range on the timeline. Dragging it pans, dragging an edge resizes, and clicks pass
  * through.
  */
-export function WindowFrame() {
+export default function WindowFrame() {
   const session = useSessionStore();
   const untilMicros = useSession((state) => state.untilMicros);
   const frame = useRef<HTMLDivElement>(null);

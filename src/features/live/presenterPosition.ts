@@ -53,4 +53,6 @@ export function trackPosition(workshop: string, isPresenting: () => boolean): vo
   };
   setInterval(save, SAVE_INTERVAL_MS);
   window.addEventListener('pagehide', save);
+  // This event reaches the window after the document, where the player has saved its exact moment.
+  window.addEventListener('visibilitychange', save);
 }

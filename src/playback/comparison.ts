@@ -2,7 +2,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { Playable } from './frameLoop.ts';
 import { createSession, type Session, type SessionOptions } from './session.ts';
-import { ACTION_BUDGET_MS, FRAME_BUDGET_MS } from './sessionCore.ts';
+import { ACTION_BUDGET_MS, getFrameBudgetMs } from './sessionCore.ts';
 import type { SessionActions, SessionState } from './types.ts';
 
 /** `second` is the second side's session, if the scenario is a comparison. */
@@ -86,7 +86,7 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
       state.scenario !== before.scenario ||
       state.playing !== before.playing
     )
-      second.follow(first, frameMs === undefined ? ACTION_BUDGET_MS : FRAME_BUDGET_MS / 2, frameMs ?? 0);
+      second.follow(first, frameMs === undefined ? ACTION_BUDGET_MS : getFrameBudgetMs(frameMs) / 2, frameMs ?? 0);
   });
 
   function advance(wallMs: number): void {
@@ -96,7 +96,7 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
     if (second.getState().pendingSeekMicros !== undefined) second.getState().advance(wallMs);
     if (second.getState().pendingSeekMicros !== undefined) return;
     frameMs = wallMs;
-    first.getState().advance(wallMs, FRAME_BUDGET_MS / 2);
+    first.getState().advance(wallMs, getFrameBudgetMs(wallMs) / 2);
     frameMs = undefined;
   }
 

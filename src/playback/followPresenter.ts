@@ -3,7 +3,7 @@ import type { ComparisonStore } from './comparison.ts';
 import type { EditableScenario } from './editableScenario.ts';
 import { PAUSED_WHILE_AWAY, type Playable } from './frameLoop.ts';
 import type { Session } from './session.ts';
-import { ACTION_BUDGET_MS, FRAME_BUDGET_MS } from './sessionCore.ts';
+import { ACTION_BUDGET_MS, getFrameBudgetMs } from './sessionCore.ts';
 import { toSpeedState } from './speed.ts';
 
 /** The presenter's playback position at time `atMs` of the presenter's clock. `speed` is 0 while paused. */
@@ -109,7 +109,7 @@ export function followPresenter(session: Session, comparison: ComparisonStore, n
     const second = comparison.getState().second?.getState();
     // The second side may still be seeking after the first has arrived.
     if (second?.pendingSeekMicros !== undefined) second.advance(wallMs);
-    move(wallMs, FRAME_BUDGET_MS);
+    move(wallMs, getFrameBudgetMs(wallMs));
   };
 
   return {

@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Micros } from '../simulation/kernel/types.ts';
 import type { Scenario, Stop } from '../simulation/scenarios/types.ts';
+import { clamp } from '../utils/math.ts';
 import type { EditableScenario } from './editableScenario.ts';
 import { Playhead, type SeekTarget } from './playhead.ts';
 import { Recording, type RecordingOptions } from './recording.ts';
@@ -15,7 +16,7 @@ export const NO_STOP = { stoppedBecause: undefined, highlightedAddresses: [] } a
 
 const NONE_ARMED: SessionState['armed'] = [];
 
-/** Wall time that one frame may spend on simulating. */
+/** Wall time that one of 60 frames a second may spend on simulating. */
 export const FRAME_BUDGET_MS = 8;
 /** A user action may block for a few frames. Most seeks finish by then, so no intermediate state is drawn. */
 export const ACTION_BUDGET_MS = 4 * FRAME_BUDGET_MS;
@@ -23,6 +24,14 @@ export const ACTION_BUDGET_MS = 4 * FRAME_BUDGET_MS;
  * A rule change reruns the simulation from the start. The larger budget keeps the stage from jumping back meanwhile.
  */
 export const RULE_CHANGE_BUDGET_MS = 100;
+
+const MIN_FRAME_BUDGET_MS = 4;
+/** Enough for 25 frames a second. With more, a device that is slower still would keep taps waiting. */
+const MAX_FRAME_BUDGET_MS = 20;
+
+/** Playback gets half of each frame, so that its top speed doesn't depend on the frame rate. `frameMs` is 0 while paused. */
+export const getFrameBudgetMs = (frameMs: number): number =>
+  frameMs > 0 ? clamp(frameMs / 2, MIN_FRAME_BUDGET_MS, MAX_FRAME_BUDGET_MS) : FRAME_BUDGET_MS;
 
 export type SessionOptions = RecordingOptions & {
   readonly viewMicros?: Micros;

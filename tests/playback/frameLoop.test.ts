@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { createComparison } from '../../src/playback/comparison.ts';
+import { followPresenter } from '../../src/playback/followPresenter.ts';
+import { createFrameLimiter } from '../../src/playback/frameLimiter.ts';
 import { type FrameHost, PAUSED_WHILE_AWAY, startFrameLoop } from '../../src/playback/frameLoop.ts';
 import { createSession, type Session } from '../../src/playback/session.ts';
 import { tokenScenario, tokenWorld } from '../support/tokenWorld.ts';
@@ -20,6 +23,7 @@ class FakeHost implements FrameHost {
   cancelFrame(id: number): void {
     this.waiting.delete(id);
   }
+  isFrameDue = (_atMs: number) => true;
   isHidden(): boolean {
     return this.hidden;
   }
@@ -171,5 +175,62 @@ describe('the frame loop', () => {
     session.getState().pause();
     session.getState().play();
     expect(host.isAsked).toBe(false);
+  });
+});
+
+describe('under the frame rate cap', () => {
+  type Mode = 'a run' | 'a comparison' | 'a follower';
+
+  /** Returns the simulated milliseconds after one second. Each reading of the session's clock costs `costMs`. */
+  function playOneSecond(mode: Mode, hz: number, isIdle: boolean, speed: number, costMs: number): number {
+    let clockMs = 0;
+    const now = () => (clockMs += costMs);
+    const sides = mode === 'a comparison' ? { compare: { first: { label: 'A' }, second: { label: 'B' } } } : {};
+    const scenario = tokenScenario({ untilMs: 600_000, speed, ...sides });
+    const session = createSession({ world: tokenWorld, scenario, now });
+    const comparison = createComparison(session, { now });
+    const host = new FakeHost();
+    host.isFrameDue = createFrameLimiter(new EventTarget(), isIdle, () => host.atMs);
+    host.atMs += 10_000;
+    const follower = mode === 'a follower' ? followPresenter(session, comparison, () => host.atMs) : undefined;
+    startFrameLoop((follower ?? comparison).playable, host);
+    session.getState().play();
+    follower?.update(session.getEditableScenario(), { viewMicros: 200_000_000, atMs: 0, speed });
+    for (let frame = 0; frame <= hz; frame++) host.frame(1_000 / hz);
+    return session.getState().viewMicros / 1_000;
+  }
+
+  describe.each([
+    [30, false],
+    [90, false],
+    [120, false],
+    [60, true],
+    [144, true],
+  ])('at %s Hz, idle: %s', (hz, isIdle) => {
+    it('a second plays a second', () => {
+      expect(playOneSecond('a run', hz, isIdle, 1, 0)).toBeCloseTo(1_000, 1);
+    });
+
+    it.each<Mode>(['a run', 'a comparison', 'a follower'])('%s has the top speed that it has at 60 Hz', (mode) => {
+      const ratio = playOneSecond(mode, hz, isIdle, 1_000, 0.25) / playOneSecond(mode, 60, false, 1_000, 0.25);
+      expect(Math.abs(ratio - 1)).toBeLessThan(0.15);
+    });
+  });
+
+  it('a skipped frame advances a seek, but not playback', () => {
+    let clockMs = 0;
+    const scenario = tokenScenario({ untilMs: 60_000 });
+    const session = createSession({ world: tokenWorld, scenario, now: () => clockMs++ });
+    const host = new FakeHost();
+    host.isFrameDue = () => false;
+    startFrameLoop(session, host);
+    session.getState().play();
+    host.frame(8);
+    host.frame(8);
+    expect(session.getState().viewMicros).toBe(0);
+    session.getState().seek(50_000_000);
+    const { viewMicros } = session.getState();
+    host.frame(8);
+    expect(session.getState().viewMicros).toBeGreaterThan(viewMicros);
   });
 });

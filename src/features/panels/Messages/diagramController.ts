@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { WhyStep } from '../../../narration/why.ts';
+import { isFrameDue } from '../../../playback/frameLimiter.ts';
 import type { Session } from '../../../playback/session.ts';
 import { TraceReplay } from '../../../playback/traceReplay.ts';
 import type { Sides } from '../../../scene/partitionGroups.ts';
@@ -278,9 +279,11 @@ export function createDiagramController(
     return context;
   }
 
-  function draw(): void {
+  function draw(atMs: number): void {
     frame = undefined;
     if (viewport === undefined) return;
+    // Like a seek, an unfinished replay gets every frame.
+    if (!isFrameDue(atMs) && !hasNewSegments) return requestDraw();
     const { playing, viewMicros, untilMicros, frontierMicros } = session.getState();
     findChain();
     stepAnimation();

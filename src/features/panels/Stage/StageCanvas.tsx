@@ -1,4 +1,5 @@
 import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
+import { isFrameDue } from '../../../playback/frameLimiter.ts';
 import { getSpeedFactor } from '../../../playback/slowMotion.ts';
 import type { Size } from '../../../scene/parts/box.ts';
 import type { Scene, SceneNode } from '../../../scene/scene.ts';
@@ -160,9 +161,10 @@ function useCanvas(
       if (moves !== undefined || (pulsesEndMs !== undefined && !playing))
         frame ??= requestAnimationFrame(onAnimationFrame);
     };
-    const onAnimationFrame = () => {
+    const onAnimationFrame = (atMs: number) => {
       frame = undefined;
-      draw();
+      if (isFrameDue(atMs)) draw();
+      else frame = requestAnimationFrame(onAnimationFrame);
     };
     const pulse = (before: Scene, after: Scene) => {
       const pulses = findPulses(before.nodes, after.nodes);

@@ -4,7 +4,7 @@ import { readTabValue, writeTabValue } from './tabStorage.ts';
 
 /*
  * Gives each browser history entry an ID, so that a delayed write never lands in the wrong entry. A write for an entry
- * that the user has left is held until they return to it.
+ * that the user has left is held until they return to it, also across page loads.
  */
 
 /** The playback time goes into `history.state`, not the URL, so that a copied URL stays a link to the whole run. */
@@ -14,6 +14,8 @@ const BACKUP_KEY = 'lockstep.unload';
 
 const isBackup = (value: unknown): value is EntryUpdate & { readonly entry: string } =>
   isObject(value) && typeof value.entry === 'string' && typeof value.fragment === 'string';
+
+const getLeftEntryKey = (entry: string) => `lockstep.entry.${entry}`;
 
 const pendingUpdates = new Map<string, EntryUpdate>();
 
@@ -44,14 +46,17 @@ export function getHistoryEntryId(): string {
     history.replaceState({ ...history.state, entry }, '');
     return entry;
   }
-  const pending = pendingUpdates.get(currentId);
+  const pending = pendingUpdates.get(currentId) ?? readTabValue(getLeftEntryKey(currentId), isBackup);
   if (pending !== undefined) updateHistoryEntry(currentId, pending);
   return currentId;
 }
 
 /** Holds an update until the entry is next written or visited. */
 export function deferEntryUpdate(entry: string, update: EntryUpdate): void {
-  pendingUpdates.set(entry, { ...update, fragment: update.fragment ?? pendingUpdates.get(entry)?.fragment });
+  const fragment = update.fragment ?? pendingUpdates.get(entry)?.fragment;
+  pendingUpdates.set(entry, { ...update, fragment });
+  if (isCurrentEntry(entry)) writeTabValue(getLeftEntryKey(entry), undefined);
+  else if (fragment !== undefined) writeTabValue(getLeftEntryKey(entry), { ...update, entry, fragment });
 }
 
 export const hasPendingUpdate = (entry: string): boolean => pendingUpdates.has(entry);

@@ -1,4 +1,5 @@
 import styles from './Checkbox.module.css';
+import { useOptimisticValue } from './useOptimisticValue.ts';
 
 export type CheckboxProps = {
   readonly label: string;
@@ -8,7 +9,8 @@ export type CheckboxProps = {
   readonly hideLabel?: boolean;
 };
 
-export function Checkbox({ label, checked, onChange, hideLabel }: CheckboxProps) {
+export function Checkbox({ label, hideLabel, ...props }: CheckboxProps) {
+  const [checked, onChange] = useOptimisticValue(props.checked, props.onChange);
   return (
     <label className={styles.checkbox} title={hideLabel ? label : undefined}>
       <input

@@ -4,6 +4,7 @@ import { parseDurationMs } from '../format/parseDuration.ts';
 import { cx } from './cx.ts';
 import { parseNumber, snap } from './decimals.ts';
 import styles from './NumberField.module.css';
+import { useOptimisticValue } from './useOptimisticValue.ts';
 
 export type NumberFieldProps = {
   readonly label: string;
@@ -26,17 +27,17 @@ export type NumberFieldProps = {
 /** A numeric input with arrow-key stepping. Out-of-range input shows an error and keeps the last valid value. */
 export function NumberField({
   label,
-  value,
   min,
   max,
   step = 1,
   unit,
   displayMultiplier = 1,
-  onCommit,
   disabled,
   hideLabel,
   describedBy,
+  ...props
 }: NumberFieldProps) {
+  const [value, onCommit] = useOptimisticValue(props.value, props.onCommit);
   const id = useId();
   const [draft, setDraft] = useState<string>();
   const isDuration = unit === 'ms';

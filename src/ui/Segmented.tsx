@@ -1,5 +1,6 @@
 import { type ReactNode, useId } from 'react';
 import styles from './Segmented.module.css';
+import { useOptimisticValue } from './useOptimisticValue.ts';
 import hidden from './VisuallyHidden.module.css';
 
 export type SegmentedProps<Value extends string> = {
@@ -15,12 +16,12 @@ export type SegmentedProps<Value extends string> = {
 /** A segmented control built from native radio buttons. */
 export function Segmented<Value extends string>({
   label,
-  value,
   options,
-  onChange,
   onClick,
   hideLabel,
+  ...props
 }: SegmentedProps<Value>) {
+  const [value, onChange] = useOptimisticValue(props.value, props.onChange);
   const name = useId();
   return (
     // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: HTML allows a fieldset this role

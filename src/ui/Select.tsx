@@ -2,6 +2,7 @@ import { type ReactNode, useId } from 'react';
 import { cx } from './cx.ts';
 import { ChevronDownIcon } from './moreIcons.tsx';
 import styles from './Select.module.css';
+import { useOptimisticValue } from './useOptimisticValue.ts';
 import hidden from './VisuallyHidden.module.css';
 
 type SelectOption<Value extends string> = {
@@ -29,13 +30,13 @@ export type SelectProps<Value extends string> = {
 export function Select<Value extends string>({
   label,
   subtitle,
-  value,
   options,
-  onChange,
   description,
   disabled,
   hideLabel,
+  ...props
 }: SelectProps<Value>) {
+  const [value, onChange] = useOptimisticValue(props.value, props.onChange);
   const id = useId();
   const helpText = options.find((option) => option.value === value)?.sentence ?? description;
   return (

@@ -13,6 +13,7 @@ import { snap } from './decimals.ts';
 import type { NumberFieldProps } from './NumberField.tsx';
 import styles from './Slider.module.css';
 import { positionToValue, type Range, SLIDER_POSITIONS, stepFrom, valueToPosition } from './sliderScale.ts';
+import { useOptimisticValue } from './useOptimisticValue.ts';
 import { useSliderPointer } from './useSliderPointer.ts';
 
 export type SliderProps = {
@@ -62,7 +63,6 @@ export type SliderProps = {
 export function Slider({
   label,
   subtitle,
-  value,
   min,
   max,
   fieldMax = max,
@@ -74,12 +74,13 @@ export function Slider({
   valueLabels,
   format,
   onChange,
-  onCommit,
   disabled,
   changed,
   Field,
   wide,
+  ...props
 }: SliderProps) {
+  const [value, onCommit] = useOptimisticValue(props.value, props.onCommit);
   const id = useId();
   const range: Range = { min, max, step, scale };
   const [draft, setDraft] = useState<number>();
@@ -98,7 +99,7 @@ export function Slider({
     startValue.current = undefined;
     setDraft(undefined);
     // The value may have followed `onChange`, and then a return to the start is a change too.
-    if (latest.current !== started || latest.current !== value) onCommit?.(latest.current);
+    if (latest.current !== started || latest.current !== value) onCommit(latest.current);
   };
   const commitRef = useRef(commit);
   commitRef.current = commit;
@@ -210,7 +211,7 @@ export function Slider({
             disabled={disabled}
             onCommit={(next) => {
               onChange?.(next);
-              onCommit?.(next);
+              onCommit(next);
             }}
           />
         )}

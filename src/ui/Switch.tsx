@@ -1,5 +1,6 @@
 import { type ReactNode, useId } from 'react';
 import styles from './Switch.module.css';
+import { useOptimisticValue } from './useOptimisticValue.ts';
 
 export type SwitchProps = {
   readonly label: ReactNode;
@@ -12,7 +13,8 @@ export type SwitchProps = {
 };
 
 /** A toggle that takes effect immediately: a native checkbox with `role="switch"`. */
-export function Switch({ label, subtitle, checked, onChange, description, disabled }: SwitchProps) {
+export function Switch({ label, subtitle, description, disabled, ...props }: SwitchProps) {
+  const [checked, onChange] = useOptimisticValue(props.checked, props.onChange);
   const id = useId();
   return (
     <div className={styles.switch}>

@@ -1,3 +1,5 @@
+import { runOrDefer } from './deferredUpdates.ts';
+
 /** Runs a generator in slices, between which the page can draw. The first slice is deferred too. Returns a function that cancels it. */
 export function runInSlices<Result>(
   task: Iterator<void, Result>,
@@ -6,18 +8,22 @@ export function runInSlices<Result>(
 ): () => void {
   // Nested timeouts are clamped to 4 ms, which would add half to the work's duration. Messages are not.
   const { port1, port2 } = new MessageChannel();
+  let isCancelled = false;
   function cancel(): void {
+    isCancelled = true;
     port1.onmessage = null;
     port1.close();
   }
-  port1.onmessage = () => {
+  function runSlice(): void {
+    if (isCancelled) return;
     const deadlineMs = performance.now() + sliceMs;
     let step = task.next();
     while (!step.done && performance.now() < deadlineMs) step = task.next();
     if (!step.done) return port2.postMessage(null);
     cancel();
     onDone(step.value);
-  };
+  }
+  port1.onmessage = () => runOrDefer(runSlice);
   port2.postMessage(null);
   return cancel;
 }

@@ -65,6 +65,18 @@ export class WebDriverSession {
     for (const next of ['about:blank', url]) await send('POST', `${this.url}/url`, { url: next });
   }
 
+  async goBack(): Promise<void> {
+    await send('POST', `${this.url}/back`, {});
+  }
+
+  async goForward(): Promise<void> {
+    await send('POST', `${this.url}/forward`, {});
+  }
+
+  async reload(): Promise<void> {
+    await send('POST', `${this.url}/refresh`, {});
+  }
+
   /** Runs a function in the page. It can't use variables from outside, and its arguments and result travel as JSON. */
   evaluate<Args extends unknown[], T>(run: (...args: Args) => T, ...args: Args): Promise<Awaited<T>> {
     return this.execute(run.toString(), args);

@@ -6,7 +6,6 @@ import { Button, ChevronDownIcon } from '../../ui/index.ts';
 import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
 import { ACTION_ICONS } from '../panels/actionIcons.tsx';
 import { isButtonShown, performStageAction } from '../panels/actions.ts';
-import { deferPanelUpdates } from '../panels/sessionThrottle.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { BreakSlider } from './BreakSlider.tsx';
 import styles from './Controls.module.css';
@@ -80,7 +79,7 @@ export function BreakButton({ action, isLocked, isShort }: BreakButtonProps) {
       title={action.key === undefined ? sentence : `${sentence} (${action.key})`}
       aria-keyshortcuts={action.key}
       aria-disabled={isLocked || (verb === undefined && !isArmed)}
-      onClick={() => isLocked || deferPanelUpdates(() => performStageAction(session, action))}
+      onClick={() => isLocked || performStageAction(session, action)}
     >
       {isShort ? (action.shortLabel ?? label) : label}
     </Button>

@@ -3,6 +3,7 @@ import type { Session } from '../../playback/session.ts';
 import { getSpeedFactor } from '../../playback/slowMotion.ts';
 import type { Frame, SessionActions, SessionState } from '../../playback/types.ts';
 import { invariant } from '../../simulation/kernel/invariant.ts';
+import { subscribeDeferred } from '../../state/paintFirst.ts';
 import { isMoving, MIN_THROTTLE_MS, subscribeThrottled } from './sessionThrottle.ts';
 
 /** Provides the session to the panels. */
@@ -37,20 +38,24 @@ export function useSession<Slice>(
   return useSyncExternalStore(subscribe, getSnapshot);
 }
 
-/** Like `useSession`, but neither throttled nor deferred: for a small text that must change with the picture. */
-function useUnthrottledSession<Value extends string | number | boolean>(select: (state: SessionState) => Value): Value {
-  const session = useSessionStore();
-  return useSyncExternalStore(session.subscribe, () => select(session.getState()));
+/** Like `useSession`, but not throttled: for a small text that must keep up with the picture during playback. */
+export function useUnthrottledSession<Value>(session: Session, select: (state: SessionState) => Value): Value {
+  const subscribe = useCallback((onChange: () => void) => subscribeDeferred(session, onChange), [session]);
+  return useSyncExternalStore(subscribe, () => select(session.getState()));
 }
 
-export const useIsPlaying = (): boolean => useUnthrottledSession((state) => state.playing);
+/** Never deferred, because the button's icon is the first answer to *Play* and *Pause*. */
+export function useIsPlaying(): boolean {
+  const session = useSessionStore();
+  return useSyncExternalStore(session.subscribe, () => session.getState().playing);
+}
 
 export const useIsInSlowMotion = (): boolean =>
-  useUnthrottledSession((state) => state.playing && getSpeedFactor(state) < 1);
+  useUnthrottledSession(useSessionStore(), (state) => state.playing && getSpeedFactor(state) < 1);
 
 /** The headline metric at the moment that the picture shows. */
 export const useHeadline = (isShort: boolean): string =>
-  useUnthrottledSession(({ world, scenario, frame }) =>
+  useUnthrottledSession(useSessionStore(), ({ world, scenario, frame }) =>
     world.headline(scenario.headline ?? '', frame.metrics, isShort),
   );
 

@@ -6,6 +6,7 @@ import { afterEach, beforeEach, describe, expect, inject, onTestFinished, test }
 import { readLink } from '../../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
 import { ENGINES, launch } from '../../support/engines.ts';
+import { EXITS, expectKillToSurvive } from '../../support/leaveAfterKill.ts';
 import { Key, type Point, type WebDriverSession, waitUntil } from '../../support/webDriver.ts';
 
 const LAPTOP = { width: 1366, height: 768 };
@@ -165,6 +166,11 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     await waitUntil('the cuts in the link', async () => (await getActions(page)).length > 1);
     const cuts = [2, 3, 4, 5].map((other) => `cut:server-1:server-${other}`);
     expect((await getActions(page)).toSorted()).toEqual(['crash:server-3', ...cuts]);
+  });
+
+  test.for(EXITS)('a kill survives %s before its frame', async (exit) => {
+    await page.resize(LAPTOP);
+    await expectKillToSurvive(exit, page, inject('pageUrl'));
   });
 
   test('“Why?” explains a lost job', async () => {

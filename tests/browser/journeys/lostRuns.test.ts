@@ -1,5 +1,7 @@
 import type { Page } from 'playwright';
+import { inject } from 'vitest';
 import { button, CRASHED_LABEL, expect, LAPTOP, node, panel, pickTool, test } from '../../support/journey.ts';
+import { EXITS, expectKillToSurvive } from '../../support/leaveAfterKill.ts';
 
 const RAFT = '#/play?s=sandbox-raft';
 const STILL = { ...LAPTOP, reducedMotion: 'reduce' } as const;
@@ -11,6 +13,11 @@ async function kill(page: Page, address: string): Promise<void> {
   await node(page, address).click();
   await page.waitForURL(new RegExp(address));
 }
+
+test.for(EXITS)('a kill survives %s before its frame', async (exit, { open }) => {
+  const { page } = await open('failures/', LAPTOP);
+  await expectKillToSurvive(exit, page, inject('pageUrl'));
+});
 
 test('the header resumes a set-up, also on a static page, and a pasted link doesn’t', async ({ open }) => {
   const { page } = await open(RAFT, STILL);

@@ -1,7 +1,6 @@
 import { act, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { deferPanelUpdates } from '../../../src/features/panels/sessionThrottle.ts';
-import { SessionContext, useFrame, useIsPlaying, useSession } from '../../../src/features/panels/useSession.ts';
+import { SessionContext, useFrame, useSession } from '../../../src/features/panels/useSession.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import { createTestSession } from './testSession.tsx';
 
@@ -16,17 +15,12 @@ function FrameSubscriber() {
   return <i>{frame.atMicros}</i>;
 }
 
-function Playing() {
-  return <b>{useIsPlaying() ? 'plays' : 'stands'}</b>;
-}
-
 function renderSubscribers(): Session {
   const session = createTestSession('one-is-not-enough');
   render(
     <SessionContext value={session}>
       <StateSubscriber />
       <FrameSubscriber />
-      <Playing />
     </SessionContext>,
   );
   return session;
@@ -90,19 +84,5 @@ describe('a panel’s subscription', () => {
       act(() => session.getState().setParameter('workers', 2 + action));
       expect(screen.getByText(`${session.getState().frame.atMicros}`, { selector: 'i' })).toBeVisible();
     }
-  });
-
-  it('defers a stage click by one frame, except for the playing flag, but not the next action', () => {
-    vi.spyOn(document.body, 'clientHeight', 'get').mockReturnValue(600);
-    const session = renderSubscribers();
-    const playing = screen.getByText('stands');
-    act(() => deferPanelUpdates(session.getState().play));
-    expect(playing).toHaveTextContent('plays');
-    act(() => deferPanelUpdates(() => session.getState().setSpeed(2)));
-    expect(screen.getByText('0 at 1')).toBeVisible();
-    act(() => void vi.advanceTimersByTime(20));
-    expect(screen.getByText('0 at 2')).toBeVisible();
-    act(() => session.getState().setSpeed(4));
-    expect(screen.getByText('0 at 4')).toBeVisible();
   });
 });

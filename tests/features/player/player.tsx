@@ -11,6 +11,7 @@ import type { Session } from '../../../src/playback/session.ts';
 import { tabRuns } from '../../../src/state/playgroundTabs.ts';
 import buttonStyles from '../../../src/ui/Button.module.css';
 import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { mockElementSize } from '../../support/elementSize.ts';
 
 let session: Session;
 
@@ -110,8 +111,7 @@ export async function playToEnd(): Promise<void> {
 
 /** jsdom has no layout, and a stage without a size draws nothing. */
 export function stubStageSize(): void {
-  vi.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(960);
-  vi.spyOn(Element.prototype, 'clientHeight', 'get').mockReturnValue(540);
+  mockElementSize(960, 540);
 }
 
 export const getPanel = () => screen.getByRole('region', { name: 'Guide' });

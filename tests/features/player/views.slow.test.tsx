@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { mockElementSize } from '../../support/elementSize.ts';
 import { createTestSession, preset } from '../panels/testSession.tsx';
 import { chooseFromMenu } from './controls.ts';
 
@@ -128,15 +129,7 @@ describe('the view in a link', () => {
 
 describe('the Result view', () => {
   // The drawing waits for its size, and jsdom lays nothing out.
-  beforeEach(() => {
-    const sizes = [
-      vi.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(960),
-      vi.spyOn(Element.prototype, 'clientHeight', 'get').mockReturnValue(540),
-    ];
-    return () => {
-      for (const size of sizes) size.mockRestore();
-    };
-  });
+  beforeEach(() => mockElementSize(960, 540));
 
   it('opens from a link, lists its facts for screen readers, and is shared', async () => {
     open('s=kill-the-leader-scripted&t=1500&view=result&e=7');

@@ -4,6 +4,7 @@ import { formatParameterValue, getUnitLabel } from '../../../simulation/scenario
 import { getSliderMax, restartsRun } from '../../../simulation/scenarios/parameters.ts';
 import type { ParameterDescription } from '../../../simulation/scenarios/types.ts';
 import { NumberField, Select, Slider, Switch } from '../../../ui/index.ts';
+import { useOptimisticValue } from '../../../ui/useOptimisticValue.ts';
 import styles from './Controls.module.css';
 
 /** One parameter, as a slider, switch, list or field. It commits once, at the end of a drag. */
@@ -109,15 +110,15 @@ function ChangeIndicator({ is, children }: { readonly is: boolean; readonly chil
 
 function NumbersField({
   parameter,
-  value,
   sentence,
-  onCommit,
+  ...props
 }: {
   readonly parameter: Extract<ParameterDescription, { kind: 'numbers' }>;
   readonly value: Json;
   readonly sentence: string;
   readonly onCommit: (value: Json) => void;
 }) {
+  const [value, onCommit] = useOptimisticValue(props.value, props.onCommit);
   const id = useId();
   const [draft, setDraft] = useState<string>();
   const shown = draft ?? (Array.isArray(value) ? value.join(', ') : '');

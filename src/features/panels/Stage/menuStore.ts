@@ -1,7 +1,6 @@
 import { create } from 'zustand';
 import type { Session } from '../../../playback/session.ts';
 import type { Anchor } from '../../../ui/index.ts';
-import { deferPanelUpdates } from '../sessionThrottle.ts';
 import type { StageTarget } from './stageTargets.ts';
 
 /** `peers` is the list of a process's links. */
@@ -24,7 +23,7 @@ export function openStageMenu(menu: OpenMenu, isFollowing: boolean): void {
   const { playing, isPlayground, pause } = menu.session.getState();
   const hasMessages = menu.target.kind === 'message' || menu.target.kind === 'link';
   const pauses = playing && !isFollowing && (hasMessages || !isPlayground);
-  if (pauses) deferPanelUpdates(pause);
+  if (pauses) pause();
   useMenuStore.setState(({ hasPaused }) => ({ menu, hasPaused: hasPaused || pauses }));
 }
 

@@ -3,6 +3,7 @@ import { create } from 'zustand';
 import type { SessionState } from '../../../playback/types.ts';
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
+import { runOrDefer } from '../../../ui/deferredUpdates.ts';
 import { useMediaQuery } from '../../../ui/index.ts';
 import { withArticle } from '../../../utils/text.ts';
 import { useTool } from '../toolStore.ts';
@@ -35,7 +36,7 @@ export function useToolInstruction(): string | undefined {
     if (pickCount === 0) return;
     const timer = setTimeout(hideInstruction, INSTRUCTION_MS);
     const unsubscribe = session.subscribe((state, before) => {
-      if (state.scenario.script !== before.scenario.script) hideInstruction();
+      if (state.scenario.script !== before.scenario.script) runOrDefer(hideInstruction);
     });
     return () => {
       clearTimeout(timer);

@@ -1,5 +1,4 @@
 import { useEffect, useLayoutEffect } from 'react';
-import { useStore } from 'zustand';
 import type { SessionState } from '../../../playback/types.ts';
 import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
@@ -9,7 +8,7 @@ import { type OpenDetails, setOpenDetails, useOpenDetails } from '../../panels/d
 import { findTabOfPanel } from '../../panels/detailsTabs.ts';
 import { useRunAnalysisQuery } from '../../panels/RunAnalysis/runAnalysisStore.ts';
 import { useSecondSession } from '../../panels/useSecondSession.ts';
-import { useSessionStore } from '../../panels/useSession.ts';
+import { useSessionStore, useUnthrottledSession } from '../../panels/useSession.ts';
 import { closeWhy, useWhyQuery } from '../../panels/whyStore.ts';
 
 /** Returns the tab that *Details* shows. None is open at first, unless the URL names one of its panels. */
@@ -54,5 +53,5 @@ const hasViolation = ({ frontier }: SessionState): boolean =>
 export function useIsViolated(): boolean {
   const first = useSessionStore();
   const second = useSecondSession(first) ?? first;
-  return [useStore(first, hasViolation), useStore(second, hasViolation)].includes(true);
+  return [useUnthrottledSession(first, hasViolation), useUnthrottledSession(second, hasViolation)].includes(true);
 }

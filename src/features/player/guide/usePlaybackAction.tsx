@@ -10,7 +10,6 @@ import { PauseIcon, PlayIcon, StepForwardIcon } from '../../../ui/index.ts';
 import { type PanelAction, usePanelStore } from '../../lessons/panelStore.ts';
 import { findAwaitedAction, performStageAction } from '../../panels/actions.ts';
 import { playToVerdict } from '../../panels/playToVerdict.ts';
-import { deferPanelUpdates } from '../../panels/sessionThrottle.ts';
 import { togglePlayback } from '../../panels/togglePlayback.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { useSecondSession } from '../../panels/useSecondSession.ts';
@@ -55,7 +54,7 @@ export function usePlaybackAction(rule?: VerdictRule): PlaybackAction {
   const isCovered = usePanelStore(({ uncover }) => uncover !== undefined);
   const canSkip = !useSession(needsUser) && !isVote && !isCovered;
 
-  const toggle = () => deferPanelUpdates(() => togglePlayback(session));
+  const toggle = () => togglePlayback(session);
   function getAction(): PanelAction {
     if (awaited !== undefined && isBegun)
       return { label: awaited.label, onPress: () => performStageAction(session, awaited) };

@@ -4,6 +4,7 @@ import type { Parameters } from '../../../../src/simulation/kernel/types.ts';
 import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
 import type { ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
 import { world as workQueue } from '../../../../src/worlds/work-queue/world.ts';
+import { mockElementSize } from '../../../support/elementSize.ts';
 
 /** A session of the real work queue, paused at an instant. */
 export function createWorkQueueSession({
@@ -34,7 +35,6 @@ export function createWorkQueueSession({
 
 /** Mocks the stage's size and canvas context: jsdom has no layout and no canvas. */
 export function mockStageSize(width = 1_310, height = 546): void {
-  vi.spyOn(Element.prototype, 'clientWidth', 'get').mockReturnValue(width);
-  vi.spyOn(Element.prototype, 'clientHeight', 'get').mockReturnValue(height);
+  mockElementSize(width, height);
   vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(null);
 }

@@ -177,7 +177,14 @@ export const play = (page: Page): Promise<void> =>
     .first()
     .click();
 
-export const pause = (page: Page): Promise<void> => button(page, 'Pause$').click();
+/** After an action, the panels and the URL follow the picture's paint. */
+export const waitForPanels = (page: Page): Promise<void> =>
+  page.evaluate(() => new Promise<void>((resolve) => requestAnimationFrame(() => setTimeout(resolve))));
+
+export async function pause(page: Page): Promise<void> {
+  await button(page, 'Pause$').click();
+  await waitForPanels(page);
+}
 
 /** Steps a run by hand with the primary button, until its verdict. */
 export async function stepToVerdict(page: Page): Promise<void> {

@@ -12,6 +12,7 @@ import {
   panel,
   primaryButton,
   test,
+  waitForPanels,
   waitForPlayer,
 } from '../../support/journey.ts';
 
@@ -38,6 +39,7 @@ test('on a laptop a user bets, kills the leader, rewinds and shares by keyboard'
   await page.keyboard.press('Space');
   await hasFocus(page, 'Resume');
   await node(page, 'server-1', CRASHED_LABEL).waitFor();
+  await waitForPanels(page);
   const before = await getPositionMicros(page);
   await page.keyboard.press('Shift+ArrowLeft');
   expect(await getPositionMicros(page)).toBeLessThan(before);

@@ -25,6 +25,7 @@ import {
   speedUpPlayback,
   test,
   unfoldActions,
+  waitForPanels,
   waitForPlayer,
   waitUntilPlayable,
 } from '../../support/journey.ts';
@@ -124,6 +125,7 @@ for (const [device, viewport] of [
       await primaryButton(page).click();
       await page.getByRole('region', { name: 'Transport' }).waitFor();
       await page.keyboard.press('Space');
+      await waitForPanels(page);
       expect(await getClippedActions(page), scenario).toEqual([]);
       const readout = page.getByRole('region', { name: 'How it is doing' });
       await readout.locator('> p').waitFor();

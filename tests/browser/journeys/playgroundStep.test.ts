@@ -37,7 +37,7 @@ async function killServer(page: Page, server: number): Promise<void> {
     .boundingBox())!;
   await page.mouse.click(x + width / 2, y + height / 2);
   await crashed(page, server).waitFor();
-  expect(await page.evaluate(() => location.hash)).toContain(`crash:server-${server}`);
+  await expect.poll(() => page.url()).toContain(`crash:server-${server}`);
 }
 
 test('on a phone, the whole dare fits below the set-ups', async ({ open }) => {

@@ -133,6 +133,8 @@ test('a small phone shows the library’s longest texts in full, and covers no b
   // The run plays, but its caption stays.
   await freezeClock(page);
   await page.keyboard.press('Space');
+  // The panels follow after one frame.
+  await page.clock.runFor(20);
   await primaryButton(page).getByText('Skip to the result').waitFor();
   expect(await findFaults(page), caption.text).toEqual([]);
 });

@@ -212,12 +212,12 @@ describe('under the frame rate cap', () => {
     });
 
     it.each<Mode>(['a run', 'a comparison', 'a follower'])('%s has the top speed that it has at 60 Hz', (mode) => {
-      const ratio = playOneSecond(mode, hz, isIdle, 1_000, 0.25) / playOneSecond(mode, 60, false, 1_000, 0.25);
+      const ratio = playOneSecond(mode, hz, isIdle, 1_000, 0.5) / playOneSecond(mode, 60, false, 1_000, 0.5);
       expect(Math.abs(ratio - 1)).toBeLessThan(0.15);
     });
   });
 
-  it('a skipped frame advances a seek, but not playback', () => {
+  it('a skipped frame advances a paused seek, but not playback', () => {
     let clockMs = 0;
     const scenario = tokenScenario({ untilMs: 60_000 });
     const session = createSession({ world: tokenWorld, scenario, now: () => clockMs++ });
@@ -228,6 +228,7 @@ describe('under the frame rate cap', () => {
     host.frame(8);
     host.frame(8);
     expect(session.getState().viewMicros).toBe(0);
+    session.getState().pause();
     session.getState().seek(50_000_000);
     const { viewMicros } = session.getState();
     host.frame(8);

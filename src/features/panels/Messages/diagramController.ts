@@ -282,7 +282,7 @@ export function createDiagramController(
   function draw(atMs: number): void {
     frame = undefined;
     if (viewport === undefined) return;
-    // Like a seek, an unfinished replay gets every frame.
+    // An unfinished replay has a fixed budget per frame, so the cap would slow it down.
     if (!isFrameDue(atMs) && !hasNewSegments) return requestDraw();
     const { playing, viewMicros, untilMicros, frontierMicros } = session.getState();
     findChain();

@@ -57,6 +57,7 @@ export default defineConfig({
     plugins: () => [preparedNestedPlugin()],
     rolldownOptions: {
       checks: { pluginTimings: false },
+      output: { chunkFileNames: 'assets/worker-[name]-[hash].js' },
     },
   },
 });

@@ -22,7 +22,7 @@ if (siteUrl !== '' && !/^https?:\/\/[^\s#?"]+$/.test(siteUrl)) {
 
 const { module } = await runnerImport(join(ROOT, 'scripts/oneFile.ts'));
 const { ONE_FILE, oneFile, withOneFile } = /** @type {typeof import('./oneFile.ts')} */ (module);
-const html = oneFile(SITE, siteUrl);
+const html = await oneFile(SITE, siteUrl);
 const bytes = Buffer.byteLength(html);
 writeFileSync(join(SITE, ONE_FILE), html);
 writeFileSync(index, withOneFile(readFileSync(index, 'utf8'), bytes));

@@ -1,27 +1,28 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { BROWSER_CHECK_SCRIPT } from './browserSupport.ts';
+import { build } from 'rolldown';
+import { BROWSER_CHECK_SCRIPT, BUILD_TARGETS } from './browserSupport.ts';
 
 /*
  * Packs the built site into one HTML file for use without internet. `oneFileStart.js` unpacks it in the browser.
  *
  * A `file:` page can't load neighbouring files, but it can run modules from `blob:` URLs through an import map. Workers
- * have no import map, so their dependencies are inlined as `data:` URLs.
+ * have no import map, so each is bundled into one script, with its assets as `data:` URLs.
  */
 
 /** Published next to the page, where the share dialog offers it (`features/share/SaveForOffline.tsx`). */
 export const ONE_FILE = 'lockstep.html';
 
-/** Non-Latin fonts are left out: the device's own fonts cover those scripts. */
-const NOT_PACKED = /^(?!assets\/)|\.gz$|(?<!-latin)-wght-normal-[\w-]+\.woff2$|assets\/(live|WatchedFolder)-/;
+/** Non-Latin fonts are left out: the device's own fonts cover those scripts. A worker includes its chunks. */
+const NOT_PACKED = /^(?!assets\/)|\.gz$|(?<!-latin)-wght-normal-[\w-]+\.woff2$|assets\/(live|WatchedFolder|worker)-/;
 
 const NONCE = 'lockstep';
 
 /** The file may run its own code, but not access the network. */
 const POLICY = [
   "default-src 'none'",
-  `script-src 'nonce-${NONCE}' blob: data: 'wasm-unsafe-eval'`,
+  `script-src 'nonce-${NONCE}' blob: 'wasm-unsafe-eval'`,
   "style-src 'unsafe-inline'",
   'img-src data: blob:',
   'font-src data:',
@@ -36,19 +37,21 @@ const BOOTSTRAP = readFileSync(new URL('./oneFileStart.js', import.meta.url), 'u
 /**
  * Packs the site in `folder`. Links copied from the file point to `siteUrl`, which is '' if the site is not published.
  */
-export function oneFile(folder: string, siteUrl: string): string {
+export async function oneFile(folder: string, siteUrl: string): Promise<string> {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((name) => name.replaceAll('\\', '/'))
     .filter((name) => /\.\w+$/.test(name) && !NOT_PACKED.test(name))
     .sort();
-  const files = names.map((name) => {
-    const bytes = readFileSync(join(folder, name));
-    if (!name.endsWith('.js')) return { name, bytes };
-    const code = rewriteReferences(bytes.toString(), new Set(names));
-    if (/Worker-/.test(name) && code.includes(',import.meta.url'))
+  const readFile = async (name: string) => {
+    const path = join(folder, name);
+    if (!name.endsWith('.js')) return { name, bytes: readFileSync(path) };
+    const isWorker = /Worker-/.test(name);
+    const code = rewriteReferences(isWorker ? await bundleWorker(path) : readFileSync(path, 'utf8'), new Set(names));
+    if (isWorker && code.includes(',import.meta.url'))
       throw new Error(`${name} loads something that was not packed: from a disk, it could not start.`);
     return { name, bytes: Buffer.from(code) };
-  });
+  };
+  const files = await Promise.all(names.map(readFile));
   const index = readFileSync(join(folder, 'index.html'), 'utf8');
   const scripts = [...index.matchAll(/<script type="module"[^>]* src="\.\/([^"]+)"/g)].map(([, name]) => name);
   const styles = [...index.matchAll(/<link rel="stylesheet"[^>]* href="\.\/([^"]+)"/g)].map(([, name]) => name);
@@ -86,6 +89,17 @@ ${licences}</script>
 </body>
 </html>
 `;
+}
+
+/** Joins a built worker and the chunks that it imports. A chunk still runs only once it is imported. */
+async function bundleWorker(path: string): Promise<string> {
+  const { output } = await build({
+    input: path,
+    write: false,
+    transform: { target: BUILD_TARGETS },
+    output: { codeSplitting: false, minify: true },
+  });
+  return output[0].code;
 }
 
 /** Rewrites a module's references to other files into the names that `oneFileStart.js` resolves. */

@@ -27,18 +27,20 @@
 
   /** The file as a self-contained `data:` URL. */
   const toDataUrl = (fileName) => {
-    const bytes = /\.js$/.test(fileName)
-      ? new TextEncoder().encode(inlineImports(fileName))
-      : new Uint8Array(files.get(`assets/${fileName}`));
+    const bytes = new Uint8Array(files.get(`assets/${fileName}`));
     let binary = '';
     for (const byte of bytes) binary += String.fromCharCode(byte);
     return `data:${getMimeType(fileName)};base64,${btoa(binary)}`;
   };
-  /** A module's code with all its dependencies inlined. */
-  const inlineImports = (fileName) =>
-    readText(fileName)
-      .replace(/lockstep\.address\("([^"]+)"\)/g, (_, other) => `"${toDataUrl(other)}"`)
-      .replace(/lockstep\/([\w.-]+\.js)/g, (_, other) => toDataUrl(other));
+  const workerUrls = new Map();
+  /** The URL of a worker's script, with its assets inlined. */
+  const getWorkerUrl = (fileName) => {
+    if (!workerUrls.has(fileName)) {
+      const code = readText(fileName).replace(/lockstep\.address\("([^"]+)"\)/g, (_, asset) => `"${toDataUrl(asset)}"`);
+      workerUrls.set(fileName, toBlobUrl(fileName, code));
+    }
+    return workerUrls.get(fileName);
+  };
 
   const styled = new Set();
   const injectStyle = (name) => {
@@ -52,8 +54,7 @@
 
   self.lockstep = {
     /** The URL of a worker or an asset. */
-    address: (fileName) =>
-      /\.js$/.test(fileName) ? toBlobUrl(fileName, inlineImports(fileName)) : toDataUrl(fileName),
+    address: (fileName) => (/\.js$/.test(fileName) ? getWorkerUrl(fileName) : toDataUrl(fileName)),
     styled(names) {
       for (const name of names) if (name.endsWith('.css')) injectStyle(name.replace(/^\.\//, ''));
       return [];
@@ -63,8 +64,8 @@
   // Some browsers don't start module workers on a `file:` page.
   const { Worker, fetch } = self;
   self.Worker = class extends Worker {
-    constructor(address) {
-      super(address, { type: 'classic' });
+    constructor(address, options) {
+      super(address, { ...options, type: 'classic' });
     }
   };
   self.fetch = async (address, options) => {

@@ -5,10 +5,7 @@ import { type GradedTestCase, type GradeVersionRequest, gradeVersion } from './g
 /** The worker posts one result per test case, then `undefined`. */
 export type VersionWorkerResponse = { readonly id: number; readonly tried: GradedTestCase | undefined };
 
-self.addEventListener(
-  'message',
-  ({ data: { id, ...request } }: MessageEvent<GradeVersionRequest & { readonly id: number }>) => {
-    for (const graded of gradeVersion(request)) self.postMessage({ id, tried: graded } satisfies VersionWorkerResponse);
-    self.postMessage({ id, tried: undefined } satisfies VersionWorkerResponse);
-  },
-);
+export function handleMessage({ id, ...request }: GradeVersionRequest & { readonly id: number }): void {
+  for (const graded of gradeVersion(request)) self.postMessage({ id, tried: graded } satisfies VersionWorkerResponse);
+  self.postMessage({ id, tried: undefined } satisfies VersionWorkerResponse);
+}

@@ -32,8 +32,8 @@ async function run(id: number, request: CodeRequest): Promise<void> {
   }
 }
 
-self.addEventListener('message', ({ data: { id, request } }: MessageEvent<ToCodeWorker>) => {
+export function handleMessage({ id, request }: ToCodeWorker): void {
   latestRequestId = id;
   // Report it as an uncaught error: a rejected promise would not reach the page's `error` listener.
   if (request !== undefined) run(id, request).catch((error) => setTimeout(() => reportError(error)));
-});
+}

@@ -5,7 +5,7 @@ export interface WorkerConnection<Request, Response> {
   stop(): void;
 }
 
-/** The reason given to `onError` when the worker's script could not be fetched. */
+/** The reason given to `onError` when the worker's script could not be fetched. A worker posts it if an import fails. */
 export const WORKER_LOAD_FAILURE = 'the background process could not be started';
 
 /** The caller creates the worker, because Vite only bundles a literal `new Worker(new URL(…))`. */
@@ -13,7 +13,9 @@ export function wrapWebWorker<Request, Response>(worker: Worker): WorkerConnecti
   return {
     post: (message) => worker.postMessage(message),
     listen(onMessage, onError) {
-      worker.addEventListener('message', ({ data }) => onMessage(data));
+      worker.addEventListener('message', ({ data }) =>
+        data === WORKER_LOAD_FAILURE ? onError(data) : onMessage(data),
+      );
       // A script that fails to load reports an error without a message.
       worker.addEventListener('error', ({ message }) => onError(message || WORKER_LOAD_FAILURE));
     },

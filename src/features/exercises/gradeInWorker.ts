@@ -1,13 +1,12 @@
 import type { VersionWorkerResponse } from '../../grader/browserWorker.ts';
 import type { GradedTestCase, GradeVersionRequest } from '../../grader/gradeVersion.ts';
-import { createWorkerClient, wrapWebWorker } from '../../ui/workerClient.ts';
+import { createWorkerClient } from '../../ui/workerClient.ts';
+import { startWorker } from '../../workers/startWorker.ts';
 
 /** Gets the result of each test case, and then undefined. `failed` means that no more results will come. */
 type Listener = (graded: GradedTestCase | undefined | 'failed') => void;
 
-const client = createWorkerClient<GradeVersionRequest, VersionWorkerResponse>(() =>
-  wrapWebWorker(new Worker(new URL('../../grader/browserWorker.ts', import.meta.url), { type: 'module' })),
-);
+const client = createWorkerClient<GradeVersionRequest, VersionWorkerResponse>(() => startWorker('versions'));
 
 /** Grades a built-in version of a rule in a worker. Returns a cancel function. */
 export function gradeInWorker(request: GradeVersionRequest, onResult: Listener): () => void {

@@ -1,7 +1,8 @@
 import type { FromCodeWorker, ToCodeWorker } from '../../grader/codeWorker.ts';
 import type { CodeEvent, CodeRequest } from '../../grader/messages.ts';
 import type { CodeError } from '../../grader/ruleCodeError.ts';
-import { createWorkerClient, wrapWebWorker } from '../../ui/workerClient.ts';
+import { createWorkerClient } from '../../ui/workerClient.ts';
+import { startWorker } from '../../workers/startWorker.ts';
 
 const LOAD_FAILED: CodeError = { sentence: 'The page could not load what runs your code.' };
 const TIMED_OUT: CodeError = {
@@ -36,9 +37,7 @@ export function runCode(request: CodeRequest, onEvent: Listener): () => void {
 }
 
 function createRunner(): Runner {
-  const client = createWorkerClient<Omit<ToCodeWorker, 'id'>, FromCodeWorker>(() =>
-    wrapWebWorker(new Worker(new URL('../../grader/codeWorker.ts', import.meta.url), { type: 'module' })),
-  );
+  const client = createWorkerClient<Omit<ToCodeWorker, 'id'>, FromCodeWorker>(() => startWorker('code'));
   /** Stops listening to the running request. Undefined while the worker is idle. */
   let finishActive: (() => void) | undefined;
   /** Whether the current worker has ever responded. The watchdog doesn't count its loading time. */

@@ -1,7 +1,8 @@
 import type { AnalysisWorker } from '../../analysis/pool.ts';
 import type { AnalysisRequest, AnalysisResponse } from '../../analysis/worker.ts';
 import type { EventLimit } from '../../simulation/scenarios/eventLimit.ts';
-import { createWorkerClient, wrapWebWorker } from '../../ui/workerClient.ts';
+import { createWorkerClient } from '../../ui/workerClient.ts';
+import { startWorker } from '../../workers/startWorker.ts';
 
 export type AnalysisRequestBody = AnalysisRequest extends infer Message
   ? Message extends { readonly id: number }
@@ -10,8 +11,7 @@ export type AnalysisRequestBody = AnalysisRequest extends infer Message
   : never;
 type ResponseListener = (message: AnalysisResponse) => void;
 
-export const createAnalysisWebWorker = (): AnalysisWorker =>
-  wrapWebWorker(new Worker(new URL('../../analysis/browserWorker.ts', import.meta.url), { type: 'module' }));
+export const createAnalysisWebWorker = (): AnalysisWorker => startWorker('analysis');
 
 let workerFactory = createAnalysisWebWorker;
 

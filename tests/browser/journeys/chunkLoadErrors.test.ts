@@ -73,7 +73,7 @@ test('drawing and captions recover as soon as the network is back', async ({ ope
   const { page } = visit;
   // The main-thread drawing fallback stays blocked.
   await blockChunks(page, 'drawing');
-  const unblock = await blockChunks(page, 'drawingWorker', 'browserWorker');
+  const unblock = await blockChunks(page, 'drawingWorker', 'simulationWorker');
   await goTo(page, '#/play?s=naive');
   await waitForPlayer(page);
   await unblock();
@@ -91,7 +91,8 @@ test('drawing and captions recover as soon as the network is back', async ({ ope
 test('a rule that could not be run shows an error, and runs on the next click', async ({ open }) => {
   const visit = await open('', PHONE);
   const { page } = visit;
-  const unblock = await blockChunks(page, 'browserWorker');
+  // The worker starts, but can't import its handler.
+  const unblock = await blockChunks(page, 'worker-browserWorker');
   await goTo(page, '#/learn/01-work-queues?step=rule');
   await page.locator('ol button[aria-pressed]').first().click();
   await button(page, 'Run checks').click();

@@ -9,8 +9,8 @@ test('a browser that is too old is told which versions work, on every kind of pa
   const context = await newDevice(browser, PHONE);
   await context.addInitScript(() => Reflect.deleteProperty(globalThis, 'DecompressionStream'));
   const site = inject('pageUrl');
-  await context.route('**/lockstep.html', (route) =>
-    route.fulfill({ contentType: 'text/html', body: oneFile(inject('pageFolder'), '') }),
+  await context.route('**/lockstep.html', async (route) =>
+    route.fulfill({ contentType: 'text/html', body: await oneFile(inject('pageFolder'), '') }),
   );
   for (const canParseModules of [true, false]) {
     if (!canParseModules)

@@ -35,7 +35,7 @@ type Disk = {
 const test = journey.extend('disk', { scope: 'file' }, async ({ browser }, { onCleanup }): Promise<Disk> => {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-disk-'));
   const file = join(folder, ONE_FILE);
-  const html = oneFile(inject('pageFolder'), SITE);
+  const html = await oneFile(inject('pageFolder'), SITE);
 
   const site = await newDevice(browser, LAPTOP);
   const page = await site.newPage();

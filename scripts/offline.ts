@@ -8,6 +8,9 @@ import type { Plugin } from 'vite';
  */
 const NOT_PRECACHED = /^(licenses\.md|sitemap\.xml|failures\/.*|\.vite\/.*|assets\/(live|EmbedApp|WatchedFolder)-.*)$/;
 
+/** Our own texts need only the Latin and Greek subsets. Offline, the device's fonts show a user's other letters. */
+const OPTIONAL_FONT = /-(cyrillic|vietnamese|\w+-ext)-wght-.*\.woff2$/;
+
 const readText = (file: string) => readFileSync(new URL(file, import.meta.url), 'utf8');
 
 /** Emits `offline.js`, the service worker, with the list of files to precache. It and the page get the same build id. */
@@ -19,7 +22,7 @@ export function offlinePlugin(): Plugin {
     generateBundle: {
       order: 'post',
       handler(_, bundle) {
-        const files = Object.keys(bundle).filter((file) => !NOT_PRECACHED.test(file));
+        const files = Object.keys(bundle).filter((file) => !NOT_PRECACHED.test(file) && !OPTIONAL_FONT.test(file));
         const list = [...new Set(['index.html', 'favicon.svg', ...files])].sort();
         const worker = readText('./offlineWorker.js');
         const version = createHash('sha256').update(worker);

@@ -64,6 +64,14 @@ describe('the worker client', () => {
     expect(workers).toHaveLength(1);
   });
 
+  test('treats a worker’s failed import like a script that does not load', () => {
+    const { log, send } = setUp();
+    send('a');
+    workers[0]!.dispatchEvent(new MessageEvent('message', { data: WORKER_LOAD_FAILURE }));
+    expect(log).toEqual([`a failed: ${WORKER_LOAD_FAILURE}`]);
+    expect(workers[0]!.isTerminated).toBe(true);
+  });
+
   test.each([
     { cause: 'a script that does not load', message: undefined, because: WORKER_LOAD_FAILURE },
     { cause: 'an uncaught error', message: 'out of memory', because: 'out of memory' },

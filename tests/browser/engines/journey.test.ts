@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { BufferSource, EncodedPacketSink, Input, MP4 } from 'mediabunny';
+import sirv from 'sirv';
 import { afterEach, beforeEach, describe, expect, inject, onTestFinished, test } from 'vitest';
 import { readLink } from '../../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
@@ -171,6 +172,21 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
   test.for(EXITS)('a kill survives %s before its frame', async (exit) => {
     await page.resize(LAPTOP);
     await expectKillToSurvive(exit, page, inject('pageUrl'));
+  });
+
+  test('offline, a worker imports its chunks from the service worker’s cache', async () => {
+    // `dev` sends `no-store`, so the HTTP cache can't stand in.
+    const server = createServer(sirv(inject('pageFolder'), { dev: true }));
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const disconnect = () => server.close().closeAllConnections();
+    onTestFinished(disconnect);
+    await page.resize(LAPTOP);
+    await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/#/limits`);
+    await page.waitFor('footer', /this page works offline/);
+    disconnect();
+    await page.evaluate(() => location.assign('#/play?s=naive&t=2500'));
+    await page.click('button', /^Why\?/);
+    await page.waitFor('section', /nobody tries again/);
   });
 
   test('“Why?” explains a lost job', async () => {

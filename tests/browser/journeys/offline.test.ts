@@ -1,7 +1,13 @@
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright';
+import { inject } from 'vitest';
 import { button, expect, waitForPlayer } from '../../support/journey.ts';
 import { type Host, OFFLINE_NOTICE, test } from '../../support/staticHost.ts';
+
+/** Every phone in a room downloads this over the same Wi-Fi. */
+const MAX_CACHE_BYTES = 3_100_000;
 
 /** Writes a rule that passes all checks. */
 async function writeRule(page: Page): Promise<void> {
@@ -18,6 +24,17 @@ async function cacheAndDisconnect(page: Page, host: Host): Promise<void> {
   await page.getByText(OFFLINE_NOTICE).waitFor();
   host.isDown = true;
 }
+
+test('the gzipped offline cache stays within its budget', () => {
+  const readBuilt = (path: string) => readFileSync(join(inject('pageFolder'), path));
+  const files: string[] = JSON.parse(/^const FILES = (.*);$/m.exec(readBuilt('offline.js').toString())![1]!);
+  const sizes = files.map((path) => ({ path, bytes: gzipSync(readBuilt(path)).length }));
+  const largest = sizes.toSorted((a, b) => b.bytes - a.bytes).slice(0, 20);
+  const totalBytes = sizes.reduce((sum, { bytes }) => sum + bytes, 0);
+  expect(totalBytes, largest.map(({ path, bytes }) => `${bytes} ${path}`).join('\n')).toBeLessThanOrEqual(
+    MAX_CACHE_BYTES,
+  );
+});
 
 test('once the offline notice shows, a rule can be written and run offline', async ({ page, host }) => {
   await page.goto(host.url);

@@ -48,7 +48,7 @@ const test = journey.extend('disk', { scope: 'file' }, async ({ browser }, { onC
   await waitForPlayer(page);
   await button(page, 'Share').click();
   const download = page.waitForEvent('download');
-  await button(page, 'Save for offline · [45]\\.\\d MB').click();
+  await button(page, 'Save for offline · [34]\\.\\d MB').click();
   await (await download).saveAs(file);
   await site.close();
 

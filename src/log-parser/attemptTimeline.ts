@@ -20,23 +20,22 @@ export function buildAttemptTimeline({ jobs }: QueueLog): readonly TimelineAttem
     attempts.map((attempt, index) => {
       const previous = attempts[index - 1];
       return {
-        ...attempt,
         retry: index + unseen,
         readyMs: previous === undefined ? arrivedMs : previous.startMs + previous.workMs,
         isCutOff: unseen > 0 && previous === undefined,
         endMs: attempt.startMs + attempt.workMs,
         hasSameWorker: previous?.worker === attempt.worker,
+        idleMs: 0,
+        ...attempt,
       };
     }),
   );
   const freeMsByWorker = new Map<number, number>();
-  return timeline
-    .sort((a, b) => a.startMs - b.startMs)
-    .map((attempt) => {
-      const idleMs = attempt.startMs - (freeMsByWorker.get(attempt.worker) ?? attempt.startMs);
-      // A worker that was lost during an attempt was down, not idle.
-      if (attempt.end === 'unknown') freeMsByWorker.delete(attempt.worker);
-      else freeMsByWorker.set(attempt.worker, attempt.endMs);
-      return { ...attempt, idleMs };
-    });
+  for (const attempt of timeline.sort((a, b) => a.startMs - b.startMs)) {
+    attempt.idleMs = attempt.startMs - (freeMsByWorker.get(attempt.worker) ?? attempt.startMs);
+    // A worker that was lost during an attempt was down, not idle.
+    if (attempt.end === 'unknown') freeMsByWorker.delete(attempt.worker);
+    else freeMsByWorker.set(attempt.worker, attempt.endMs);
+  }
+  return timeline;
 }

@@ -1,18 +1,19 @@
 import { formatDuration } from '../format/duration.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
+import type { Writable } from '../utils/values.ts';
 import type { CellReader } from './cells.ts';
 import type { ColumnMapping } from './columnRoles.ts';
 import { applyDueTimes } from './dueTimes.ts';
 import { removeDuplicates } from './duplicates.ts';
+import { keepWhere } from './lists.ts';
 import { isCancellation } from './outcomes.ts';
-import { getRoundedSpan, type ParsedAttempt, type RowAttempt } from './parsedAttempt.ts';
+import { getRoundedSpan, hasTime, type ParsedAttempt, type RowAttempt } from './parsedAttempt.ts';
 import type { ReportBuilder } from './reportBuilder.ts';
 import { fillMissingEnds, keepLatestSnapshots } from './snapshots.ts';
-import type { Row, Table } from './table.ts';
+import type { Row } from './table.ts';
 
 /** Parses a table that has one row per attempt. */
 export function parseAttemptRows(
-  table: Table,
   columns: ColumnMapping,
   cells: CellReader,
   report: ReportBuilder,
@@ -29,38 +30,44 @@ export function parseAttemptRows(
       ? { startedMs: endedMs === undefined ? undefined : endedMs - durationMs, endedMs }
       : { startedMs, endedMs: startedMs + durationMs };
   };
-  const parsed = table.rows.map((row): RowAttempt => {
+  const parsed = Array.from(cells.readRows(), (row): RowAttempt => {
     const job = cells.text('job', row);
     if (job === '') throw cells.error(row, `${cells.name('job')} is empty: expected the id of a job.`);
     const { startedMs, endedMs, span } = readTimes(row);
     const { line } = row;
     const arrivedMs = cells.timestamp('arrived', row);
-    const hasStarted = (columns.started === undefined ? startedMs : cells.timestamp('started', row)) !== undefined;
-    if (!hasStarted && isCancellation(cells.text('outcome', row)))
-      return { line, job, arrivedMs: arrivedMs ?? endedMs };
+    const isWithdrawn =
+      isCancellation(cells.text('outcome', row)) &&
+      (columns.started === undefined ? startedMs : cells.timestamp('started', row)) === undefined;
+    if (isWithdrawn) return { line, job, arrivedMs: arrivedMs ?? endedMs };
     if (startedMs !== undefined && endedMs !== undefined && endedMs < startedMs)
       throw cells.error(
         row,
         `the job ends ${formatDuration(msToMicros(startedMs - endedMs))} before it starts. Do ${cells.name('started')} and ${cells.name('ended')} have the same time zone?`,
       );
     const hasFailed = endedMs !== undefined && (cells.failedAtMs(row) ?? 0) >= endedMs;
-    return {
+    const dueMs = cells.timestamp('due', row);
+    const attempt: Writable<RowAttempt> = {
       line,
       job,
       arrivedMs,
-      dueMs: cells.timestamp('due', row),
       startedMs,
       endedMs,
       span,
-      worker: cells.text('worker', row) || undefined,
+      worker: cells.worker(row),
       attemptNumber: cells.attemptNumber(row),
       end: cells.end(row, endedMs !== undefined) ?? (hasFailed ? 'failed' : undefined),
-      error: cells.errorMessage(row),
     };
+    // Most rows have neither field, and even an undefined one takes memory.
+    const error = cells.errorMessage(row);
+    if (error !== undefined) attempt.error = error;
+    if (dueMs !== undefined) attempt.dueMs = dueMs;
+    return attempt;
   });
   const unique = removeDuplicates(
     parsed,
     {
+      getKeyTime: ({ startedMs = 0 }) => startedMs,
       getKey: (attempt) => [
         attempt.job,
         attempt.startedMs,
@@ -75,10 +82,8 @@ export function parseAttemptRows(
     warnings,
   );
   report.skipRemoved('repeat an earlier one', parsed, unique);
-  const timed = (columns.due === undefined ? unique : applyDueTimes(unique, report)).filter((attempt) => {
-    const hasTime = (attempt.arrivedMs ?? attempt.startedMs ?? attempt.endedMs) !== undefined;
-    if (!hasTime) report.skip('have no time', attempt.line, attempt.end === 'failed');
-    return hasTime;
-  });
+  const due = columns.due === undefined ? unique : applyDueTimes(unique, report);
+  for (const attempt of due) if (!hasTime(attempt)) report.skip('have no time', attempt.line, attempt.end === 'failed');
+  const timed = keepWhere(due, hasTime);
   return fillMissingEnds(keepLatestSnapshots(timed, report, warnings), warnings);
 }

@@ -1,30 +1,38 @@
 import { formatCounted } from '../format/format.ts';
+import type { Writable } from '../utils/values.ts';
 import { createClock } from './clock.ts';
 import type { ClockFormat } from './dates.ts';
-import type { AttemptOutcome, QueueLog } from './log.ts';
+import type { Groups } from './groups.ts';
+import { keepWhere } from './lists.ts';
+import type { AttemptOutcome, QueueLog, RecordedAttempt, RecordedJob } from './log.ts';
 import { listLostWorkers, markLostAttempts } from './lostWorkers.ts';
 import { detectOutages, isInOutage, type LoggedOutage } from './outages.ts';
 import { markRunningAttempts } from './runningAttempts.ts';
-import { compareStarts, resolveOverlap, type StartedAttempt } from './startedAttempt.ts';
+import { compareStarts, isKept, resolveOverlap, type StartedAttempt } from './startedAttempt.ts';
 import type { StartedJobs } from './startedJobs.ts';
-import { type Lane, mergeThreads, nameWorkers, ThreadAssignment } from './workers.ts';
+import { indexLanes, type Lane, mergeThreads, nameWorkers, ThreadAssignment } from './workers.ts';
 
 /** A job's own attempts keep their order, even if they have the same start. */
-function sortByStart(jobs: readonly (readonly StartedAttempt[])[]): StartedAttempt[] {
-  const remaining = jobs.map((attempts) => attempts.values());
-  const sorted = jobs.flat().sort(compareStarts);
-  return sorted.map(({ job }) => remaining[job]!.next().value!);
+function sortByStart(jobs: Groups<StartedAttempt>): StartedAttempt[] {
+  const takenCounts = new Uint32Array(jobs.length);
+  const sorted = jobs.items.toSorted(compareStarts);
+  return sorted.map(({ job }) => jobs.getItem(job, takenCounts[job]!++)!);
 }
 
 /** Assigns each attempt to a thread, and resolves overlaps with earlier attempts. */
-function assignThreads(inOrder: readonly StartedAttempt[], precisionMs: number, warnings: string[]): readonly Lane[] {
+function assignThreads(
+  inOrder: readonly StartedAttempt[],
+  jobCount: number,
+  precisionMs: number,
+  warnings: string[],
+): readonly Lane[] {
   const assignment = new ThreadAssignment(precisionMs);
-  const lastAttemptByJob = new Map<number, StartedAttempt>();
+  const lastAttemptByJob = new Array<StartedAttempt | undefined>(jobCount);
   let overlapCount = 0;
   for (const attempt of inOrder) {
-    const before = lastAttemptByJob.get(attempt.job);
+    const before = lastAttemptByJob[attempt.job];
     if (before !== undefined && resolveOverlap(attempt, before, precisionMs)) overlapCount++;
-    lastAttemptByJob.set(attempt.job, attempt);
+    lastAttemptByJob[attempt.job] = attempt;
     assignment.assign(attempt);
   }
   if (overlapCount > 0)
@@ -36,8 +44,6 @@ function assignThreads(inOrder: readonly StartedAttempt[], precisionMs: number, 
   return assignment.threads;
 }
 
-const isKept = ({ fate }: StartedAttempt): boolean => fate !== 'omitted';
-
 function getOutcome(
   { startMs, endMs, end, isRequeued }: StartedAttempt,
   outages: readonly LoggedOutage[],
@@ -47,46 +53,41 @@ function getOutcome(
   return end === 'failed' && isInOutage(outages, startMs) ? 'failedInOutage' : end;
 }
 
+function toRecordedAttempt(attempt: StartedAttempt, outages: readonly LoggedOutage[]): RecordedAttempt {
+  const { lane, startMs, endMs = startMs, end, fate, error } = attempt;
+  const recorded: Writable<RecordedAttempt> = {
+    worker: lane + 1,
+    startMs,
+    workMs: endMs - startMs,
+    end: getOutcome(attempt, outages),
+  };
+  if (fate === 'running') recorded.isRunning = true;
+  if (end !== 'done' && error !== undefined) recorded.error = error;
+  return recorded;
+}
+
 /** Builds the queue's history, appending to `warnings`. */
 export function buildLog(
-  { jobs, zeroMs, precisionMs }: StartedJobs,
+  { names, arrivalsMs, unseenCounts, attempts: jobs, zeroMs, precisionMs }: StartedJobs,
   warnings: string[],
   clockFormat?: ClockFormat,
 ): QueueLog {
-  const started = jobs.map(({ attempts }) => attempts);
-  const inOrder = sortByStart(started);
-  markRunningAttempts(started, inOrder, precisionMs);
-  // Assigning workers spreads out attempts with the same rounded start, in an order that the file doesn't have.
-  const loggedStarts = new Map(precisionMs > 1 ? inOrder.map((attempt) => [attempt, attempt.startMs]) : []);
-  const threads = assignThreads(inOrder.filter(isKept), precisionMs, warnings);
-  markLostAttempts(started, threads, warnings);
-  const workers = nameWorkers(mergeThreads(threads, precisionMs));
-  const workerNumbers = new Map<StartedAttempt, number>();
-  for (const [index, { attempts }] of workers.entries())
-    for (const attempt of attempts) workerNumbers.set(attempt, index + 1);
-  const outages = detectOutages(
-    inOrder.flatMap((attempt) => {
-      const { job, startMs, endMs, end } = attempt;
-      const loggedMs = loggedStarts.get(attempt) ?? startMs;
-      return endMs === undefined || attempt.isRequeued
-        ? []
-        : [{ job, startMs, loggedMs, workMs: endMs - startMs, isFailed: end === 'failed' }];
-    }),
-  );
-  const recorded = jobs.map(({ name, arrivedMs, attempts, unseen }) => ({
-    name,
-    arrivedMs,
-    attempts: attempts.filter(isKept).map((attempt) => ({
-      worker: workerNumbers.get(attempt)!,
-      startMs: attempt.startMs,
-      workMs: (attempt.endMs ?? attempt.startMs) - attempt.startMs,
-      end: getOutcome(attempt, outages),
-      ...(attempt.fate === 'running' && { isRunning: true as const }),
-      ...(attempt.end !== 'done' && attempt.error !== undefined && { error: attempt.error }),
-    })),
-    ...(unseen > 0 && { unseen }),
-    ...(!attempts.every(isKept) && { hasOmittedAttempt: true as const }),
-  }));
+  const inOrder = sortByStart(jobs);
+  markRunningAttempts(jobs, inOrder, precisionMs);
+  const threads = assignThreads(keepWhere(inOrder, isKept), jobs.length, precisionMs, warnings);
+  markLostAttempts(jobs, threads, warnings);
+  const workers = nameWorkers(mergeThreads(threads, jobs.length, precisionMs));
+  indexLanes(workers);
+  const ended = keepWhere(inOrder, ({ endMs, isRequeued }) => endMs !== undefined && !isRequeued);
+  const outages = detectOutages(ended, precisionMs);
+  const recorded = jobs.map((attempts, index): RecordedJob => {
+    const kept = keepWhere(attempts, isKept).map((attempt) => toRecordedAttempt(attempt, outages));
+    const job: Writable<RecordedJob> = { name: names[index]!, arrivedMs: arrivalsMs[index]!, attempts: kept };
+    const unseen = unseenCounts[index]!;
+    if (unseen > 0) job.unseen = unseen;
+    if (kept.length < attempts.length) job.hasOmittedAttempt = true;
+    return job;
+  });
   const omittedCount = recorded.filter((job) => job.hasOmittedAttempt).length;
   if (omittedCount > 0)
     warnings.push(

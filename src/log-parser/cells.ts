@@ -12,8 +12,10 @@ import {
 import { type DurationUnit, detectUnitMs, parseDurationMs } from './durations.ts';
 import { type JobEventType, parseEventType } from './eventTypes.ts';
 import { type ImportQuestion, LogParseError } from './logParseError.ts';
+import { memoize } from './memoize.ts';
 import { createDayResolver } from './midnight.ts';
 import { createOutcomeParser, hasError, isEmptyCell, isErrorColumn } from './outcomes.ts';
+import { type OnProgress, trackProgress } from './progress.ts';
 import type { Row, Table } from './table.ts';
 
 /** The user's overrides for what is otherwise inferred from the file. */
@@ -27,7 +29,10 @@ export type ImportChoices = {
 };
 
 export type CellReader = {
+  /** Yields each row, and counts its unreadable cells for `describeIgnoredCells`. Call it once. */
+  readRows(): Iterable<Row>;
   text(role: ColumnRole, row: Row): string;
+  worker(row: Row): string | undefined;
   /** A column's name in quotes. */
   name(role: ColumnRole): string;
   timestamp(role: ColumnRole, row: Row): number | undefined;
@@ -60,18 +65,48 @@ const parseAttemptNumber = (text: string): number | undefined =>
 
 const UNITS = { seconds: 1_000, milliseconds: 1 };
 
+/** Counts the unreadable cells of a column. */
+type ColumnCheck = {
+  readonly column: number;
+  readonly expected: string;
+  readonly isIgnored: (value: string) => boolean;
+  count: number;
+  first: Row | undefined;
+};
+
+/** A column needs `isReadable` only if its reader passes over bad values without reporting them. */
+function checkColumn(
+  column: number | undefined,
+  expected: string,
+  isReadable = (_value: string) => true,
+): ColumnCheck[] {
+  if (column === undefined || column < 0) return [];
+  const isIgnored = (value: string) => isUnavailable(value) || !(isReadable(value) || isEmptyCell(value));
+  return [{ column, expected, isIgnored, count: 0, first: undefined }];
+}
+
 function* readColumns({ rows }: Table, columns: readonly number[]): Generator<string> {
   for (const { cells } of rows) for (const column of columns) yield cells[column]!;
 }
 
-export function createCellReader(table: Table, columns: ColumnMapping, choices: ImportChoices): CellReader {
+export function createCellReader(
+  table: Table,
+  columns: ColumnMapping,
+  choices: ImportChoices,
+  onProgress: OnProgress,
+): CellReader {
   const getHeader = (role: ColumnRole) => table.headers[columns[role] ?? -1] ?? '';
-  const text = (role: ColumnRole, { cells }: Row) => cells[columns[role] ?? -1] ?? '';
+  const text = (role: ColumnRole, row: Row) => {
+    const column = columns[role];
+    return column === undefined ? '' : (row.cells[column] ?? '');
+  };
+  // All rows of a worker share one string.
+  const toWorker = memoize((value) => value || undefined);
   const name = (role: ColumnRole) => describeValue(getHeader(role));
   const refusal = ({ line }: Row, sentence: string, question?: ImportQuestion) =>
     new LogParseError(`${table.rowLabel.toLowerCase()} ${line}`, `${table.rowLabel} ${line}: ${sentence}`, question);
   const customWords = new Map(Object.entries(choices.words ?? {}));
-  const toEventType = (value: string) => customWords.get(value) ?? parseEventType(value);
+  const toEventType = memoize((value) => customWords.get(value) ?? parseEventType(value));
   const parseOutcome = createOutcomeParser(getHeader('outcome'));
   const toOutcome = (value: string) => parseOutcome?.(value) ?? toEventType(value);
   const hasErrorOutcome = isErrorColumn(getHeader('outcome'));
@@ -92,19 +127,41 @@ export function createCellReader(table: Table, columns: ColumnMapping, choices: 
   const unitMs = choices.durationUnit === undefined ? detectUnitMs(getHeader('lasted')) : UNITS[choices.durationUnit];
   const needsDurations = columns.started === undefined || columns.ended === undefined;
 
-  /** A column needs `isReadable` only if its reader passes over bad values without reporting them. */
-  function describeIgnored(column: number | undefined, expected: string, isReadable = (_value: string) => true) {
-    if (column === undefined || column < 0) return [];
-    const isIgnored = (value: string) => isUnavailable(value) || !(isReadable(value) || isEmptyCell(value));
-    const [first, ...others] = table.rows.filter(({ cells }) => isIgnored(cells[column]!));
+  const checks = [
+    ...timeColumns.flatMap((column) => checkColumn(column, 'date with a time')),
+    ...(timeColumns.includes(failedAtColumn)
+      ? []
+      : checkColumn(
+          failedAtColumn,
+          'date with a time',
+          (value) => isNullTimestamp(value) || parseTimestampMs(value, order) !== undefined,
+        )),
+    ...(hasErrorOutcome ? [] : checkColumn(columns.outcome, 'outcome')),
+    ...checkColumn(columns.event, 'event'),
+    ...checkColumn(columns.lasted, 'duration', (value) => parseDurationMs(value, unitMs) !== undefined),
+    ...checkColumn(columns.attempt, 'attempt number', (value) => parseAttemptNumber(value) !== undefined),
+  ];
+
+  function describeIgnored({ column, expected, count, first }: ColumnCheck) {
     if (first === undefined) return [];
     const cell = `${describeValue(table.headers[column])} is ${describeValue(first.cells[column])}`;
-    const more = others.length > 0 ? ` and ${formatCounted(others.length, 'more such cell')}` : '';
+    const more = count > 1 ? ` and ${formatCounted(count - 1, 'more such cell')}` : '';
     return [`${table.rowLabel} ${first.line}: ${cell}, which is no ${expected}. We read it${more} as empty.`];
   }
 
   return {
+    *readRows() {
+      for (const row of trackProgress(table.rows, table.rows.length, onProgress)) {
+        for (const check of checks) {
+          if (!check.isIgnored(row.cells[check.column]!)) continue;
+          check.first ??= row;
+          check.count++;
+        }
+        yield row;
+      }
+    },
     text,
+    worker: (row) => toWorker(text('worker', row)),
     name,
     error: refusal,
     timestamp(role, row) {
@@ -131,23 +188,10 @@ export function createCellReader(table: Table, columns: ColumnMapping, choices: 
       });
     },
     attemptNumber: (row) => parseAttemptNumber(text('attempt', row)),
-    describeIgnoredCells: () => [
-      ...timeColumns.flatMap((column) => describeIgnored(column, 'date with a time')),
-      ...(timeColumns.includes(failedAtColumn)
-        ? []
-        : describeIgnored(
-            failedAtColumn,
-            'date with a time',
-            (value) => isNullTimestamp(value) || parseTimestampMs(value, order) !== undefined,
-          )),
-      ...(hasErrorOutcome ? [] : describeIgnored(columns.outcome, 'outcome')),
-      ...describeIgnored(columns.event, 'event'),
-      ...describeIgnored(columns.lasted, 'duration', (value) => parseDurationMs(value, unitMs) !== undefined),
-      ...describeIgnored(columns.attempt, 'attempt number', (value) => parseAttemptNumber(value) !== undefined),
-    ],
+    describeIgnoredCells: () => checks.flatMap(describeIgnored),
     eventType: (row) => toEventType(text('event', row)),
     failedAtMs(row) {
-      const value = row.cells[failedAtColumn];
+      const value = failedAtColumn < 0 ? undefined : row.cells[failedAtColumn];
       const ms = value === undefined || isNullTimestamp(value) ? undefined : parseTimestampMs(value, order);
       return ms === undefined ? undefined : resolveDay(ms, row);
     },

@@ -24,7 +24,7 @@ export type Column = {
 const SAMPLE_SIZE = 200;
 
 /** The first non-empty values of each column. One pass serves all, because rows compute their cells on demand. */
-function sampleColumns(table: Table): ColumnSamples {
+export function sampleColumns(table: Table): ColumnSamples {
   const samples = table.headers.map((): string[] => []);
   for (const { cells } of table.rows) {
     for (const [column, values] of samples.entries())
@@ -69,8 +69,7 @@ function assignRoles(candidates: readonly ColumnCandidate[]): ColumnMapping {
 const NESTED_FIELD_PENALTY = 100;
 
 /** Detects each column's role from its name, provided that its values fit. */
-export function detectColumns(table: Table): ColumnMapping {
-  const values = sampleColumns(table);
+export function detectColumns(table: Table, values: ColumnSamples): ColumnMapping {
   const { firstNestedColumn = table.headers.length } = table;
   const named = table.headers.flatMap((name, column) =>
     getRoleCandidates(name).map(({ role, rank }) => ({
@@ -205,8 +204,7 @@ function asAttemptColumns({ event: _, at, ...found }: ColumnMapping): ColumnMapp
   return found.arrived === undefined ? { ...found, arrived: at } : found;
 }
 
-export function describeColumns(table: Table, columns: ColumnMapping): readonly Column[] {
-  const samples = sampleColumns(table);
+export function describeColumns(table: Table, samples: ColumnSamples, columns: ColumnMapping): readonly Column[] {
   return table.headers.map((name, column) => {
     const values = samples[column]!;
     return {

@@ -1,17 +1,19 @@
-import type { QueueLog, RecordedJob } from './log.ts';
+import { listAttempts } from './lists.ts';
+import type { QueueLog, RecordedAttempt, RecordedJob } from './log.ts';
 
 /** Two poison jobs in a row may be chance. */
 const MIN_JOBS_IN_STREAK = 3;
 
 /** The jobs that failed between one success and the next. The last streak lasts to the end of the log. */
 function listFailureStreaks({ jobs }: QueueLog): readonly ReadonlySet<RecordedJob>[] {
-  const attempts = jobs
-    .flatMap((job) => job.attempts.map(({ startMs, workMs, end }) => ({ job, end, endMs: startMs + workMs })))
-    .sort((a, b) => a.endMs - b.endMs);
+  const jobByFailure = new Map<RecordedAttempt, RecordedJob>();
+  for (const job of jobs)
+    for (const attempt of job.attempts) if (attempt.end === 'failed') jobByFailure.set(attempt, job);
+  const attempts = listAttempts(jobs).sort((a, b) => a.startMs + a.workMs - (b.startMs + b.workMs));
   const streaks = [new Set<RecordedJob>()];
-  for (const { job, end } of attempts) {
-    if (end === 'failed') streaks.at(-1)!.add(job);
-    else if (end === 'done' && streaks.at(-1)!.size > 0) streaks.push(new Set());
+  for (const attempt of attempts) {
+    if (attempt.end === 'failed') streaks.at(-1)!.add(jobByFailure.get(attempt)!);
+    else if (attempt.end === 'done' && streaks.at(-1)!.size > 0) streaks.push(new Set());
   }
   return streaks;
 }

@@ -32,16 +32,25 @@ const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', '
 
 /** Milliseconds per unit of Unix time, by the number of integer digits: seconds to nanoseconds. */
 const UNIX_UNIT_MS: { readonly [digits: number]: number } = { 10: 1_000, 13: 1, 16: 1e-3, 19: 1e-6 };
+/** Whole seconds or milliseconds. */
+const WHOLE_UNIX_TIME = /^\d{10}(?:\d{3})?$/;
 /** The day number of 1 January 1970: counted from the year 1, and in Excel. */
 const EPOCH_DAYS = 719_163;
 const EXCEL_EPOCH_DAYS = 25_569;
 export const DAY_MS = 86_400_000;
 
 const MAX_TIMESTAMP_LENGTH = 60;
+const POWERS_OF_TEN = [1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9];
 
 type Parts = { readonly [name: string]: string | undefined };
 
+/** The commonest case of `YEAR_FIRST`. Numbered groups are faster than named ones. */
+const ISO_8601 = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d{1,9}))?(Z|[+-]\d\d(?::?\d\d)?)?$/;
+
 function matchParts(text: string): Parts | undefined {
+  if (!text.includes(':')) return undefined;
+  const iso = ISO_8601.exec(text);
+  if (iso) return { y: iso[1], m: iso[2], d: iso[3], h: iso[4], min: iso[5], s: iso[6], part: iso[7], zone: iso[8] };
   for (const pattern of TIMESTAMP_PATTERNS) {
     const found = pattern.exec(text);
     if (found) return found.groups;
@@ -78,9 +87,11 @@ export function addOneYear(ms: number): number {
   return (daysSinceEpoch(year + 1, month, 1)! + day - 1) * DAY_MS + timeMs;
 }
 
-function zoneMinutes(zone = ''): number {
-  const [, sign, hours, minutes = '0'] = /^([+-])(\d{2}):?(\d{2})?$/.exec(zone) ?? [];
-  return sign === undefined ? 0 : (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes));
+/** The offset of `Z`, `+02`, `+0200` or `+02:00`. */
+function zoneMinutes(zone = 'Z'): number {
+  if (zone.length === 1) return 0;
+  const minutes = Number(zone.slice(1, 3)) * 60 + (zone.length > 3 ? Number(zone.slice(-2)) : 0);
+  return zone.startsWith('-') ? -minutes : minutes;
 }
 
 function parseDay({ y, m, d, a, b, name }: Parts, order: DateOrder): number | undefined {
@@ -118,6 +129,7 @@ function expandExponent(text: string): string {
  */
 export function parseTimestampMs(text: string, order: DateOrder = 'day first'): number | undefined {
   if (text.length > MAX_TIMESTAMP_LENGTH) return undefined;
+  if (WHOLE_UNIX_TIME.test(text)) return Number(text) * UNIX_UNIT_MS[text.length]!;
   const parts = matchParts(text);
   if (parts === undefined) return parseNumericTimestamp(expandExponent(text));
   const { h, min, s = '0', part = '0', half, zone } = parts;
@@ -125,7 +137,7 @@ export function parseTimestampMs(text: string, order: DateOrder = 'day first'): 
   const hour = half === undefined ? Number(h) : (Number(h) % 12) + (half.toLowerCase() === 'p' ? 12 : 0);
   if (day === undefined || hour > 23 || Number(min) > 59 || Number(s) > 60) return undefined;
   const minutes = (day * 24 + hour) * 60 + Number(min) - zoneMinutes(zone);
-  return minutes * 60_000 + Number(s) * 1_000 + Number(`0.${part}`) * 1_000;
+  return minutes * 60_000 + Number(s) * 1_000 + (Number(part) / POWERS_OF_TEN[part.length]!) * 1_000;
 }
 
 /** Tells from a timestamp whether it has a whole date and a zone. */
@@ -149,8 +161,9 @@ export const isTimestamp = (text: string): boolean =>
 export function detectDateOrder(texts: Iterable<string>): DateOrder | undefined {
   const dates = new Set<string>();
   for (const text of texts) {
-    const { a, b, y, mark } = YEAR_LAST.exec(text)?.groups ?? {};
-    if (a === undefined) continue;
+    const parts = YEAR_LAST.exec(text)?.groups;
+    if (parts === undefined) continue;
+    const { a, b, y, mark } = parts;
     if (Number(a) > 12 || mark === '.') return 'day first';
     if (Number(b) > 12) return 'month first';
     dates.add(`${a} ${b} ${y}`);

@@ -16,6 +16,7 @@ type Event = {
   readonly row: Row;
   readonly atMs: number;
   readonly job: string;
+  readonly worker: string | undefined;
   readonly eventType: JobEventType;
 };
 
@@ -25,7 +26,7 @@ const END_EVENTS: readonly JobEventType[] = ['done', 'failed'];
 function parseEvents(table: Table, cells: CellReader, report: ReportBuilder, warnings: string[]): readonly Event[] {
   const events: Event[] = [];
   const unknown: Row[] = [];
-  for (const row of table.rows) {
+  for (const row of cells.readRows()) {
     const atMs = cells.timestamp('at', row);
     const job = cells.text('job', row);
     const eventType = cells.eventType(row);
@@ -46,6 +47,7 @@ function parseEvents(table: Table, cells: CellReader, report: ReportBuilder, war
         row,
         atMs,
         job,
+        worker: cells.worker(row),
         eventType: eventType === 'done' && isFailure ? 'failed' : eventType,
       });
   }
@@ -65,7 +67,8 @@ function parseEvents(table: Table, cells: CellReader, report: ReportBuilder, war
   const unique = removeDuplicates(
     events,
     {
-      getKey: ({ row, atMs, job, eventType }) => [atMs, job, eventType, cells.text('worker', row)],
+      getKeyTime: ({ atMs }) => atMs,
+      getKey: ({ job, eventType, worker }) => [job, eventType, worker],
       getTime: ({ atMs }) => atMs,
     },
     warnings,
@@ -88,8 +91,7 @@ export function parseEventRows(
   const startEvent = hasDuration || events.some(({ eventType }) => eventType === 'started') ? 'started' : 'received';
   const jobs = new Map<string, LoggedJob>();
   const attempts: ParsedAttempt[] = [];
-  for (const { row, atMs, job, eventType } of events) {
-    const worker = cells.text('worker', row) || undefined;
+  for (const { row, atMs, job, worker, eventType } of events) {
     const end = eventType === 'done' || eventType === 'failed' ? eventType : undefined;
     const isArrival = end === undefined && eventType !== startEvent && eventType !== 'delayed';
     let logged = jobs.get(job);

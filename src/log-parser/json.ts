@@ -1,19 +1,16 @@
 import { formatCounted } from '../format/format.ts';
 import { isObject, tryParseJson } from '../utils/values.ts';
-import { createLazyRows, type Row } from './lazyRow.ts';
+import { LazyRows } from './lazyRows.ts';
+import { takeFirst } from './lists.ts';
 import { LogParseError } from './logParseError.ts';
 import { isErrorColumn, looksLikeFailure } from './outcomes.ts';
+import { countLines, type OnProgress, trackProgress } from './progress.ts';
+import { checkEntryCount } from './sizeLimits.ts';
 import { isTrace } from './spans.ts';
 import type { Table } from './table.ts';
 
 type Entry = { readonly line: number; readonly value: unknown };
-export type Entries = {
-  readonly entries: readonly Entry[];
-  readonly rowLabel: Table['rowLabel'];
-  /** Warnings for the user. */
-  readonly warnings?: readonly string[];
-  readonly otherLines?: Table['otherLines'];
-};
+type OtherLines = { readonly all: number[]; readonly failures: Set<number> };
 
 /** A limit is needed because keys may themselves be data. */
 const MAX_COLUMNS = 200;
@@ -24,51 +21,58 @@ function findObjectArray(value: unknown): readonly unknown[] | undefined {
   return lists.find((list): list is unknown[] => Array.isArray(list) && isObject(list[0]));
 }
 
-/** An entry that is parsed on demand, so that the objects of a large file are never all in memory. */
-class JsonLine implements Entry {
-  constructor(
-    readonly line: number,
-    private readonly content: string,
-  ) {}
-
-  get value(): unknown {
-    return JSON.parse(this.content);
-  }
-}
-
-/** Parses JSON Lines, skipping other output between them. */
-function parseJsonLines(text: string): Entries {
-  const entries: Entry[] = [];
-  const otherLines = { all: [] as number[], failures: new Set<number>() };
+/** Parses JSON Lines one by one, so that their objects are never all in memory. Other output goes to `otherLines`. */
+function* parseJsonLines(text: string, otherLines?: OtherLines): Generator<Entry> {
   let line = 0;
   for (const { 0: match, 1: content = '', index } of text.matchAll(/([^\r\n]*)(?:\r\n|[\r\n]|$)/g)) {
     line++;
     if (content.trim() === '') continue;
     if (!/^\s*\{/.test(content)) {
-      otherLines.all.push(line);
-      if (looksLikeFailure(content)) otherLines.failures.add(line);
-    } else if (isObject(tryParseJson(content))) entries.push(new JsonLine(line, content));
+      otherLines?.all.push(line);
+      if (looksLikeFailure(content)) otherLines?.failures.add(line);
+      continue;
+    }
+    const value = tryParseJson(content);
+    if (isObject(value)) yield { line, value };
     else {
       const hint = text.slice(index + match.length).trim() === '' ? ' Was the file cut off?' : '';
       throw new LogParseError(`line ${line}`, `Line ${line} is no whole object of JSON.${hint}`);
     }
   }
-  const others = otherLines.all.length;
-  const warnings = others === 0 ? [] : [`${formatCounted(others, 'line is', 'lines are')} no JSON. We leave them out.`];
-  return { rowLabel: 'Line', entries, warnings, otherLines };
 }
 
 /** Whether the text starts with a JSON object or an array of objects, or has a line that is an object. */
 export const isJson = (text: string): boolean =>
   /^\s*(?:\{|\[\s*(?:[{\]]|\[\s*\{))/.test(text) || /^\{".*\}\s*$/m.test(text);
 
-/** Parses JSON Lines or an array of objects. */
-export function parseJsonEntries(text: string): Entries {
+/** The values of a file that holds at least one trace. */
+type Traces = { readonly traces: readonly unknown[] };
+
+function readJsonLines(text: string, onProgress: OnProgress): Table | Traces {
+  const otherLines: OtherLines = { all: [], failures: new Set() };
+  const builder = new TableBuilder();
+  for (const { line, value } of trackProgress(parseJsonLines(text, otherLines), countLines(text), onProgress)) {
+    if (isTrace(value)) return { traces: Array.from(parseJsonLines(text), (entry) => entry.value) };
+    builder.add(line, value);
+  }
+  const others = otherLines.all.length;
+  const warnings = others === 0 ? [] : [`${formatCounted(others, 'line is', 'lines are')} no JSON. We leave them out.`];
+  return { ...builder.build('Line'), warnings, otherLines };
+}
+
+/** Reads JSON Lines, an array of objects or a single object. */
+export function readJson(text: string, onProgress: OnProgress): Table | Traces {
   const whole = tryParseJson(text);
   // Zipkin's API answers with a list of traces, each a list of spans.
   const list = findObjectArray(Array.isArray(whole) && Array.isArray(whole[0]) ? whole.flat() : whole);
-  if (list) return { rowLabel: 'Entry', entries: list.map((value, index) => ({ line: index + 1, value })) };
-  return isObject(whole) ? { rowLabel: 'Line', entries: [{ line: 1, value: whole }] } : parseJsonLines(text);
+  if (list === undefined && !isObject(whole)) return readJsonLines(text, onProgress);
+  const values = list ?? [whole];
+  checkEntryCount(values.length);
+  if (values.some(isTrace)) return { traces: values };
+  const builder = new TableBuilder();
+  for (const [index, value] of trackProgress(values.entries(), values.length, onProgress))
+    builder.add(index + 1, value);
+  return builder.build(list ? 'Entry' : 'Line');
 }
 
 const toCellText = (value: unknown): string => (value === null || value === undefined ? '' : String(value));
@@ -82,66 +86,67 @@ const CLEF_NAMES = new Map([
   ['@x', 'exception'],
 ]);
 
-/** Yields an entry's fields, flattening nested objects by one level. */
-function* flattenFields(entry: unknown): Generator<readonly [name: string, value: string]> {
+/** Visits an entry's fields, flattening nested objects by one level. */
+function forEachField(entry: unknown, visit: (name: string, text: string) => void): void {
   if (!isObject(entry)) return;
-  if ('@t' in entry && !('@l' in entry)) yield ['level', 'Information'];
-  for (const [name, value] of Object.entries(entry))
-    if (!isObject(value)) yield [CLEF_NAMES.get(name) ?? name, toCellText(value)];
-    else
+  if ('@t' in entry && !('@l' in entry)) visit('level', 'Information');
+  for (const name of Object.keys(entry)) {
+    const value = entry[name];
+    if (!isObject(value)) visit(CLEF_NAMES.get(name) ?? name, toCellText(value));
+    else {
+      const isError = isErrorColumn(name);
       for (const [inner, nested] of Object.entries(value))
         if (typeof nested !== 'object')
-          yield [Object.hasOwn(entry, inner) || isErrorColumn(name) ? `${name}.${inner}` : inner, toCellText(nested)];
+          visit(isError || Object.hasOwn(entry, inner) ? `${name}.${inner}` : inner, toCellText(nested));
+    }
+  }
 }
 
 /** Joins a row's cells, because one string takes a fraction of the memory of many. */
 const CELL_SEPARATOR = '\0';
 
-/** Converts JSON entries to a table with one column per field. */
-export function entriesToTable({ entries, rowLabel, warnings, otherLines }: Entries): Table {
-  const columns = new Map<string, number>();
-  const packed = entries.map(({ value }) => {
+/** Collects JSON entries into a table with one column per field. */
+class TableBuilder {
+  private readonly columns = new Map<string, number>();
+  private readonly lines: number[] = [];
+  private readonly packedRows: string[] = [];
+
+  add(line: number, entry: unknown): void {
+    const { columns } = this;
     const cells: string[] = [];
-    for (const [name, text] of flattenFields(value)) {
+    forEachField(entry, (name, text) => {
       if (!columns.has(name) && columns.size < MAX_COLUMNS) columns.set(name, columns.size);
       const column = columns.get(name);
       if (column !== undefined) cells[column] = text.replaceAll(CELL_SEPARATOR, '').trim();
-    }
-    return cells.join(CELL_SEPARATOR);
-  });
-  const headers = [...columns.keys()];
-  const createRow = createLazyRows((index) => {
-    const cells = packed[index]!.split(CELL_SEPARATOR);
-    return headers.map((_, column) => cells[column] ?? '');
-  });
-  return { headers, rowLabel, warnings, otherLines, rows: entries.map(({ line }, index) => createRow(line, index)) };
-}
-
-/** The JSON in some cells of a row, merged on demand. */
-class JsonCells implements Entry {
-  constructor(
-    private readonly row: Row,
-    private readonly columns: readonly number[],
-  ) {}
-
-  get line(): number {
-    return this.row.line;
+    });
+    this.lines.push(line);
+    this.packedRows.push(cells.join(CELL_SEPARATOR));
   }
 
-  get value(): unknown {
-    return Object.assign({}, ...this.columns.map((column) => tryParseJson(this.row.cells[column]!)).filter(isObject));
+  build(rowLabel: Table['rowLabel']): Table {
+    const headers = [...this.columns.keys()];
+    const rows = new LazyRows(this.lines, (index) => {
+      const cells = this.packedRows[index]!.split(CELL_SEPARATOR);
+      while (cells.length < headers.length) cells.push('');
+      return cells;
+    });
+    return { headers, rowLabel, rows };
   }
 }
 
 /** Adds a column for each field of cells that hold JSON, such as `Data` in Hangfire's tables. */
 export function expandJsonColumns(table: Table): Table {
   const jsonColumns = table.headers.flatMap((_, column) =>
-    table.rows.slice(0, 50).some(({ cells }) => cells[column]?.startsWith('{"')) ? [column] : [],
+    takeFirst(table.rows, 50).some(({ cells }) => cells[column]?.startsWith('{"')) ? [column] : [],
   );
   if (jsonColumns.length === 0) return table;
-  const entries = table.rows.map((row) => new JsonCells(row, jsonColumns));
-  const inner = entriesToTable({ entries, rowLabel: table.rowLabel });
-  const createRow = createLazyRows((index) => [...table.rows[index]!.cells, ...inner.rows[index]!.cells]);
-  const rows = table.rows.map(({ line }, index) => createRow(line, index));
+  const builder = new TableBuilder();
+  for (const { line, cells } of table.rows)
+    builder.add(line, Object.assign({}, ...jsonColumns.map((column) => tryParseJson(cells[column]!)).filter(isObject)));
+  const inner = builder.build(table.rowLabel);
+  const rows = new LazyRows(table.rows.lines, (index) => [
+    ...table.rows.getCells(index),
+    ...inner.rows.getCells(index),
+  ]);
   return { ...table, headers: [...table.headers, ...inner.headers], firstNestedColumn: table.headers.length, rows };
 }

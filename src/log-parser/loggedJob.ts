@@ -68,7 +68,7 @@ export class LoggedJob {
     const worked = attempt ? undefined : lastedMs();
     const startedMs = worked === undefined ? attempt?.atMs : endedMs - worked;
     const span = attempt && getRoundedSpan(attempt.atMs, endedMs);
-    this.close(attempt, { startedMs, endedMs, span, worker: worker ?? attempt?.worker, end, error });
+    this.close(attempt, { startedMs, endedMs, span, worker, end, error });
     this.isDone ||= end === 'done';
   }
 
@@ -78,16 +78,22 @@ export class LoggedJob {
     if (!this.hasAttempts) this.close(undefined, {});
   }
 
-  private close(attempt: OpenAttempt | undefined, known: Partial<ParsedAttempt>): void {
+  private close(
+    attempt: OpenAttempt | undefined,
+    known: Pick<ParsedAttempt, 'startedMs' | 'endedMs' | 'span' | 'worker' | 'end' | 'error'>,
+  ): void {
     const { job, arrivedMs, requeuedMs, seenMs: notBeforeMs } = this;
     this.attempts.push({
       job,
       arrivedMs,
       requeuedMs,
-      startedMs: attempt?.atMs,
       notBeforeMs,
-      worker: attempt?.worker,
-      ...known,
+      startedMs: known.startedMs ?? attempt?.atMs,
+      endedMs: known.endedMs,
+      span: known.span,
+      worker: known.worker ?? attempt?.worker,
+      end: known.end,
+      error: known.error,
     });
     this.open = this.open.filter((candidate) => candidate !== attempt);
     this.hasAttempts = true;

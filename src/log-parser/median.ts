@@ -1,4 +1,4 @@
 /** The upper median; 0 for an empty list. */
 export function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? 0;
+  return new Float64Array(values).sort()[Math.floor(values.length / 2)] ?? 0;
 }

@@ -1,5 +1,6 @@
 import { DAY_MS, parseTimestampMs } from './dates.ts';
-import type { Row } from './table.ts';
+import type { LazyRows, Row } from './lazyRows.ts';
+import { takeFirst } from './lists.ts';
 import { shiftToNearestDay } from './textLog/days.ts';
 
 /* Many workers log only the time of day. Rows are in order, so a large jump means that midnight was crossed. */
@@ -15,20 +16,26 @@ const SAMPLE_SIZE = 50;
 const MAX_JUMP_SHARE = 0.1;
 
 /** Returns a function that assigns a day to a row's date-less times. `columns` are the timestamp columns. */
-export function createDayResolver(rows: readonly Row[], columns: readonly number[]): (ms: number, row: Row) => number {
-  const firstTimestamp = ({ cells }: Row) => columns.flatMap((column) => parseTimestampMs(cells[column]!) ?? [])[0];
-  if (!rows.slice(0, SAMPLE_SIZE).some((row) => hasNoDate(firstTimestamp(row) ?? DAY_MS))) return (ms) => ms;
-  const first = rows.map(firstTimestamp);
+export function createDayResolver(rows: LazyRows, columns: readonly number[]): (ms: number, row: Row) => number {
+  const firstTimestamp = ({ cells }: Row) => {
+    for (const column of columns) {
+      const ms = parseTimestampMs(cells[column]!);
+      if (ms !== undefined) return ms;
+    }
+    return undefined;
+  };
+  if (!takeFirst(rows, SAMPLE_SIZE).some((row) => hasNoDate(firstTimestamp(row) ?? DAY_MS))) return (ms) => ms;
+  const first = Array.from(rows, firstTimestamp);
   const known = first.filter((ms) => ms !== undefined);
   const jumps = known.filter((ms, index) => index > 0 && Math.abs(ms - known[index - 1]!) > HALF_DAY_MS).length;
   const isInOrder = jumps <= 1 + known.length * MAX_JUMP_SHARE;
-  const anchorByRow = new Map<Row, number>();
+  const anchorByLine = new Map<number, number>();
   let previousMs = known[0]!;
-  for (const [index, row] of rows.entries()) {
+  for (const [index, line] of rows.lines.entries()) {
     const ms = first[index];
     if (ms === undefined) continue;
     previousMs = isInOrder && hasNoDate(ms) ? shiftToNearestDay(ms, previousMs) : ms;
-    anchorByRow.set(row, previousMs);
+    anchorByLine.set(line, previousMs);
   }
-  return (ms, row) => (hasNoDate(ms) ? shiftToNearestDay(ms, anchorByRow.get(row) ?? ms) : ms);
+  return (ms, row) => (hasNoDate(ms) ? shiftToNearestDay(ms, anchorByLine.get(row.line) ?? ms) : ms);
 }

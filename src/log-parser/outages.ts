@@ -1,6 +1,7 @@
 import { log } from '../simulation/kernel/mathematics.ts';
 import { clamp, sum, sumBy } from '../utils/math.ts';
 import { median } from './median.ts';
+import { listDurations, type StartedAttempt } from './startedAttempt.ts';
 
 /** An interval in which far more attempts failed than usual, regardless of the job. */
 export type LoggedOutage = {
@@ -9,16 +10,6 @@ export type LoggedOutage = {
   readonly failureRate: number;
   /** How long an attempt ran before it failed. */
   readonly failAfterMs: number;
-};
-
-export type AttemptSample = {
-  /** The job's index. */
-  readonly job: number;
-  readonly startMs: number;
-  /** The start as the file has it, which may be rounded. */
-  readonly loggedMs: number;
-  readonly workMs: number;
-  readonly isFailed: boolean;
 };
 
 /** With fewer attempts, failures or jobs, a run of failures may be chance. */
@@ -33,14 +24,14 @@ const MIN_SHARE_WITH_TIES = 0.7;
 /** A half-open range of attempt indexes. */
 type IndexRange = { readonly from: number; readonly to: number };
 
-const getFailures = (attempts: readonly AttemptSample[]): readonly AttemptSample[] =>
-  attempts.filter(({ isFailed }) => isFailed);
+const getFailures = (attempts: readonly StartedAttempt[]): readonly StartedAttempt[] =>
+  attempts.filter(({ end }) => end === 'failed');
 
 /** Returns each attempt's log-likelihood ratio for an outage, given the baseline failure rate. */
-function createScorer(baselineRate: number): (attempt: AttemptSample) => number {
+function createScorer(baselineRate: number): (attempt: StartedAttempt) => number {
   const rate = clamp(baselineRate, 0.01, 0.8);
   const [failureScore, successScore] = [log(RATE_IN_OUTAGE / rate), log((1 - RATE_IN_OUTAGE) / (1 - rate))];
-  return ({ isFailed }) => (isFailed ? failureScore : successScore);
+  return ({ end }) => (end === 'failed' ? failureScore : successScore);
 }
 
 /** A range with the running total of the scores before and after it. */
@@ -52,10 +43,14 @@ type ScoredRange = IndexRange & {
 };
 
 /** Finds all maximal scoring ranges, in order and in linear time (Ruzzo and Tompa, 1999). */
-function findMaximalRanges(scores: readonly number[]): readonly ScoredRange[] {
+function findMaximalRanges(
+  attempts: readonly StartedAttempt[],
+  getScore: (attempt: StartedAttempt) => number,
+): readonly ScoredRange[] {
   const ranges: ScoredRange[] = [];
   let total = 0;
-  for (const [index, score] of scores.entries()) {
+  for (const [index, attempt] of attempts.entries()) {
+    const score = getScore(attempt);
     let [from, totalBefore] = [index, total];
     total += score;
     if (score <= 0) continue;
@@ -73,27 +68,30 @@ function findMaximalRanges(scores: readonly number[]): readonly ScoredRange[] {
 }
 
 /** Attempts with the same start have no known order, so a run of failures among them may be an accident of sorting. */
-function survivesTies(attempts: readonly AttemptSample[], { from, to }: IndexRange): boolean {
+function survivesTies(attempts: readonly StartedAttempt[], { from, to }: IndexRange, precisionMs: number): boolean {
+  // Assigning workers spreads out attempts with the same rounded start, in an order that the file doesn't have.
+  const startAt = (index: number) => (precisionMs > 1 ? attempts[index]?.loggedStartMs : attempts[index]?.startMs);
   let [first, end] = [from, to];
-  while (attempts[first - 1]?.loggedMs === attempts[from]!.loggedMs) first--;
-  while (attempts[end]?.loggedMs === attempts[to - 1]!.loggedMs) end++;
+  while (startAt(first - 1) === startAt(from)) first--;
+  while (startAt(end) === startAt(to - 1)) end++;
   const getRate = (start: number, stop: number) => getFailures(attempts.slice(start, stop)).length / (stop - start);
   return getRate(first, end) >= MIN_SHARE_WITH_TIES * getRate(from, to);
 }
 
 /** Finds the ranges that look like outages, in order. */
 function findCandidates(
-  attempts: readonly AttemptSample[],
-  score: (attempt: AttemptSample) => number,
+  attempts: readonly StartedAttempt[],
+  score: (attempt: StartedAttempt) => number,
+  precisionMs: number,
 ): readonly IndexRange[] {
   if (attempts.length < MIN_ATTEMPTS) return [];
-  return findMaximalRanges(attempts.map(score)).filter(({ from, to, totalBefore, totalAfter }) => {
+  return findMaximalRanges(attempts, score).filter(({ from, to, totalBefore, totalAfter }) => {
     if (totalAfter - totalBefore <= MIN_LOG_LIKELIHOOD_RATIO) return false;
     const failed = getFailures(attempts.slice(from, to));
     return (
       failed.length >= MIN_FAILURES &&
       new Set(failed.map(({ job }) => job)).size >= MIN_JOBS &&
-      survivesTies(attempts, { from, to })
+      survivesTies(attempts, { from, to }, precisionMs)
     );
   });
 }
@@ -102,7 +100,7 @@ function findCandidates(
 const typicalDuration = (durations: readonly number[]): number =>
   median(durations) || Math.round(sum(durations) / durations.length);
 
-function toOutage(attempts: readonly AttemptSample[], { from, to }: IndexRange): LoggedOutage {
+function toOutage(attempts: readonly StartedAttempt[], { from, to }: IndexRange): LoggedOutage {
   const inside = attempts.slice(from, to);
   const failed = getFailures(inside);
   const lastMs = failed.at(-1)!.startMs;
@@ -111,19 +109,19 @@ function toOutage(attempts: readonly AttemptSample[], { from, to }: IndexRange):
     fromMs: inside[0]!.startMs,
     toMs: next === undefined ? lastMs + 1 : Math.ceil((lastMs + next.startMs) / 2),
     failureRate: failed.length / inside.length,
-    failAfterMs: typicalDuration(failed.map(({ workMs }) => workMs)),
+    failAfterMs: typicalDuration(listDurations(failed)),
   };
 }
 
-/** Detects outages among attempts sorted by start. Candidates are confirmed against the failure rate outside them. */
-export function detectOutages(attempts: readonly AttemptSample[]): readonly LoggedOutage[] {
-  const initialScore = createScorer(Math.min(0.3, getFailures(attempts).length / attempts.length / 2));
-  const found = findCandidates(attempts, initialScore);
-  const isInside = new Uint8Array(attempts.length);
-  for (const { from, to } of found) isInside.fill(1, from, to);
-  const outside = attempts.filter((_, index) => !isInside[index]);
-  const refinedScore =
-    outside.length < MIN_ATTEMPTS ? initialScore : createScorer(getFailures(outside).length / outside.length);
+/** Detects outages among ended attempts, sorted by start. Candidates are confirmed against the failure rate outside them. */
+export function detectOutages(attempts: readonly StartedAttempt[], precisionMs: number): readonly LoggedOutage[] {
+  const failureCount = getFailures(attempts).length;
+  const initialScore = createScorer(Math.min(0.3, failureCount / attempts.length / 2));
+  const found = findCandidates(attempts, initialScore, precisionMs);
+  const inside = found.flatMap(({ from, to }) => attempts.slice(from, to));
+  const outsideCount = attempts.length - inside.length;
+  const outsideFailures = failureCount - getFailures(inside).length;
+  const refinedScore = outsideCount < MIN_ATTEMPTS ? initialScore : createScorer(outsideFailures / outsideCount);
   return found
     .filter(
       ({ from, to }) => sumBy(attempts.slice(from, to), (attempt) => refinedScore(attempt)) >= MIN_LOG_LIKELIHOOD_RATIO,

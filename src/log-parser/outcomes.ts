@@ -2,7 +2,7 @@ import { splitIdentifier } from './eventTypes.ts';
 
 /* Outcomes that only make sense with their column's name: flags, exit codes, error messages and log levels. */
 
-export const isEmptyCell = (text: string): boolean => /^(?:|-|null|none|nil|nan|n\/a|\\N)$/i.test(text);
+export const isEmptyCell = (text: string): boolean => text === '' || /^(?:-|null|none|nil|nan|n\/a|\\N)$/i.test(text);
 
 const MAX_NAME_LENGTH = 60;
 const toWords = (name: string): string => splitIdentifier(name.slice(0, MAX_NAME_LENGTH)).join(' ');

@@ -43,6 +43,11 @@ export type ParsedAttempt = {
   readonly error?: string | undefined;
 };
 
+export const hasStarted = ({ startedMs }: ParsedAttempt): boolean => startedMs !== undefined;
+
+export const hasTime = ({ arrivedMs, startedMs, endedMs }: ParsedAttempt): boolean =>
+  (arrivedMs ?? startedMs ?? endedMs) !== undefined;
+
 /** An attempt from one row of a table. `dueMs` is the earliest time at which a deferred job may start. */
 export type RowAttempt = ParsedAttempt & { readonly line: number; readonly dueMs?: number | undefined };
 

@@ -1,7 +1,7 @@
 /** Receives the share of the work that is done, from 0 to 1. */
 export type OnProgress = (share: number) => void;
 
-const LINES_PER_REPORT = 5_000;
+export const LINES_PER_REPORT = 5_000;
 
 /** Maps the progress of one step to the range that it has in the whole. */
 export const scaleProgress =

@@ -2,15 +2,15 @@ import type { Problem } from '../simulation/scenarios/types.ts';
 import { buildLog } from './buildLog.ts';
 import type { ImportChoices } from './cells.ts';
 import type { ColumnMapping, ColumnRole } from './columnRoles.ts';
-import { type Column, describeColumns, detectColumns } from './columns.ts';
+import { type Column, describeColumns, detectColumns, sampleColumns } from './columns.ts';
 import type { ImportReport } from './importReport.ts';
-import { entriesToTable, expandJsonColumns, isJson, parseJsonEntries } from './json.ts';
+import { expandJsonColumns, isJson, readJson } from './json.ts';
 import type { QueueLog } from './log.ts';
 import { type ImportQuestion, LogParseError, UnknownFormatError } from './logParseError.ts';
 import type { ParsedAttempts } from './parsedAttempt.ts';
 import { type OnProgress, scaleProgress } from './progress.ts';
 import { describeJoblessLog, recognizeSystem } from './refusals.ts';
-import { isTrace } from './spans.ts';
+import { checkSize } from './sizeLimits.ts';
 import { toStartedJobs } from './startedJobs.ts';
 import { parseTable } from './table.ts';
 import { parseTableAttempts } from './tableAttempts.ts';
@@ -60,23 +60,23 @@ export function readLog(
   // Each step has its own function, so that the memory of the step before it can be freed.
   const parse = (): ParsedAttempts => {
     const decoded = decodeLogText(file);
+    checkSize(decoded);
     system = recognizeSystem(decoded.slice(0, SAMPLE_LENGTH));
     const textLog = choices.columnRoles
       ? undefined
       : readTextLog(decoded, choices.dateOrder, warnings, scaleProgress(onProgress, 0, 0.8));
     if (textLog !== undefined) return textLog;
     const text = unprefixJsonLines(decoded);
-    const json = isJson(text) ? parseJsonEntries(text) : undefined;
-    if (json?.entries.some(({ value }) => isTrace(value))) {
-      const values = json.entries.map(({ value }) => value);
-      return parseTraceAttempts(values, warnings);
-    }
-    const table = expandJsonColumns(json ? entriesToTable(json) : parseTable(text));
+    const onRows = scaleProgress(onProgress, 0.4, 0.5);
+    const content = isJson(text) ? readJson(text, onRows) : parseTable(text, onRows);
+    if ('traces' in content) return parseTraceAttempts(content.traces, warnings);
+    const table = expandJsonColumns(content);
+    const samples = sampleColumns(table);
     warnings.push(...(table.warnings ?? []));
-    const mapping = choices.columnRoles ? toColumnMapping(choices.columnRoles) : detectColumns(table);
-    columns = describeColumns(table, mapping);
-    onProgress(0.5);
-    return parseTableAttempts(table, mapping, choices, warnings);
+    const mapping = choices.columnRoles ? toColumnMapping(choices.columnRoles) : detectColumns(table, samples);
+    columns = describeColumns(table, samples, mapping);
+    onProgress(0.55);
+    return parseTableAttempts(table, mapping, choices, warnings, scaleProgress(onProgress, 0.6, 0.75));
   };
   const group = () => {
     const { attempts, clockFormat, report } = parse();

@@ -1,8 +1,10 @@
+import { Groups } from './groups.ts';
 import type { ParsedAttempt } from './parsedAttempt.ts';
 
 /** Two consecutive attempts with the same job id. */
 type Repeat = {
   readonly previous: ParsedAttempt;
+  readonly previousIndex: number;
   readonly next: ParsedAttempt;
   /** The gap between them. It is negative if they overlap. */
   readonly fromMs: number;
@@ -63,35 +65,42 @@ function findReuses(repeats: readonly Repeat[]): ReadonlySet<ParsedAttempt> {
   return reuses;
 }
 
-function findRepeats(inOrder: readonly ParsedAttempt[]): readonly Repeat[] {
-  const repeats: Repeat[] = [];
-  const latestById = new Map<string, ParsedAttempt>();
-  for (const next of inOrder) {
-    const previous = latestById.get(next.job);
-    if (previous !== undefined)
-      repeats.push({ previous, next, fromMs: previous.endedMs ?? getTime(previous), toMs: getTime(next) });
-    latestById.set(next.job, next);
-  }
+/** Finds the repeats, by the index of their `next` attempt. */
+function findRepeats(inOrder: readonly ParsedAttempt[]): ReadonlyMap<number, Repeat> {
+  const repeats = new Map<number, Repeat>();
+  const latestById = new Map<string, number>();
+  inOrder.forEach((next, index) => {
+    const previousIndex = latestById.get(next.job);
+    latestById.set(next.job, index);
+    if (previousIndex === undefined) return;
+    const previous = inOrder[previousIndex]!;
+    repeats.set(index, {
+      previous,
+      previousIndex,
+      next,
+      fromMs: previous.endedMs ?? getTime(previous),
+      toMs: getTime(next),
+    });
+  });
   return repeats;
 }
 
 /** Groups attempts by job, in order. `README.md` has the rules for an id that appears again. */
-export function groupByJob(parsed: readonly ParsedAttempt[]): readonly (readonly ParsedAttempt[])[] {
+export function groupByJob(parsed: readonly ParsedAttempt[]): Groups<ParsedAttempt> {
   const inOrder = parsed.toSorted((a, b) => getTime(a) - getTime(b) || 0);
-  const reuses = findReuses(findRepeats(inOrder));
-  const jobs: ParsedAttempt[][] = [];
-  const latestById = new Map<string, ParsedAttempt[]>();
+  const repeats = findRepeats(inOrder);
+  const reuses = findReuses([...repeats.values()]);
   const reusedIds = new Set<string>();
-  for (const attempt of inOrder) {
-    if (reuses.has(attempt)) reusedIds.add(attempt.job);
-    let job = latestById.get(attempt.job);
-    if (job === undefined || reuses.has(attempt)) {
-      job = [];
-      jobs.push(job);
-      latestById.set(attempt.job, job);
-    }
+  const jobByIndex = new Uint32Array(inOrder.length);
+  let jobCount = 0;
+  inOrder.forEach((attempt, index) => {
+    const repeat = repeats.get(index);
+    const isReuse = repeat !== undefined && reuses.has(attempt);
+    jobByIndex[index] = repeat === undefined || isReuse ? jobCount++ : jobByIndex[repeat.previousIndex]!;
+    if (isReuse) reusedIds.add(attempt.job);
     // Under a reused id, `arrivedMs` may still be the earlier job's.
-    job.push(reusedIds.has(attempt.job) ? { ...attempt, arrivedMs: getLatestArrival(attempt) } : attempt);
-  }
-  return jobs;
+    if (attempt.requeuedMs !== undefined && reusedIds.has(attempt.job))
+      inOrder[index] = { ...attempt, arrivedMs: attempt.requeuedMs };
+  });
+  return new Groups(inOrder, jobCount, (index) => jobByIndex[index]!);
 }

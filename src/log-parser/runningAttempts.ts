@@ -1,5 +1,6 @@
+import type { Groups } from './groups.ts';
 import { median } from './median.ts';
-import { getToleranceMs, type StartedAttempt } from './startedAttempt.ts';
+import { getToleranceMs, listDurations, type StartedAttempt } from './startedAttempt.ts';
 import { MAX_WORKERS } from './workers.ts';
 
 /** What the attempts under one worker name show. */
@@ -91,7 +92,7 @@ function createLossCheck(
   peakCount: number,
   precisionMs: number,
 ): (attempt: StartedAttempt) => boolean {
-  const durations = inOrder.flatMap(({ startMs, endMs }) => (endMs === undefined ? [] : [endMs - startMs]));
+  const durations = listDurations(inOrder);
   const longestMs = durations.reduce((a, b) => Math.max(a, b), 0);
   const medianMs = median(durations);
   const lastMs = inOrder.reduce((max, { startMs, endMs = startMs }) => Math.max(max, endMs), 0);
@@ -138,7 +139,7 @@ const SPARE_WORKERS = 5;
  * and a new one took over. Each running attempt occupies a worker, so the oldest are omitted if there are too many.
  */
 export function markRunningAttempts(
-  jobs: readonly (readonly StartedAttempt[])[],
+  jobs: Groups<StartedAttempt>,
   inOrder: readonly StartedAttempt[],
   precisionMs: number,
 ): void {
@@ -148,7 +149,7 @@ export function markRunningAttempts(
   const peakCount = buildHistories(inOrder, precisionMs, () => '').get('')!.freeAtMs.length;
   const isLost = createLossCheck(inOrder, histories, peakCount, precisionMs);
   const running = open.filter(
-    (attempt) => !(attempt.worker !== undefined && isLost(attempt)) && jobs[attempt.job]!.at(-1) === attempt,
+    (attempt) => !(attempt.worker !== undefined && isLost(attempt)) && jobs.getLast(attempt.job) === attempt,
   );
   const isLastOfWorker = (attempt: StartedAttempt) => histories.get(attempt.worker)!.last === attempt;
   const threadCount = [...histories.values()].reduce((count, { freeAtMs }) => count + freeAtMs.length, 0);

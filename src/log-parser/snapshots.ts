@@ -11,6 +11,12 @@ import type { ReportBuilder } from './reportBuilder.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
+/** All attempts of the jobs that have one without an end. These are usually few. */
+function selectOpenJobs(attempts: readonly ParsedAttempt[]): readonly ParsedAttempt[] {
+  const openJobs = new Set(attempts.filter(({ endedMs }) => endedMs === undefined).map(({ job }) => job));
+  return attempts.filter(({ job }) => openJobs.has(job));
+}
+
 /** Maps each attempt to the start of its job's next attempt. */
 function nextStarts(attempts: readonly ParsedAttempt[]): ReadonlyMap<ParsedAttempt, number> {
   const next = new Map<ParsedAttempt, number>();
@@ -32,12 +38,12 @@ export function keepLatestSnapshots(
   if (attempts.every(({ endedMs }) => endedMs !== undefined)) return attempts;
   const getKey = ({ job, startedMs }: ParsedAttempt) => `${startedMs} ${job}`;
   const last = new Map<string, ParsedAttempt>();
-  for (const attempt of attempts)
+  for (const attempt of selectOpenJobs(attempts))
     if (attempt.endedMs !== undefined || last.get(getKey(attempt))?.endedMs === undefined)
       last.set(getKey(attempt), attempt);
   const seen = attempts.filter((attempt) => attempt.endedMs !== undefined || last.get(getKey(attempt)) === attempt);
   if (seen.length === attempts.length) return attempts;
-  const next = nextStarts(seen);
+  const next = nextStarts(selectOpenJobs(seen));
   report.skipRemoved('show an attempt that another row shows later', attempts, seen);
   const resolved = seen.map(
     (attempt): RowAttempt =>
@@ -56,15 +62,16 @@ export function fillMissingEnds(attempts: readonly ParsedAttempt[], warnings: st
   const withoutEnd = attempts.filter(
     (attempt) => attempt.startedMs !== undefined && attempt.endedMs === undefined && attempt.end,
   );
+  if (withoutEnd.length === 0) return attempts;
   const getDurations = (wanted?: ParsedAttempt['end']) =>
     attempts.flatMap(({ startedMs, endedMs, end }) =>
       startedMs === undefined || endedMs === undefined || (wanted && end !== wanted) ? [] : [endedMs - startedMs],
     );
   const all = getDurations();
-  if (withoutEnd.length === 0 || all.length === 0) return attempts;
+  if (all.length === 0) return attempts;
   const medianOrOverall = (durations: readonly number[]) => median(durations.length === 0 ? all : durations);
   const medianMs = { done: medianOrOverall(getDurations('done')), failed: medianOrOverall(getDurations('failed')) };
-  const next = nextStarts(attempts);
+  const next = nextStarts(selectOpenJobs(attempts));
   warnings.push(`${formatCounted(withoutEnd.length, 'attempt has', 'attempts have')} no end. We take the usual time.`);
   const withoutEndSet = new Set(withoutEnd);
   return attempts.map((attempt) =>

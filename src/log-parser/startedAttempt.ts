@@ -5,18 +5,22 @@ export type StartedAttempt = {
   /** The job's index. */
   readonly job: number;
   startMs: number;
+  /** The start as the file has it, which may be rounded. */
+  readonly loggedStartMs: number;
   /** Undefined if the file has no end for it. */
   endMs: number | undefined;
   readonly worker: string | undefined;
+  /** The index of its thread or, once threads are merged, of its worker. `indexLanes` sets it. */
+  lane: number;
   /** The process, if `worker` is one of its threads. */
-  readonly process?: string | undefined;
+  process?: string | undefined;
   end: 'done' | 'failed' | undefined;
   /** A shutdown interrupted it, and put its job back in the queue. */
-  readonly isRequeued?: boolean | undefined;
-  readonly error: string | undefined;
+  isRequeued?: boolean | undefined;
+  error?: string | undefined;
   readonly span?: LoggedSpan | undefined;
   /** After a later start, its stated duration would outlast its logged end. */
-  readonly latestStartMs?: number | undefined;
+  latestStartMs?: number | undefined;
   /**
    * Why it has no end: it is `running` when the file ends, or was `lost` with its worker. An `omitted` one can't be
    * replayed without inventing its end.
@@ -29,6 +33,15 @@ export type StartedAttempt = {
   /** The logged end, if a redelivery has moved `endMs` before it. Its worker was busy until then. */
   busyUntilMs?: number;
 };
+
+export const isKept = ({ fate }: StartedAttempt): boolean => fate !== 'omitted';
+
+/** The durations of the attempts that have an end. */
+export function listDurations(attempts: readonly StartedAttempt[]): readonly number[] {
+  const durations: number[] = [];
+  for (const { startMs, endMs } of attempts) if (endMs !== undefined) durations.push(endMs - startMs);
+  return durations;
+}
 
 /** Tolerance for clock and rounding errors. With coarse timestamps, it is twice their resolution instead. */
 const ROUNDING_MS = 25;

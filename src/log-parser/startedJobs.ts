@@ -1,60 +1,78 @@
 import { shortenError } from './errorGroups.ts';
-import { buildJobs, type ParsedJob } from './jobs.ts';
+import { Groups } from './groups.ts';
+import { buildJobs } from './jobs.ts';
+import { keepWhere } from './lists.ts';
 import { LogParseError } from './logParseError.ts';
-import type { ParsedAttempt } from './parsedAttempt.ts';
+import { hasStarted, type ParsedAttempt } from './parsedAttempt.ts';
 import type { StartedAttempt } from './startedAttempt.ts';
 
-type StartedJob = Omit<ParsedJob, 'attempts'> & { readonly attempts: readonly StartedAttempt[] };
-
-/** Jobs with times relative to `zeroMs`. They don't refer to the parsed attempts, whose memory can then be freed. */
+/**
+ * Jobs in order of arrival, with an entry for each in every list. Times are relative to `zeroMs`. Nothing refers to the
+ * parsed attempts, whose memory can then be freed.
+ */
 export type StartedJobs = {
-  readonly jobs: readonly StartedJob[];
+  readonly names: readonly string[];
+  readonly arrivalsMs: readonly number[];
+  readonly unseenCounts: readonly number[];
+  readonly attempts: Groups<StartedAttempt>;
   readonly zeroMs: number;
   readonly precisionMs: number;
 };
 
 /** Detects the timestamps' resolution: minutes, seconds or finer. Excel drops what its cell format doesn't show. */
-function detectPrecisionMs(jobs: readonly ParsedJob[]): number {
-  const attempts = jobs.flatMap((job) => job.attempts);
+function detectPrecisionMs(attempts: readonly ParsedAttempt[]): number {
   const isWhole = (unitMs: number) =>
     attempts.length > 5 &&
     attempts.every(({ startedMs, endedMs = 1 }) => startedMs! % unitMs === 0 || endedMs % unitMs === 0);
   return [60_000, 1_000].find(isWhole) ?? (attempts.some(({ isRounded }) => isRounded) ? 1_000 : 1);
 }
 
+function toStartedAttempt(attempt: ParsedAttempt, job: number, isRetried: boolean, zeroMs: number): StartedAttempt {
+  const { startedMs, endedMs, worker, process, end = 'done', error, isRequeued, span, startSlackMs } = attempt;
+  const startMs = Math.round(startedMs! - zeroMs);
+  const started: StartedAttempt = {
+    job,
+    startMs,
+    loggedStartMs: startMs,
+    endMs: endedMs === undefined ? undefined : Math.round(endedMs - zeroMs),
+    worker,
+    lane: 0,
+    // An attempt that was followed by a retry counts as failed, whatever the worker reported.
+    end: endedMs === undefined ? undefined : isRetried ? 'failed' : end,
+    span,
+  };
+  // Most attempts have none of these fields, and even an undefined one takes memory.
+  if (process !== undefined) started.process = process;
+  if (error !== undefined) started.error = shortenError(error);
+  if (isRequeued) started.isRequeued = true;
+  if (startSlackMs !== undefined) started.latestStartMs = Math.round(startedMs! + startSlackMs - zeroMs);
+  return started;
+}
+
 /** Groups parsed attempts into jobs, appending to `warnings`. */
 export function toStartedJobs(parsed: readonly ParsedAttempt[], warnings: string[]): StartedJobs {
-  const jobs = buildJobs(parsed, warnings);
-  if (jobs.length === 0)
+  const { attempts, arrivalsMs, unseenCounts, order } = buildJobs(parsed, warnings);
+  if (order.length === 0)
     throw new LogParseError('file', 'No job in this file has a time: expected when jobs arrive, start and end.');
-  const precisionMs = detectPrecisionMs(jobs);
+  const precisionMs = detectPrecisionMs(keepWhere(attempts.items, hasStarted));
   if (precisionMs > 1)
     warnings.push(
       `The times are whole ${precisionMs === 1_000 ? 'seconds' : 'minutes'}, so shorter waits can’t be seen.`,
     );
 
-  const zeroMs = jobs[0]!.arrivedMs;
-  const toRelativeMs = (ms: number) => Math.round(ms - zeroMs);
-  const started = jobs.map(({ name, arrivedMs, attempts, unseen }, job) => ({
-    name,
-    arrivedMs: toRelativeMs(arrivedMs),
-    unseen,
-    attempts: attempts.map((attempt, index): StartedAttempt => {
-      const { startedMs, endedMs, worker, process, end = 'done', error, isRequeued, span, startSlackMs } = attempt;
-      return {
-        job,
-        startMs: toRelativeMs(startedMs!),
-        endMs: endedMs === undefined ? undefined : toRelativeMs(endedMs),
-        worker,
-        process,
-        // An attempt that was followed by a retry counts as failed, whatever the worker reported.
-        end: endedMs === undefined ? undefined : index < attempts.length - 1 ? 'failed' : end,
-        error: shortenError(error),
-        isRequeued,
-        span,
-        latestStartMs: startSlackMs === undefined ? undefined : toRelativeMs(startedMs! + startSlackMs),
-      };
-    }),
-  }));
-  return { jobs: started, zeroMs, precisionMs };
+  const zeroMs = arrivalsMs[order[0]!]!;
+  const started: StartedAttempt[] = [];
+  order.forEach((parsedJob, job) => {
+    const own = keepWhere(attempts.get(parsedJob), hasStarted);
+    for (const [index, attempt] of own.entries())
+      started.push(toStartedAttempt(attempt, job, index < own.length - 1, zeroMs));
+  });
+  return {
+    names: order.map((job) => attempts.getItem(job, 0)!.job),
+    arrivalsMs: order.map((job) => Math.round(arrivalsMs[job]! - zeroMs)),
+    unseenCounts: order.map((job) => unseenCounts[job]!),
+    attempts: new Groups(started, order.length, (index) => started[index]!.job),
+    zeroMs,
+    precisionMs,
+  };
 }

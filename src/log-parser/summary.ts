@@ -3,8 +3,9 @@ import { formatCounted } from '../format/format.ts';
 import { sumBy } from '../utils/math.ts';
 import { findJobsWithCommonFailure } from './commonFailures.ts';
 import type { ImportReport } from './importReport.ts';
+import { countWhere } from './lists.ts';
 import type { QueueLog, RecordedJob } from './log.ts';
-import { fitPoisonModel } from './poisonModel.ts';
+import { fitPoisonModel, type JobOutcome } from './poisonModel.ts';
 
 export const isRunning = ({ attempts, hasOmittedAttempt }: RecordedJob): boolean =>
   hasOmittedAttempt ?? attempts.at(-1)?.isRunning ?? false;
@@ -19,14 +20,16 @@ export const countFailedJobs = ({ jobs }: QueueLog): number =>
 
 /** Estimates how many of the failed jobs would fail on every further attempt, because of their contents. */
 function estimatePoisonJobs(log: QueueLog): number {
-  const outcomes = log.jobs
-    .filter((job) => !isRunning(job) && !isRequeued(job))
-    .flatMap((job) => {
-      const failures = job.attempts.filter(({ end }) => end === 'failed').length;
-      const isDone = job.attempts.at(-1)?.end === 'done';
-      return failures > 0 || isDone ? [{ job, failures, isDone }] : [];
-    });
-  const poisonProbability = fitPoisonModel(outcomes);
+  const outcomes: (JobOutcome & { readonly job: RecordedJob })[] = [];
+  let doneAtOnceCount = 0;
+  for (const job of log.jobs) {
+    if (isRunning(job) || isRequeued(job)) continue;
+    const failures = countWhere(job.attempts, ({ end }) => end === 'failed');
+    const isDone = job.attempts.at(-1)?.end === 'done';
+    if (failures > 0) outcomes.push({ job, failures, isDone });
+    else if (isDone) doneAtOnceCount++;
+  }
+  const poisonProbability = fitPoisonModel(outcomes, doneAtOnceCount);
   const excused = findJobsWithCommonFailure(log);
   const suspects = outcomes.filter(({ job, isDone }) => !isDone && !excused.has(job));
   return Math.round(sumBy(suspects, ({ failures }) => poisonProbability(failures)));
@@ -41,7 +44,7 @@ const describePoisonJobs = (poison: number, lost: number): string =>
 export function summarizeLog(log: QueueLog, report?: ImportReport): string {
   const { jobs, workers, lengthMs } = log;
   const lost = countFailedJobs(log);
-  const poison = estimatePoisonJobs(log);
+  const poison = lost === 0 ? 0 : estimatePoisonJobs(log);
   const open = jobs.filter((job) => job.attempts.length === 0 && !isRunning(job)).length;
   const running = jobs.filter(isRunning).length;
   const requeued = jobs.filter(isRequeued).length;

@@ -2,13 +2,15 @@ import { dsvFormat } from 'd3-dsv';
 import { formatCount, formatCounted } from '../format/format.ts';
 import { getRoleCandidates } from './columnRoles.ts';
 import { isTimestamp } from './dates.ts';
-import { createLazyRows, type Row } from './lazyRow.ts';
+import { LazyRows, type Row } from './lazyRows.ts';
+import { takeFirst } from './lists.ts';
 import { LogParseError, UnknownFormatError } from './logParseError.ts';
+import { LINES_PER_REPORT, type OnProgress } from './progress.ts';
 
 export type { Row };
 export type Table = {
   readonly headers: readonly string[];
-  readonly rows: readonly Row[];
+  readonly rows: LazyRows;
   /** What error messages call a row. In multi-line JSON only the entry's index is known. */
   readonly rowLabel: 'Line' | 'Entry';
   /** Index of the first column that was expanded from JSON cells. */
@@ -42,24 +44,53 @@ const isDecoration = (cells: readonly string[]): boolean =>
 /** More than any export has. A wider row is a file that has lost its line breaks. */
 const MAX_CELLS = 2_000;
 
-/** Finds the end of the record at `start`: the first line break outside quotes. Stops early after `MAX_CELLS` cells. */
-function findRecordEnd(text: string, start: number, separator: string): { end: number; isTooWide: boolean } {
+const LINE_FEED = 10;
+const CARRIAGE_RETURN = 13;
+
+/** The index after the quote that closes the one at `start`. A doubled quote doesn't close it. */
+function findQuotedEnd(text: string, start: number): number | undefined {
   let index = start;
-  for (let width = 1; width <= MAX_CELLS; width++, index++) {
-    if (text[index] === '"') {
-      do index = text.indexOf('"', index + 1) + 1;
-      while (index > 0 && text[index] === '"');
-      if (index === 0) return { end: text.length, isTooWide: false };
-    }
-    while (index < text.length && text[index] !== separator && text[index] !== '\n' && text[index] !== '\r') index++;
-    if (text[index] !== separator) return { end: index, isTooWide: false };
-  }
-  return { end: index, isTooWide: true };
+  do index = text.indexOf('"', index + 1) + 1;
+  while (index > 0 && text[index] === '"');
+  return index > 0 ? index : undefined;
 }
 
-function splitRecord(record: string, separator: string): readonly string[] {
-  const cells = record.includes('"') ? dsvFormat(separator).parseRows(record)[0]! : record.split(separator);
-  return cells.map((cell) => cell.trim());
+/** The index of the next separator or line break, or else the text's length. */
+function findCellEnd(text: string, start: number, separator: string): number {
+  const separatorCode = separator.charCodeAt(0);
+  for (let index = start; index < text.length; index++) {
+    const code = text.charCodeAt(index);
+    if (code === separatorCode || code === LINE_FEED || code === CARRIAGE_RETURN) return index;
+  }
+  return text.length;
+}
+
+const unescapeQuotes = (cell: string): string => (cell.includes('"') ? cell.replaceAll('""', '"') : cell);
+
+type CsvRecord = { readonly cells: readonly string[]; readonly end: number };
+
+/** Reads the record at `start`, up to the first line break outside quotes. Undefined if it exceeds `MAX_CELLS`. */
+function readRecord(text: string, start: number, separator: string): CsvRecord | undefined {
+  const cells: string[] = [];
+  let end = start - 1;
+  let isMalformed = false;
+  do {
+    if (cells.length === MAX_CELLS) return undefined;
+    const from = end + 1;
+    if (text[from] === '"') {
+      const quotedEnd = findQuotedEnd(text, from);
+      end = findCellEnd(text, quotedEnd ?? text.length, separator);
+      if (end !== quotedEnd) isMalformed = true;
+      cells.push(unescapeQuotes(text.slice(from + 1, end - 1)).trim());
+    } else {
+      end = findCellEnd(text, from, separator);
+      cells.push(text.slice(from, end).trim());
+    }
+  } while (text[end] === separator);
+  if (!isMalformed) return { cells, end };
+  // A quote is never closed, or text follows it. Split such a record as `detectSeparator` did.
+  const [recovered = []] = dsvFormat(separator).parseRows(text.slice(start, end));
+  return { cells: recovered.map((cell) => cell.trim()), end };
 }
 
 type LocatedRow = Row & { readonly start: number };
@@ -67,24 +98,17 @@ type LocatedRow = Row & { readonly start: number };
 /** Yields the rows one by one, so that a file that is no table is rejected after its first lines. */
 function* scanRows(text: string, separator: string, firstLine: number): Generator<LocatedRow> {
   for (let start = 0, line = firstLine; start < text.length; ) {
-    const { end, isTooWide } = findRecordEnd(text, start, separator);
-    if (isTooWide)
+    const record = readRecord(text, start, separator);
+    if (record === undefined)
       throw new LogParseError(
         `line ${line}`,
         `Line ${line} has more than ${formatCount(MAX_CELLS)} cells: expected a log with one line for each attempt or event.`,
       );
-    const record = text.slice(start, end);
-    const cells = splitRecord(record, separator);
+    const { cells, end } = record;
     if (!isDecoration(cells)) yield { line, start, cells };
-    line += 1 + (record.match(/\r\n|[\r\n]/g)?.length ?? 0);
+    line += 1 + (text.slice(start, end).match(/\r\n|[\r\n]/g)?.length ?? 0);
     start = end + (text.startsWith('\r\n', end) ? 2 : 1);
   }
-}
-
-function takeFirst(rows: Iterable<Row>, count: number): readonly Row[] {
-  const first: Row[] = [];
-  for (const row of rows) if (first.push(row) === count) break;
-  return first;
 }
 
 const HEADER_SEARCH_ROWS = 20;
@@ -108,6 +132,7 @@ const isRepeatedHeader = (cells: readonly string[]): boolean =>
 
 /** Checks a row against the header's width. Some programs end each row with an extra separator. */
 function checkWidth({ line, cells }: Row, headers: readonly string[]): void {
+  if (cells.length === headers.length) return;
   const width = headers.findLastIndex((name) => name !== '') + 1;
   if (cells.length < width || cells.slice(headers.length).some((cell) => cell !== ''))
     throw new LogParseError(
@@ -122,7 +147,7 @@ const createNoTableError = () =>
     'This is no log that we can read: expected a table, lines of JSON, OpenTelemetry, or what a worker of MassTransit, Celery, Sidekiq, RQ, ActiveJob, Laravel, Oban, Azure Functions or AWS Lambda prints.',
   );
 
-export function parseTable(text: string): Table {
+export function parseTable(text: string, onProgress?: OnProgress): Table {
   // Excel's `sep=` hint.
   const named = /^sep=(.)\r?\n/i.exec(text);
   const body = named ? text.slice(named[0].length) : text;
@@ -137,17 +162,20 @@ export function parseTable(text: string): Table {
   const hasKnownNames = looksLikeHeader(headers);
   if (!hasKnownNames && !sample.some(({ cells }) => cells.some(isTimestamp))) throw createNoTableError();
 
-  const createRow = createLazyRows((start) => {
-    const cells = splitRecord(body.slice(start, findRecordEnd(body, start, separator).end), separator);
-    return cells.length === headers.length ? cells : headers.map((_, column) => cells[column] ?? '');
-  });
-  const rows: Row[] = [];
+  const lines: number[] = [];
+  const starts: number[] = [];
   for (const row of scan()) {
     if (header !== undefined && row.line <= header.line) continue;
     if (!hasKnownNames && row.cells.length !== headers.length) throw createNoTableError();
     if (isRepeatedHeader(row.cells)) continue;
     checkWidth(row, headers);
-    rows.push(createRow(row.line, row.start));
+    lines.push(row.line);
+    starts.push(row.start);
+    if (lines.length % LINES_PER_REPORT === 0) onProgress?.(row.start / body.length);
   }
+  const rows = new LazyRows(lines, (index) => {
+    const { cells } = readRecord(body, starts[index]!, separator)!;
+    return cells.length === headers.length ? cells : headers.map((_, column) => cells[column] ?? '');
+  });
   return { headers, rows, rowLabel: 'Line' };
 }

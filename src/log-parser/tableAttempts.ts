@@ -5,6 +5,7 @@ import type { ColumnMapping } from './columnRoles.ts';
 import { parseEventRows } from './events.ts';
 import { LogParseError } from './logParseError.ts';
 import type { ParsedAttempts } from './parsedAttempt.ts';
+import type { OnProgress } from './progress.ts';
 import { ReportBuilder } from './reportBuilder.ts';
 import type { Table } from './table.ts';
 
@@ -23,6 +24,7 @@ export function parseTableAttempts(
   columns: ColumnMapping,
   choices: ImportChoices,
   warnings: string[],
+  onProgress: OnProgress,
 ): ParsedAttempts {
   if (table.rows.length === 0)
     throw new LogParseError(
@@ -35,12 +37,14 @@ export function parseTableAttempts(
     const more = table.headers.length > MAX_LISTED_COLUMNS ? ' …' : '';
     throw new LogParseError('columns', `No column seems to say ${missing}. The columns are ${names}${more}.`);
   }
-  const cells = createCellReader(table, columns, choices);
+  const cells = createCellReader(table, columns, choices, onProgress);
   const report = new ReportBuilder();
   const otherLines = table.otherLines?.all ?? [];
   for (const line of otherLines) report.skip('are not JSON', line, table.otherLines?.failures.has(line));
-  const parseRows = columns.event === undefined ? parseAttemptRows : parseEventRows;
-  const attempts = parseRows(table, columns, cells, report, warnings);
+  const attempts =
+    columns.event === undefined
+      ? parseAttemptRows(columns, cells, report, warnings)
+      : parseEventRows(table, columns, cells, report, warnings);
   warnings.push(...cells.describeIgnoredCells());
   return {
     attempts,

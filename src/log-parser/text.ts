@@ -24,6 +24,19 @@ const DECORATION = /[^\P{Cc}\s]\[[\d;]*m|^```.*$/gmu;
 /** Non-breaking spaces, which browsers write before "PM". */
 const NON_BREAKING_SPACES = /[\u00a0\u202f]/g;
 
+const CHUNK_LENGTH = 8_192;
+
+/** They are half of a UTF-16 file without a byte order mark. One `replaceAll` would need gigabytes for so many. */
+function removeNulCharacters(text: string): string {
+  if (!text.includes('\0')) return text;
+  const chunks: string[] = [];
+  for (let start = 0; start < text.length; start += CHUNK_LENGTH) {
+    const chunk = text.slice(start, start + CHUNK_LENGTH);
+    chunks.push(chunk.split('\0').join(''));
+  }
+  return chunks.join('');
+}
+
 export function decodeLogText(file: Uint8Array | string): string {
   if (typeof file !== 'string') {
     if (startsWith(file, 0x50, 0x4b))
@@ -31,11 +44,11 @@ export function decodeLogText(file: Uint8Array | string): string {
     if (startsWith(file, 0x1f, 0x8b))
       throw new LogParseError('file', 'This file is compressed (gzip). Unpack it first.');
   }
-  const text = (typeof file === 'string' ? file : decode(file))
+  const undecorated = (typeof file === 'string' ? file : decode(file))
     .replace(/^\ufeff/, '')
     .replace(DECORATION, '')
-    .replace(NON_BREAKING_SPACES, ' ')
-    .replaceAll('\0', '');
+    .replace(NON_BREAKING_SPACES, ' ');
+  const text = removeNulCharacters(undecorated);
   if (!/\S/.test(text)) throw new LogParseError('file', 'The file is empty.');
   return text;
 }

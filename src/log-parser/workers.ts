@@ -1,5 +1,13 @@
+import { keepWhere, listAttempts } from './lists.ts';
 import { LogParseError } from './logParseError.ts';
-import { compareStarts, delayStart, getToleranceMs, isProvenOverlap, type StartedAttempt } from './startedAttempt.ts';
+import {
+  compareStarts,
+  delayStart,
+  getToleranceMs,
+  isKept,
+  isProvenOverlap,
+  type StartedAttempt,
+} from './startedAttempt.ts';
 
 /*
  * Attempts are first assigned to threads, by the names in the file. Restarts bring new names, so the threads are then
@@ -68,28 +76,40 @@ export class ThreadAssignment {
   }
 }
 
-type Turn = { readonly attempt: StartedAttempt; readonly thread: Lane; readonly isThreadsLast: boolean };
+/** Sets each attempt's `lane`. */
+export function indexLanes(lanes: readonly Lane[]): void {
+  for (const [index, { attempts }] of lanes.entries()) for (const attempt of attempts) attempt.lane = index;
+}
 
-type Worker = { readonly turns: Turn[]; freeAtMs: number };
+type IsThreadsLast = (attempt: StartedAttempt) => boolean;
+
+type Worker = { readonly attempts: StartedAttempt[]; freeAtMs: number };
+
+/** All that counting workers needs to know of one. */
+type CountedWorker = { last: StartedAttempt; freeAtMs: number };
 
 /** Whether a worker is free for the next attempt, or the overlap with its last may come from rounding alone. */
-function mayFollow({ turns, freeAtMs }: Worker, next: StartedAttempt, precisionMs: number): boolean {
+function mayFollow(
+  { last, freeAtMs }: CountedWorker,
+  next: StartedAttempt,
+  isThreadsLast: IsThreadsLast,
+  precisionMs: number,
+): boolean {
   const { startMs } = next;
-  const { attempt: last, isThreadsLast } = turns.at(-1)!;
   if (isProvenOverlap(last, next)) return false;
   if (freeAtMs <= startMs) return true;
   if (freeAtMs - startMs >= Math.max(precisionMs, 2)) return false;
   // Two threads that start in the same second, and both work again later, probably ran in parallel.
-  return isThreadsLast || last.endMs === last.startMs || last.startMs < startMs;
+  return isThreadsLast(last) || last.endMs === last.startMs || last.startMs < startMs;
 }
 
 /** Lower is better. A thread keeps its worker, and a new thread replaces one that is gone. */
-function rankWorker({ turns }: Worker, thread: Lane): number {
-  const last = turns.at(-1);
+function rankWorker({ attempts }: Worker, next: StartedAttempt, isThreadsLast: IsThreadsLast): number {
+  const last = attempts.at(-1);
   if (last === undefined) return 2;
-  if (last.thread === thread) return 0;
-  const hasCrashed = last.attempt.fate === 'lost';
-  if (last.isThreadsLast) return hasCrashed ? 1 : 3;
+  if (last.lane === next.lane) return 0;
+  const hasCrashed = last.fate === 'lost';
+  if (isThreadsLast(last)) return hasCrashed ? 1 : 3;
   return hasCrashed ? 5 : 4;
 }
 
@@ -98,55 +118,55 @@ function findLowest<Item>(items: readonly Item[], getValue: (item: Item) => numb
 }
 
 /** The largest number of attempts that certainly ran at once. */
-function countWorkers(turns: readonly Turn[], precisionMs: number): number {
-  const workers: Worker[] = [];
-  for (const turn of turns) {
-    const attempt = { ...turn.attempt };
-    let worker = findLowest(
-      workers.filter((other) => mayFollow(other, attempt, precisionMs)),
-      ({ freeAtMs }) => freeAtMs,
-    );
+function countWorkers(inOrder: readonly StartedAttempt[], isThreadsLast: IsThreadsLast, precisionMs: number): number {
+  const workers: CountedWorker[] = [];
+  for (const original of inOrder) {
+    const attempt = { ...original };
+    let worker: CountedWorker | undefined;
+    for (const other of workers) {
+      const isFreeSooner = worker === undefined || other.freeAtMs < worker.freeAtMs;
+      if (isFreeSooner && mayFollow(other, attempt, isThreadsLast, precisionMs)) worker = other;
+    }
     if (worker === undefined) {
       checkRoomForWorker(workers.length);
-      worker = { turns: [], freeAtMs: 0 };
+      worker = { last: original, freeAtMs: 0 };
       workers.push(worker);
     }
     delayStart(attempt, worker.freeAtMs, precisionMs);
-    worker.turns.push(turn);
+    worker.last = original;
     worker.freeAtMs = getFreeMs(attempt);
   }
   return workers.length;
 }
 
 /** Merges threads into as many workers as were at work at once. Each worker has the name of its first thread. */
-export function mergeThreads(threads: readonly Lane[], precisionMs: number): readonly Lane[] {
+export function mergeThreads(threads: readonly Lane[], jobCount: number, precisionMs: number): readonly Lane[] {
   if (threads.every(({ name }) => name === '')) return threads;
-  const turns = threads
-    .flatMap((thread) =>
-      thread.attempts
-        .filter(({ fate }) => fate !== 'omitted')
-        .map((attempt, index, kept): Turn => ({ attempt, thread, isThreadsLast: index === kept.length - 1 })),
-    )
-    .sort((a, b) => compareStarts(a.attempt, b.attempt) || getFreeMs(a.attempt) - getFreeMs(b.attempt) || 0);
-  const count = countWorkers(turns, precisionMs);
+  indexLanes(threads);
+  const lastByThread = threads.map(({ attempts }) => attempts.findLast(isKept));
+  const isThreadsLast: IsThreadsLast = (attempt) => lastByThread[attempt.lane] === attempt;
+  const inOrder = keepWhere(listAttempts(threads), isKept).toSorted(
+    (a, b) => compareStarts(a, b) || getFreeMs(a) - getFreeMs(b) || 0,
+  );
+  const count = countWorkers(inOrder, isThreadsLast, precisionMs);
   if (count === threads.length) return threads;
 
-  const workers = Array.from({ length: count }, (): Worker => ({ turns: [], freeAtMs: 0 }));
-  const readyMsByJob = new Map<number, number>();
-  for (const turn of turns) {
-    const { attempt, thread } = turn;
-    delayStart(attempt, readyMsByJob.get(attempt.job) ?? 0, precisionMs);
+  const workers = Array.from({ length: count }, (): Worker => ({ attempts: [], freeAtMs: 0 }));
+  const readyMsByJob = new Array<number | undefined>(jobCount);
+  for (const attempt of inOrder) {
+    delayStart(attempt, readyMsByJob[attempt.job] ?? 0, precisionMs);
     const free = workers.filter(({ freeAtMs }) => freeAtMs <= attempt.startMs);
     const worker =
-      findLowest(free, (other) => rankWorker(other, thread)) ?? findLowest(workers, ({ freeAtMs }) => freeAtMs)!;
+      findLowest(free, (other) => rankWorker(other, attempt, isThreadsLast)) ??
+      findLowest(workers, ({ freeAtMs }) => freeAtMs)!;
     delayStart(attempt, worker.freeAtMs, precisionMs);
-    worker.turns.push(turn);
+    worker.attempts.push(attempt);
     worker.freeAtMs = getFreeMs(attempt);
-    readyMsByJob.set(attempt.job, attempt.endMs ?? attempt.startMs);
+    readyMsByJob[attempt.job] = attempt.endMs ?? attempt.startMs;
   }
   return workers
-    .filter((worker) => worker.turns.length > 0)
-    .map((worker) => ({ name: worker.turns[0]!.thread.name, attempts: worker.turns.map(({ attempt }) => attempt) }));
+    .filter(({ attempts }) => attempts.length > 0)
+    .map(({ attempts }) => ({ name: threads[attempts[0]!.lane]!.name, attempts }));
 }
 
 /** Gives each worker a unique name. If all names end in numbers, they set the order: “worker-3” is worker 3. */

@@ -30,12 +30,12 @@ function findWorstHourStart(jobs: readonly RecordedJob[]): number {
 }
 
 /** When each failed attempt starts, if that is within the log's length. */
-const getFailureTimes = ({ jobs, lengthMs }: QueueLog): number[] =>
-  jobs.flatMap(({ attempts }) =>
-    attempts
-      .filter(({ end, startMs }) => end.startsWith('failed') && startMs <= lengthMs)
-      .map(({ startMs }) => startMs),
-  );
+function getFailureTimes({ jobs, lengthMs }: QueueLog): number[] {
+  const times: number[] = [];
+  for (const { attempts } of jobs)
+    for (const { end, startMs } of attempts) if (end.startsWith('failed') && startMs <= lengthMs) times.push(startMs);
+  return times;
+}
 
 export const countFailedAttempts = (log: QueueLog): number => getFailureTimes(log).length;
 
@@ -88,11 +88,11 @@ function cutHour(log: QueueLog, from: number, zeroMs: number): Excerpt {
   const fullMs = findFullMs(log.jobs, from + MAX_JOBS);
   const endMs = Math.min(log.lengthMs, zeroMs + HOUR_MS, fullMs);
   const lengthMs = Math.max(0, endMs - zeroMs);
+  const reachesZero = ({ startMs, workMs }: RecordedAttempt) => startMs + workMs > zeroMs || startMs >= zeroMs;
   const jobs = log.jobs.flatMap((job, index) => {
     if (index >= from + MAX_JOBS || job.arrivedMs > zeroMs + lengthMs) return [];
-    const attempts = job.attempts.filter(({ startMs, workMs }) => startMs + workMs > zeroMs || startMs >= zeroMs);
-    if (index < from && attempts.length === 0) return [];
-    const clipped = attempts.map((attempt) => clipAttempt(attempt, zeroMs));
+    if (index < from && !job.attempts.some(reachesZero)) return [];
+    const clipped = job.attempts.filter(reachesZero).map((attempt) => clipAttempt(attempt, zeroMs));
     return [
       { name: job.name, arrivedMs: index < from ? clipped[0]!.startMs : job.arrivedMs - zeroMs, attempts: clipped },
     ];

@@ -16,3 +16,5 @@ export function tryParseJson(text: string): unknown {
 }
 
 export const getErrorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+export type Writable<Type> = { -readonly [Key in keyof Type]: Type[Key] };

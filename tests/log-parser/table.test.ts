@@ -4,7 +4,7 @@ import { parseTable } from '../../src/log-parser/table.ts';
 
 test('quoted cells keep their separators, quotes and line breaks, and rows keep their lines', () => {
   const text = 'job_id,error,started_at\r\na,"x, ""y""\r\nz",10:00:00\r\n\r\nb,5" disk,10:00:01,\rc,"",10:00:02';
-  expect(parseTable(text).rows.map(({ line, cells }) => [line, ...cells])).toEqual([
+  expect(Array.from(parseTable(text).rows, ({ line, cells }) => [line, ...cells])).toEqual([
     [2, 'a', 'x, "y"\r\nz', '10:00:00'],
     [5, 'b', '5" disk', '10:00:01'],
     [6, 'c', '', '10:00:02'],
@@ -23,6 +23,7 @@ test('a burst of more jobs than a run holds is cut to the limit, and the progres
   expect(result.ok && result.overview.cut).toMatch(/cut to 20,000 jobs.*5 jobs and 0 failed attempts are outside it/);
   // The run lasts until its jobs are done, although all of them arrive at its start.
   expect(result.ok && result.played.lengthMs).toBeGreaterThanOrEqual(199_995);
-  expect(shares.length).toBeGreaterThan(1);
+  // The bar also moves during the passes over the rows.
+  expect(new Set(shares).size).toBeGreaterThan(8);
   expect(shares).toEqual(shares.toSorted((a, b) => a - b));
 });

@@ -28,6 +28,9 @@ const MAX_DIRECTION_SAMPLES = 5_000;
 const MAX_ROW_SAMPLES = 200;
 const MAX_ROWS_PER_EVENT = 5;
 
+/** Every system reports an event in several words or in JSON. Most rows of a CSV have neither. */
+const WORDS_OR_JSON = /[a-z:] |\s[a-z]|\{/i;
+
 /** Finds the system that most lines are from, and how the file writes and orders its times. */
 function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | undefined {
   const candidates = SYSTEMS.map((system) => ({ system, parse: system.createParser(), count: 0, failures: 0 }));
@@ -36,6 +39,7 @@ function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | u
   let samples = 0;
   const rows = { count: 0, sampled: 0, ofTable: 0 };
   for (const record of records) {
+    if (typeof record.content === 'string' && !WORDS_OR_JSON.test(record.content)) continue;
     const line = unwrapRecord(record);
     if (line === undefined) continue;
     let isMatched = false;

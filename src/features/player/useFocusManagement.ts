@@ -1,4 +1,5 @@
 import { type RefObject, useCallback, useEffect, useRef } from 'react';
+import { runOrDefer } from '../../ui/deferredUpdates.ts';
 import { ANSWER_BUTTONS } from './guide/answerButtons.ts';
 
 /** Recovers the keyboard focus when the element that had it is removed. Returns the command that toggles it to the panel. */
@@ -16,9 +17,9 @@ export function useFocusManagement(root: RefObject<HTMLElement | null>) {
 
   useEffect(() => {
     const element = root.current;
-    // Panels may update a frame after the stage.
-    const focusIfLost = () =>
-      requestAnimationFrame(() => requestAnimationFrame(() => document.activeElement === document.body && focusNext()));
+    const checkInNextFrame = () => requestAnimationFrame(() => document.activeElement === document.body && focusNext());
+    // The event has yet to reach its handler, and the panels may update after the paint.
+    const focusIfLost = () => requestAnimationFrame(() => runOrDefer(checkInNextFrame));
     const recoverFocus = ({ detail }: MouseEvent) => {
       const isKeyboardClick = detail === 0;
       if (isKeyboardClick) focusIfLost();

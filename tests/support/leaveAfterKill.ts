@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
 
 /* One test for all browser engines: the user leaves the page between a kill and its frame, and returns. */
@@ -5,8 +6,6 @@ import { expect } from 'vitest';
 /** What both Playwright's page and our WebDriver client can do. */
 type Tab = {
   goto(url: string): Promise<unknown>;
-  goBack(): Promise<unknown>;
-  goForward(): Promise<unknown>;
   reload(): Promise<unknown>;
   evaluate<T>(run: (arg: string) => T, arg: string): Promise<T>;
 };
@@ -21,14 +20,18 @@ export const EXITS = [
 type Exit = (typeof EXITS)[number];
 
 const PLAYGROUND = '#/play?s=sandbox-raft&t=850';
-const OTHER_ROUTE = '#/scenarios';
+const OTHER_ROUTE = '#/limits';
 const OTHER_DOCUMENT = 'failures/';
+const MAX_SCRIPT_MS = 5_000;
 
-/** Runs in the page. Both happen in one task, so no frame comes between them. */
+/** Runs in the page. The kill gets no frame and no timer, however long the browser takes to leave. */
 function killAndLeave(target: string): void {
   // WebDriver runs a script again if its page unloads before it has answered.
-  setTimeout(() => {
+  window.setTimeout(() => {
+    const { requestAnimationFrame, setTimeout } = window;
+    Object.assign(window, { requestAnimationFrame: () => 0, setTimeout: () => 0 });
     [...document.querySelectorAll('button')].find((button) => button.textContent?.includes('Kill the leader'))!.click();
+    Object.assign(window, { requestAnimationFrame, setTimeout });
     if (target === 'reload') location.reload();
     else if (target === 'back') history.back();
     else location.assign(target);
@@ -36,36 +39,40 @@ function killAndLeave(target: string): void {
 }
 
 export async function expectKillToSurvive(exit: Exit, tab: Tab, siteUrl: string): Promise<void> {
+  // WebKit never answers a script whose page enters the back/forward cache meanwhile.
+  const evaluate = <T>(run: (arg: string) => T, arg: string) =>
+    Promise.race([tab.evaluate(run, arg), sleep(MAX_SCRIPT_MS, undefined, { ref: false })]);
   const waitFor = (selector: string) =>
     expect
-      .poll(() => tab.evaluate((query) => document.querySelector(query) !== null, selector), { message: selector })
+      .poll(() => evaluate((query) => document.querySelector(query) !== null, selector), { message: selector })
       .toBe(true);
-  const getUrl = () => tab.evaluate(() => location.href, '');
+  const getUrl = () => evaluate(() => location.href, '');
   const elsewhere = siteUrl + (exit.endsWith('route') ? OTHER_ROUTE : OTHER_DOCUMENT);
   const isBack = exit.startsWith('Back');
 
   await tab.goto(elsewhere);
   await waitFor('h1');
-  await tab.evaluate((url) => void setTimeout(() => location.assign(url)), siteUrl + PLAYGROUND);
+  await evaluate((url) => void setTimeout(() => location.assign(url), 100), siteUrl + PLAYGROUND);
   await waitFor('[aria-label="Moment of the run"][aria-busy="false"]');
   await waitFor('button[aria-keyshortcuts="K" i][aria-disabled="false"]');
 
   if (exit === 'a reload') {
-    await tab.evaluate(killAndLeave, 'reload');
+    await evaluate(killAndLeave, 'reload');
     await expect
-      .poll(() => tab.evaluate(() => performance.getEntriesByType('navigation')[0]?.toJSON().type, ''))
+      .poll(() => evaluate(() => performance.getEntriesByType('navigation')[0]?.toJSON().type, ''))
       .toBe('reload');
   } else {
-    await tab.evaluate(killAndLeave, isBack ? 'back' : elsewhere);
+    await evaluate(killAndLeave, isBack ? 'back' : elsewhere);
     await expect.poll(getUrl).toBe(elsewhere);
     await waitFor('body:not(:has([data-timeline])) h1');
     // It discards whatever only the page's memory holds.
     await tab.reload();
-    expect(await getUrl()).toBe(elsewhere);
-    await (isBack ? tab.goForward() : tab.goBack());
+    await expect.poll(getUrl).toBe(elsewhere);
+    // WebKit's own buttons skip the entries that a script has added.
+    await evaluate((delta) => void setTimeout(() => history.go(Number(delta)), 100), isBack ? '1' : '-1');
   }
-  await expect.poll(getUrl).toContain('do=crash:');
+  await expect.poll(getUrl, { message: exit }).toContain('do=crash:');
   await expect
-    .poll(() => tab.evaluate((query) => document.querySelector(query)?.textContent, 'svg:has([data-address])'))
+    .poll(() => evaluate((query) => document.querySelector(query)?.textContent, 'svg:has([data-address])'))
     .toContain('crashed');
 }

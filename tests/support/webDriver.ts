@@ -65,14 +65,6 @@ export class WebDriverSession {
     for (const next of ['about:blank', url]) await send('POST', `${this.url}/url`, { url: next });
   }
 
-  async goBack(): Promise<void> {
-    await send('POST', `${this.url}/back`, {});
-  }
-
-  async goForward(): Promise<void> {
-    await send('POST', `${this.url}/forward`, {});
-  }
-
   async reload(): Promise<void> {
     await send('POST', `${this.url}/refresh`, {});
   }

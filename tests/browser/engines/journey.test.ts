@@ -169,9 +169,9 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     expect((await getActions(page)).toSorted()).toEqual(['crash:server-3', ...cuts]);
   });
 
-  test.for(EXITS)('a kill survives %s before its frame', async (exit) => {
+  test('a kill survives a reload, a link and Back before its frame', async () => {
     await page.resize(LAPTOP);
-    await expectKillToSurvive(exit, page, inject('pageUrl'));
+    for (const exit of EXITS) await expectKillToSurvive(exit, page, inject('pageUrl'));
   });
 
   test('offline, a worker imports its chunks from the service worker’s cache', async () => {

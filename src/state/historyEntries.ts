@@ -19,11 +19,20 @@ const getLeftEntryKey = (entry: string) => `lockstep.entry.${entry}`;
 
 const pendingUpdates = new Map<string, EntryUpdate>();
 
-/** A reload ignores history updates that are made while the page unloads, so the next page applies them again. */
-export function backUpHistoryEntry(entry: string): void {
+function writeBackup(key: string, entry: string): void {
   if (!isCurrentEntry(entry)) return;
   const { viewMs, isPaused, fragment = location.hash } = pendingUpdates.get(entry) ?? history.state;
-  writeTabValue(BACKUP_KEY, { entry, viewMs, isPaused, fragment });
+  writeTabValue(key, { entry, viewMs, isPaused, fragment });
+}
+
+/** A reload ignores history updates that are made while the page unloads, so the next page applies them again. */
+export const backUpHistoryEntry = (entry: string): void => writeBackup(BACKUP_KEY, entry);
+
+/** For a page that may be about to unload. The entry's next update discards it. */
+export const backUpHiddenEntry = (entry: string): void => writeBackup(getLeftEntryKey(entry), entry);
+
+export function discardEntryBackup(entry: string): void {
+  writeTabValue(getLeftEntryKey(entry), undefined);
 }
 
 /** Call it before the page reads its URL, and when it returns from the back/forward cache. */
@@ -55,7 +64,7 @@ export function getHistoryEntryId(): string {
 export function deferEntryUpdate(entry: string, update: EntryUpdate): void {
   const fragment = update.fragment ?? pendingUpdates.get(entry)?.fragment;
   pendingUpdates.set(entry, { ...update, fragment });
-  if (isCurrentEntry(entry)) writeTabValue(getLeftEntryKey(entry), undefined);
+  if (isCurrentEntry(entry)) discardEntryBackup(entry);
   else if (fragment !== undefined) writeTabValue(getLeftEntryKey(entry), { ...update, entry, fragment });
 }
 

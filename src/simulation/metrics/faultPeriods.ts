@@ -79,7 +79,7 @@ function step(state: FaultPeriods, { kind, address, atMicros, data }: EntryOf<Fa
       if (data.stop === 'killed') return begin(address, 'down', `${address} was killed`, 'killed');
       if (data.isProcessOnly) return begin(address, 'down', `${address} refuses connections`, 'refusing');
       if (state.stopping === address) return begin(address, 'down', `${address} is shut down`, 'stopped', 'down');
-      return begin(address, 'down', `${address} is down`, 'down');
+      return begin(address, 'down', `${address} is crashed`, 'crashed', 'down');
     case 'paused':
       return begin(address, 'paused', `${address} is paused`, 'paused');
     case 'outageBegan':

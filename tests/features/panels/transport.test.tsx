@@ -250,7 +250,7 @@ describe('Transport', () => {
     act(closeWhy);
     await clickAt(750_000, 19);
     expect(session.getState().viewMicros).toBe(700_000);
-    expect(session.getState().stoppedBecause).toMatch(/^Server 1 is down for \d+ ms\.$/);
+    expect(session.getState().stoppedBecause).toMatch(/^Server 1 is crashed for \d+ ms\.$/);
   });
 
   it('shortens a band’s label at a larger font size', () => {

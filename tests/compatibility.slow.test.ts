@@ -32,6 +32,8 @@ const GUARDED_USES: { readonly [file: string]: readonly string[] } = {
   'src/features/programs/savedCode.ts': ['beforeunload event'],
   'src/features/share/clip/formats.ts': ['VideoEncoder', 'VideoEncoder.isConfigSupported'],
   'src/features/share/ShareDialog.tsx': ['Navigator.share'],
+  // Only Firefox needs it. Elsewhere, `pagehide` and `visibilitychange` save the action.
+  'src/state/urlSync.ts': ['beforeunload event'],
   'src/ui/clipboard.ts': ['Navigator.clipboard', 'ClipboardItem'],
   'src/ui/Menu.tsx': ['<div popover>'],
   'src/ui/loadNewVersion.ts': ['Navigator.serviceWorker'],

@@ -16,7 +16,7 @@ const ENTRANCE_WIDTH = 22;
 /** The one queue of all workers, in front of the dispatcher. */
 export const sharedQueue: Shape<SharedQueueProps> = {
   sizes: [{ name: 'belt', width: [110, 400], height: [40, 40] }],
-  draw({ jobs, count, waitLabels }, { box }, painter) {
+  draw({ jobs, count, waitLabels }, { body: box }, painter) {
     const size = getCardSize(box, SLOT_COUNT, painter.unit);
     drawBelt(box, size, painter);
     drawQueue(jobs, count, box, size, painter);

@@ -13,7 +13,7 @@ const IRRELEVANT = [
   ['uneven', 'set:brokenWorkers=2', ['health']],
   ['overload', 'set:arrivalRatePerSecond=6', ['budget']],
   ['balancer', 'set:brokenWorkers=2', ['limit']],
-  ['balancer', 'set:arrivalRatePerSecond=6', ['breaker']],
+  ['balancer', 'set:arrivalRatePerSecond=6', ['breaker:errors-only']],
   ['leader', 'crash:leader', ['step-down', 'fencing']],
   ['raft', 'crash:leader', ['check-quorum']],
   ['raft', 'set:messageLossProbability=0.1', ['check-quorum', 'pre-vote']],

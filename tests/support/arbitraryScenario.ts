@@ -110,12 +110,23 @@ export function arbitraryEntry(world: World, untilMs: number): fc.Arbitrary<Scen
     }
     const pool = world.processes.filter(({ kind }) => kind === world.kernel.pool?.kind);
     const roles = world.roles.filter(({ name }) => !name.startsWith('any-'));
-    const targeted = command.do === 'terminate' ? { ...world, processes: pool, roles } : world;
-    const fields = Object.fromEntries(
-      command.fields.map((field) => [field.name, optionally(arbitraryField(targeted, field), field.optional === true)]),
-    );
+    const arbitraryFields = (targeted: typeof world) =>
+      fc.record(
+        Object.fromEntries(
+          command.fields.map((field) => [
+            field.name,
+            optionally(arbitraryField(targeted, field), field.optional === true),
+          ]),
+        ),
+      );
+    // Only the pool's processes have planned stops and process crashes.
+    const inPool = () => arbitraryFields({ ...world, processes: pool, roles });
+    const fields =
+      command.do === 'terminate'
+        ? inPool()
+        : arbitraryFields(world).chain((values) => (values.processOnly ? inPool() : fc.constant(values)));
     return fc
-      .tuple(fc.record(fields), arbitraryTimeMs(untilMs))
+      .tuple(fields, arbitraryTimeMs(untilMs))
       .map(([values, atMs]) => ({ atMs, do: command.do, ...withoutUndefined(values) }))
       .map(repairEntry);
   });

@@ -3,7 +3,7 @@ import { action, button, expect, getPositionMicros, PHONE, test, waitUntilPlayab
 
 const caption = (page: Page) => page.getByRole('status').filter({ has: page.locator('p') });
 
-test('killing the leader changes the headline and the caption before the next frame', async ({ open }) => {
+test('killing the leader changes the headline and the caption one frame after the picture', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=1000');
   await waitUntilPlayable(page);
   await button(page, 'Play').click();
@@ -13,6 +13,13 @@ test('killing the leader changes the headline and the caption before the next fr
     .waitFor();
   const after = await action(page, 'Kill the leader').evaluate(async (kill: HTMLElement) => {
     kill.click();
+    await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+    // React renders the deferred updates in a message task.
+    await new Promise((resolve) => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = resolve;
+      port2.postMessage(null);
+    });
     await new Promise(requestAnimationFrame);
     return [
       document.querySelector('[aria-label="How it is doing"] > p'),

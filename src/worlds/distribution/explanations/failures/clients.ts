@@ -93,14 +93,14 @@ export const retryDuplicates: DistributionFailure = {
   modes: ['nodes'],
   detect(run) {
     const attempts = findRepeatedAttempts(run);
-    const [first] = attempts;
-    if (first === undefined) return undefined;
+    const repeat = run.selectCase(attempts, ({ retry }) => ({ jobIds: [retry.data.itemId] }));
+    if (repeat === undefined) return undefined;
     // No timeout is long enough for an answer that was lost.
     const lateMs = attempts.filter(({ isLate }) => isLate).map(({ requestMs }) => requestMs);
     const timeoutMs = lateMs.length > 0 ? getClientTimeoutMs(run, maxOf(lateMs)) : undefined;
     const advice = formatProcedure(procedures['idempotency-key']);
     return {
-      cause: describeRepeat(first, run),
+      cause: describeRepeat(repeat, run),
       fixes: [timeoutMs !== undefined && { id: 'longer-client-timeout', changes: { clientTimeoutMs: timeoutMs } }],
       advice,
       adviceWithFixes: `${advice} A longer timeout only makes duplicates rarer.`,

@@ -3,13 +3,13 @@ import { HEADROOM, MINUTE_MS, roundUp, SECOND_MS } from '../../../../failures/fo
 import { formatExactMs } from '../../../../format/duration.ts';
 import { formatCounted } from '../../../../format/format.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
+import { formatProcesses } from '../../../../narration/wording.ts';
 import { createAddress } from '../../../../simulation/kernel/addresses.ts';
-import { sumBy } from '../../../../utils/math.ts';
+import { maxOf, sumBy } from '../../../../utils/math.ts';
 import { capitalize } from '../../../../utils/text.ts';
 import { hasConnections } from '../../model/parameters.ts';
 import { getCopyId } from '../../model/protocol/index.ts';
-import { describeRoom } from '../why/pods.ts';
+import { describePending } from '../why/pods.ts';
 import { procedures } from './procedures.ts';
 import { CONGESTION_HARMS, type DistributionEvidence, type DistributionFailure } from './types.ts';
 
@@ -25,19 +25,17 @@ export const pendingPod: DistributionFailure = {
   harms: CONGESTION_HARMS,
   detect(run) {
     const { nodeCpus } = run.parameters;
-    const [worst] = run
+    const waits = run
       .all('podPending', ({ data: { cpus, free } }) => cpus > nodeCpus || sumBy(free, (room) => room) >= cpus)
       .map((pending) => {
         const placed = run.first('jobDispatched', ({ data }) => getCopyId(data) === getCopyId(pending.data));
         return { pending, waitMs: (placed ? getEntryMs(placed) : run.endMs) - getEntryMs(pending) };
-      })
-      .sort((a, b) => b.waitMs - a.waitMs);
-    if (worst === undefined) return undefined;
-    const { pending, waitMs } = worst;
-    const { itemId, cpus } = pending.data;
+      });
+    const pending = run.selectCase(waits, (wait) => ({ jobIds: [wait.pending.data.itemId] }))?.pending;
+    if (pending === undefined) return undefined;
     const { nodeScoring, workers } = run.getParametersAt(getEntryMs(pending));
-    const cause = `Pod ${itemId} requests ${formatCounted(cpus, 'CPU')}, and found no node ${timeLink(pending)}. ${describeRoom(pending, nodeCpus)}`;
-    if (cpus > nodeCpus)
+    const cause = describePending(pending, nodeCpus);
+    if (pending.data.cpus > nodeCpus)
       return { cause, advice: 'Lower its request, or add a pool of larger nodes. More nodes of this size don’t help.' };
     const isSpread = nodeScoring === 'leastAllocated';
     return {
@@ -47,7 +45,7 @@ export const pendingPod: DistributionFailure = {
         !isSpread && { id: 'more-workers', changes: { workers: workers + 1 } },
       ],
       advice: formatProcedure(procedures['node-pool']),
-      expectedDelayMs: waitMs,
+      expectedDelayMs: maxOf(waits.map(({ waitMs }) => waitMs)),
     };
   },
 };

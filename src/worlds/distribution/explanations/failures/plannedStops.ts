@@ -1,3 +1,4 @@
+import { greatest } from 'd3-array';
 import { formatProcedure } from '../../../../failures/advice.ts';
 import { HEADROOM, HOUR_MS, MINUTE_MS, roundUp, SECOND_MS } from '../../../../failures/formulas.ts';
 import { formatExactMs, formatMs } from '../../../../format/duration.ts';
@@ -46,7 +47,8 @@ function findKills(run: DistributionEvidence) {
     const parameters = run.getParametersAt(during.fromMs);
     // The jobs that it finished after its hook belong to the drain too.
     const drainMs = heldMs + (held.length > 1 ? Math.max(0, parameters.gracePeriodMs - parameters.preStopMs) : 0);
-    return { kill, signal, parameters, held: held.length, heldMs, drainMs };
+    const victims = { jobIds: failed.map(({ data }) => data.itemId), address };
+    return { kill, signal, parameters, victims, held: held.length, heldMs, drainMs };
   });
 }
 
@@ -129,9 +131,10 @@ export const scaleInKillsBusy: DistributionFailure = {
   detect(run) {
     // A pod has no scale-in protection. Its fix is a longer grace period, which `killedMidRequest` offers.
     if (getPlatform(run.parameters).followsKubernetes) return undefined;
-    const busy = findKills(run).find(
+    const kills = findKills(run).filter(
       ({ signal, held, parameters }) => held > 0 && !parameters.scaleInProtection && isByAutoscaler(signal, run),
     );
+    const busy = run.selectCase(kills, ({ victims }) => victims);
     if (busy === undefined) return undefined;
     const { signal, held, heldMs, parameters } = busy;
     return {
@@ -146,14 +149,17 @@ export const killedMidRequest: DistributionFailure = {
   id: 'killed-mid-request',
   harms: ['stopErrors', 'failures'],
   detect(run) {
-    const [worst] = findKills(run).toSorted((a, b) => b.drainMs - a.drainMs);
-    if (worst === undefined) return undefined;
-    const { kill, parameters, held, heldMs, drainMs } = worst;
+    const kills = findKills(run);
+    const explained = run.selectCase(kills, ({ victims }) => victims);
+    if (explained === undefined) return undefined;
+    const { kill, parameters, held, heldMs } = explained;
+    // The grace period has to be long enough for every worker.
+    const worst = greatest(kills, ({ drainMs }) => drainMs)!;
     const { gracePeriodMs, preStopMs, linkMs } = parameters;
     const oneJobMs = getLongestWorkMs(run) + linkMs;
-    const allJobsGraceMs = getGraceMs(preStopMs, Math.max(drainMs, oneJobMs));
+    const allJobsGraceMs = getGraceMs(preStopMs, Math.max(worst.drainMs, oneJobMs));
     const oneJobGraceMs = Math.max(gracePeriodMs, getGraceMs(preStopMs, oneJobMs));
-    const hasLongQueue = held > 1 && allJobsGraceMs > Math.max(PORTABLE_GRACE_MS, oneJobGraceMs);
+    const hasLongQueue = worst.held > 1 && allJobsGraceMs > Math.max(PORTABLE_GRACE_MS, oneJobGraceMs);
     const isTooLong = (graceMs: number) => graceMs - preStopMs > MAX_GRACE_MS;
     const hookShare = preStopMs >= gracePeriodMs ? 'all' : formatExactMs(preStopMs);
     const sentences = [

@@ -1,11 +1,11 @@
-import { greatest } from 'd3-array';
+import { greatest, pairs } from 'd3-array';
 import { HEADROOM, TARGET_UTILISATION } from '../../../../failures/formulas.ts';
 import { formatExactMs, formatMs } from '../../../../format/duration.ts';
 import { formatCounted, formatShare } from '../../../../format/format.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
-import { timeLink } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import { formatJobs, timeLink } from '../../../../narration/wording.ts';
 import { maxOf } from '../../../../utils/math.ts';
+import { capitalize } from '../../../../utils/text.ts';
 import type { Params } from '../../model/parameters.ts';
 import { usesAutoscaler } from '../../model/protocol/autoscaler.ts';
 import { getCopyId, getPolicy } from '../../model/protocol/index.ts';
@@ -45,24 +45,16 @@ const MIN_QUEUEING_UTILISATION = 0.5;
 
 const hasMixedJobSizes = (run: DistributionEvidence): boolean => getLongestWorkMs(run) > HEADROOM * run.usualJobMs;
 
-/** A job that waited at its worker, while one that was sent later started on another. */
-type OvertakenJob = { readonly jobId: number; readonly worker: Address; readonly waitMs: number };
-
-/** Of all overtaken jobs, the one that waited longest. */
-function findOvertakenJob(run: DistributionEvidence): OvertakenJob | undefined {
+/** The victims that waited while a job that was sent later started. Undefined if all jobs started in order. */
+function findOvertakenVictims(run: DistributionEvidence): readonly number[] | undefined {
   const startMsByCopy = new Map(run.all('workStarted').map((start) => [getCopyId(start.data), getEntryMs(start)]));
-  let earliestLaterStartMs = Infinity;
-  let worst: OvertakenJob | undefined;
-  for (const dispatch of run.all('jobDispatched').toReversed()) {
-    const startMs = startMsByCopy.get(getCopyId(dispatch.data));
-    if (startMs === undefined) continue;
-    const waitMs = startMs - getEntryMs(dispatch);
-    const wasOvertaken = earliestLaterStartMs < startMs;
-    const isLongestWait = waitMs > (worst?.waitMs ?? 0);
-    if (wasOvertaken && isLongestWait) worst = { jobId: dispatch.data.itemId, worker: dispatch.data.to, waitMs };
-    earliestLaterStartMs = Math.min(earliestLaterStartMs, startMs);
-  }
-  return worst;
+  const jobs = run.all('jobDispatched').map(({ data }) => data);
+  const startsMs = jobs.map((job) => startMsByCopy.get(getCopyId(job)) ?? Infinity);
+  if (pairs(startsMs.filter(Number.isFinite)).every(([ms, nextMs]) => ms <= nextMs)) return undefined;
+  return run.victims.jobIds.filter((jobId) => {
+    const index = jobs.findLastIndex(({ itemId }) => itemId === jobId);
+    return index >= 0 && startsMs.slice(index).some((ms) => ms < startsMs[index]!);
+  });
 }
 
 function canPolicyMisplaceJobs({ dispatchPolicy }: Params, run: DistributionEvidence): boolean {
@@ -96,12 +88,12 @@ export const unevenLoad: DistributionFailure = {
   detect(run, harmId) {
     const peak = findPeak(run);
     if (peak === undefined || peak.parameters.dispatchPolicy === 'byHand') return undefined;
-    const overtaken = canPolicyMisplaceJobs(peak.parameters, run) ? findOvertakenJob(run) : undefined;
+    const overtaken = canPolicyMisplaceJobs(peak.parameters, run) ? findOvertakenVictims(run) : undefined;
     const blocking = findBlockingJob(peak, harmId, run);
 
     if (overtaken === undefined) return blocking && reportBlockingJob(blocking, peak, run);
     return {
-      cause: describeOvertakenJob(overtaken, peak.parameters, run),
+      cause: describeOvertaking(overtaken, peak.parameters, run),
       fixes: [ignoresLoad(peak.parameters) && LEAST_OUTSTANDING, getSharedQueueFix(peak)],
       // In a spike, slow jobs may take every worker, and then no policy helps.
       advice: blocking?.spike === undefined ? undefined : SLOW_REQUESTS_ADVICE,
@@ -119,12 +111,13 @@ function getSharedQueueFix(peak: Phase): DistributionFix {
   return { ...SHARED_QUEUE, changes: { ...SHARED_QUEUE.changes, workers: neededWorkers } };
 }
 
-function describeOvertakenJob(job: OvertakenJob, { dispatchPolicy }: Params, run: DistributionEvidence): string {
+function describeOvertaking(jobIds: readonly number[], { dispatchPolicy }: Params, run: DistributionEvidence): string {
   const policy = `“${getPolicy(dispatchPolicy).label}”`;
   const reason = hasMixedJobSizes(run)
     ? `A usual job takes ${formatMs(run.usualJobMs)} and the longest ${formatMs(getLongestWorkMs(run))}, but the policy ${policy} doesn’t know their sizes.`
     : `The policy ${policy} doesn’t look at the queues.`;
-  return `Job ${job.jobId} waited ${formatMs(job.waitMs)} after it was sent to ${run.name(job.worker)}, and a later job started first. ${reason}`;
+  if (jobIds.length === 0) return `Jobs waited for their workers, and later jobs started first. ${reason}`;
+  return `${capitalize(formatJobs(jobIds))} waited for ${run.name(run.victims.address)}, and a later job started first. ${reason}`;
 }
 
 const SLOW_REQUESTS_ADVICE =

@@ -6,6 +6,7 @@ import { timeLink } from '../../../../narration/wording.ts';
 import { maxOf } from '../../../../utils/math.ts';
 import { getPlatform } from '../../model/services.ts';
 import { findColdStarts } from '../coldStarts.ts';
+import { WAIT_END_KINDS } from '../harms.ts';
 import { addWorkers } from './fixes.ts';
 import { getPeakLoad, getTravelMs } from './load.ts';
 import { CONGESTION_HARMS, type DistributionEvidence, type DistributionFailure } from './types.ts';
@@ -18,7 +19,7 @@ const overlaps = (a: Period, b: Period): boolean => a.fromMs <= b.toMs && b.from
 
 /** When the jobs that make up a harm waited. A start that overlaps none of these periods didn't cause it. */
 function findHarmfulWaits(run: DistributionEvidence, harmId: string): readonly Period[] {
-  const ends = (['workStarted', 'jobRefused', 'jobLost', 'connectionFailed'] as const).flatMap((kind) => run.all(kind));
+  const ends = WAIT_END_KINDS.flatMap((kind) => run.all(kind));
   const firstEndMs = new Map(ends.toSorted((a, b) => b.id - a.id).map((end) => [end.data.itemId, getEntryMs(end)]));
   const waits = run.all('itemCreated').map((created) => {
     const jobId = created.data.itemId;
@@ -91,7 +92,8 @@ export const slowStartKilled: DistributionFailure = {
     if (starts.length === 0) return undefined;
     const isAboutKills = harmId === 'startsKilled' || harmId === 'restarts';
     const waits = findHarmfulWaits(run, harmId);
-    const blamed = starts.find((start) => isAboutKills || waits.some((wait) => overlaps(wait, start)));
+    const harmful = starts.filter((start) => isAboutKills || waits.some((wait) => overlaps(wait, start)));
+    const blamed = run.selectCase(harmful, ({ kill }) => ({ address: kill.data.worker }));
     if (blamed === undefined) return undefined;
     const { kill, allowedMs, workerStartMs } = blamed;
     const { participle } = getPlatform(run.parameters).replace;

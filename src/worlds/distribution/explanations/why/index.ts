@@ -1,7 +1,8 @@
 import { cite } from '../../../../narration/runHistory.ts';
-import type { Reason, Reasons } from '../../../../narration/why.ts';
+import type { Reason, Reasons, Victims, WhySubject } from '../../../../narration/why.ts';
 import { isFromProcessCrash } from '../../model/protocol/facts.ts';
 import type { Distribution, Entry } from '../../model/types.ts';
+import { getWorkerLoads } from '../../model/workerLoads.ts';
 import { explainOpenBreaker, explainTakenOut } from './availability.ts';
 import { explainScaleFromZero } from './emptyPool.ts';
 import {
@@ -13,8 +14,8 @@ import {
   explainTimeout,
 } from './outcomes.ts';
 import { explainPending } from './pods.ts';
-import { explainIdleViolation, explainProcess } from './processes.ts';
-import { type DistributionHistory, isAboutJob } from './queries.ts';
+import { explainIdleViolation, explainProcess, findLongestQueue } from './processes.ts';
+import { type DistributionHistory, isAboutJob, isUntil } from './queries.ts';
 import { explainReplacement, findReplacement } from './restarts.ts';
 import { explainKill, explainStopFailure } from './stopFailures.ts';
 import { explainScaleIn, explainStopEntry } from './stops.ts';
@@ -66,6 +67,29 @@ function explainCrashedWorker(fault: Entry<'crashed' | 'paused'>, run: Distribut
   return { sentences: [run.explainFault(fault), cite(effect, fault)] };
 }
 
+function findVictims(about: WhySubject, run: DistributionHistory): Victims | undefined {
+  const findHolder = (jobId: number) => {
+    const move = run.last(['jobDispatched', 'jobStolen'], isAboutJob(jobId));
+    return move?.kind === 'jobStolen' ? move.address : move?.data.to;
+  };
+  if (about.kind === 'job')
+    return {
+      jobIds: [about.id],
+      address: run.last('jobStolen', isAboutJob(about.id))?.data.from ?? findHolder(about.id),
+    };
+  const violation = run.recorded.broken.find(({ id }) => about.kind === 'promise' && id === about.id);
+  if (violation?.id === 'noIdleBesideQueue') {
+    const queue = findLongestQueue(getWorkerLoads(run, isUntil(violation.atMicros)));
+    return queue && { jobIds: queue.waiting, address: queue.worker };
+  }
+  const entry = about.kind === 'entry' ? run.get(about.id) : violation && run.get(violation.entryId);
+  if (entry === undefined) return undefined;
+  const { data, address } = entry;
+  const worker = 'worker' in data ? data.worker : undefined;
+  if ('itemId' in data) return { jobIds: [data.itemId], address: worker ?? findHolder(data.itemId) };
+  return { jobIds: [], address: worker ?? address };
+}
+
 /** The distribution world's answers to "Why?". */
 export const reasons: Reasons<Distribution> = {
   entry: {
@@ -94,6 +118,7 @@ export const reasons: Reasons<Distribution> = {
   job: explainJob,
   address: explainProcess,
   promise: ({ id, atMicros }, run) => (id === 'noIdleBesideQueue' ? explainIdleViolation(run, atMicros) : undefined),
+  findVictims,
   backlog: getBacklog,
   latestCase: (metricId, run) =>
     metricId === 'workersUp'

@@ -22,7 +22,7 @@ export const findPending = (copy: JobCopy, run: DistributionHistory) =>
   run.first('podPending', ({ data }) => getCopyId(data) === getCopyId(copy));
 
 /** "The nodes had 2, 2 and 1 free. That is 5 in all, …", or why no node can ever hold it. */
-export function describeRoom({ data: { cpus, free } }: Entry<'podPending'>, nodeCpus: number): string {
+function describeRoom({ data: { cpus, free } }: Entry<'podPending'>, nodeCpus: number): string {
   if (cpus > nodeCpus) return `A node has only ${nodeCpus}.`;
   if (free.length === 0) return 'No node was available.';
   const total = sumBy(free, (room) => room);
@@ -30,6 +30,9 @@ export function describeRoom({ data: { cpus, free } }: Entry<'podPending'>, node
   const room = `The ${free.length === 1 ? 'only available node' : 'available nodes'} had ${each} free.`;
   return total >= cpus ? `${room} That is ${total} in all, but a pod needs them on one node.` : room;
 }
+
+export const describePending = (pending: Entry<'podPending'>, nodeCpus: number): string =>
+  `Pod ${pending.data.itemId} requests ${formatCounted(pending.data.cpus, 'CPU')}, and found no node ${timeLink(pending)}. ${describeRoom(pending, nodeCpus)}`;
 
 export function explainPending(pending: Entry<'podPending'>, run: DistributionHistory): Reason<Distribution> {
   const { itemId, cpus } = pending.data;
@@ -42,7 +45,6 @@ export function explainPending(pending: Entry<'podPending'>, run: DistributionHi
       id < (placed?.id ?? Infinity) &&
       run.first('itemCreated', isAboutJob(data.itemId))!.data.cpus! < cpus,
   );
-  const request = `Pod ${itemId} requests ${formatCounted(cpus, 'CPU')}, and found no node ${timeLink(pending)}.`;
   return {
     kind: 'wait',
     question:
@@ -51,7 +53,7 @@ export function explainPending(pending: Entry<'podPending'>, run: DistributionHi
         : `Why was pod ${itemId} Pending for ${formatMs(getEntryMs(placed) - getEntryMs(pending))}?`,
     sentences: withFaults(
       [
-        cite(`${request} ${describeRoom(pending, nodeCpus)}`, pending),
+        cite(describePending(pending, nodeCpus), pending),
         cpus <= nodeCpus && overtakers.length > 0
           ? cite(`After that, ${formatCounted(overtakers.length, 'smaller pod')} filled the gaps.`, ...overtakers)
           : undefined,

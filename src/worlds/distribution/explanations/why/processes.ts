@@ -57,7 +57,7 @@ export function explainProcess(
 
 const isIdle = ({ working, waiting }: WorkerLoad): boolean => working === undefined && waiting.length === 0;
 
-const findLongestQueue = (loads: readonly WorkerLoad[]): WorkerLoad | undefined =>
+export const findLongestQueue = (loads: readonly WorkerLoad[]): WorkerLoad | undefined =>
   loads.filter(({ waiting }) => waiting.length > 0).sort((a, b) => b.waiting.length - a.waiting.length)[0];
 
 /** The policy that built up a queue: the one in force when its newest job was dispatched. */

@@ -66,7 +66,8 @@ export async function openTab(browser, { width, height, isPhone = false, pixelRa
         const { result } = await send('Runtime.evaluate', { expression, returnByValue: true });
         if (result.value) return result.value;
       }
-      throw new Error(`The page never came to ${expression}`);
+      const { result } = await send('Runtime.evaluate', { expression: 'location.hash + document.body.innerText' });
+      throw new Error(`The page never came to ${expression}. It shows:\n${result.value}`);
     },
     /** @param {{ x: number, y: number }} point */
     async tap(point) {

@@ -1,4 +1,4 @@
-// `npm run demo`: plays the built page, and records the README's animation. It records in real time, so use an idle machine.
+// `npm run demo`: plays the built page, and records the README's animation and its picture of a program. It records in real time, so use an idle machine.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -10,8 +10,11 @@ import { PAGE } from './build.mjs';
 import { FRAME_MS } from './demoGif.mjs';
 
 const OUTPUT = 'docs/lockstep.gif';
+const PROGRAM_OUTPUT = 'docs/program.png';
 const LINK = '#/play?s=sandbox-uneven';
-const VIEWPORT = { width: 1280, height: 650 };
+const PROGRAM_LINK = '#/build/worker';
+/** @type {import('playwright').BrowserContextOptions} */
+const PAGE_OPTIONS = { viewport: { width: 1280, height: 650 }, colorScheme: 'light', serviceWorkers: 'block' };
 const STEPS = ['Break it', 'Ask why', 'Fix it', 'See the gain and the price'];
 const POINTER_FRAMES = 5;
 const SPEED_UP_KEY = '.';
@@ -98,6 +101,22 @@ const encode = (page, frames) =>
     { encoderUrl: toDataUrl('./demoGif.mjs'), gifencUrl: toDataUrl('gifenc/dist/gifenc.esm.js'), frames, steps: STEPS },
   );
 
+/**
+ * With reduced motion, the starter's run opens at its harm.
+ * @param {import('playwright').Browser} browser
+ * @param {string} url
+ */
+async function captureProgram(browser, url) {
+  const page = await browser.newPage({ ...PAGE_OPTIONS, reducedMotion: 'reduce' });
+  page.setDefaultTimeout(TIMEOUT_MS);
+  await page.goto(url);
+  await page.getByRole('region', { name: 'What happened' }).locator('[data-status="failed"]').waitFor();
+  await page.getByRole('textbox', { name: 'Your program' }).waitFor();
+  await delay(3_000);
+  await page.screenshot({ path: join(import.meta.dirname, '..', PROGRAM_OUTPUT) });
+  console.log(PROGRAM_OUTPUT);
+}
+
 if (!existsSync(join(PAGE, 'index.html'))) {
   console.error('There is no built site in dist/: run `npm run build` first.');
   process.exit(2);
@@ -105,7 +124,7 @@ if (!existsSync(join(PAGE, 'index.html'))) {
 const server = await preview({ configFile: false, build: { outDir: PAGE }, preview: { host: '127.0.0.1', port: 0 } });
 const browser = await chromium.launch(findBrowser());
 try {
-  const page = await browser.newPage({ viewport: VIEWPORT, colorScheme: 'light', serviceWorkers: 'block' });
+  const page = await browser.newPage(PAGE_OPTIONS);
   page.setDefaultTimeout(TIMEOUT_MS);
   await page.goto(server.resolvedUrls?.local[0] + LINK);
   await page.locator('[data-status="calm"]').waitFor();
@@ -114,6 +133,7 @@ try {
   const gif = await encode(await browser.newPage(), frames);
   writeFileSync(join(import.meta.dirname, '..', OUTPUT), gif);
   console.log(`${OUTPUT}: ${Math.round((frames.length * FRAME_MS) / 1_000)} s, ${Math.round(gif.length / 1_000)} kB`);
+  await captureProgram(browser, server.resolvedUrls?.local[0] + PROGRAM_LINK);
 } finally {
   await browser.close();
   await server.close();

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, existsSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
@@ -253,6 +253,7 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
     const project = withBuiltPage(new TempProject()).write('docs/lockstep.gif', '');
     await run(project, 'demo');
     expect(project.read('docs/lockstep.gif').slice(0, 6)).toBe('GIF89a');
+    expect(project.read('docs/program.png').slice(1, 4)).toBe('PNG');
   },
 
   async package() {
@@ -311,6 +312,16 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
       expect(existsSync(join(project.folder, file)), file).toBe(true);
   },
 };
+
+test('a global install without the dependencies says what to run instead', () => {
+  const { status, stderr } = spawnSync(process.execPath, [join(import.meta.dirname, '../../../scripts/prepare.mjs')], {
+    cwd: import.meta.dirname,
+    env: { npm_command: 'install', npm_config_global: 'true' },
+    encoding: 'utf8',
+  });
+  expect(status).toBe(1);
+  expect(stderr).toMatch(/^.*`npm pack`.*`npm install -g`.*\n$/);
+});
 
 test('a bad LIVE_URL ends the build with one sentence', async () => {
   const { status, output } = await new TempProject('src', 'vite.config.ts').npm(['run', 'build'], {

@@ -7,6 +7,7 @@ import { RESTART_AFTER_VIEWING_MS, RESTART_AT_SHARE } from '../src/playback/rest
 import { MAX_CAPTIONED_EVENTS, MAX_PLAYED_EVENTS } from '../src/simulation/scenarios/eventLimit.ts';
 import { library } from '../src/worlds/registry/library.ts';
 import { PLAYGROUNDS } from '../src/worlds/registry/playgrounds.ts';
+import { programs } from '../src/worlds/registry/programs.ts';
 import { isListed } from '../src/worlds/registry/worldIndex.ts';
 
 const read = (path: string) => readFileSync(join(import.meta.dirname, '..', path), 'utf8');
@@ -32,6 +33,15 @@ test('the README counts the pages of Troubleshoot', () => {
 test('docs/playground.md lists every set-up', () => {
   const presets = Object.values(PLAYGROUNDS).flatMap(({ setups }) => setups.map(({ preset }) => preset));
   expect(read('docs/playground.md').match(/(?<=\| `)sandbox-[\w-]+/g)).toEqual(presets);
+});
+
+test.each(programs)('docs/exercises.md lists the levels of $id', ({ id, levels }) => {
+  const titles = levels.map(({ title }) => title).join(', ');
+  expect(read('docs/exercises.md')).toMatch(new RegExp(`\`${id}\` \\|.*\\| ${titles} \\|`));
+});
+
+test('docs/exercises.md shows the worker’s starter', () => {
+  expect(read('docs/exercises.md')).toContain(programs.find(({ id }) => id === 'worker')!.starter);
 });
 
 test.each([

@@ -63,6 +63,7 @@ export class CommandTranslator {
     const twinLeader = this.findLeader(twinView);
     if (leader === undefined || twinLeader === undefined) return;
     const previous = this.getCounterpart(leader);
+    if (twinView.process(previous) === undefined) return;
     if (getFaultKey(twinView, previous) !== getFaultKey(twinView, twinLeader)) return;
     const displaced = view.addresses().find((address) => this.getCounterpart(address) === twinLeader)!;
     this.counterparts.set(displaced, previous).set(leader, twinLeader);

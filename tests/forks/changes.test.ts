@@ -1,0 +1,159 @@
+import { describe, expect, it } from 'vitest';
+import { isConfounded, listGestures } from '../../src/forks/gestures.ts';
+import { complete } from '../../src/forks/task.ts';
+import { dependsOnTriedMove, describeChange, findFixChange } from '../../src/forks/twin/fixChange.ts';
+import { Twin } from '../../src/forks/twin/twin.ts';
+import { createFakeRun, type Formula, SECOND, USUAL } from '../support/playground/fakeRun.ts';
+
+type Tried = [at: number, keptUntil: number];
+
+const NOW = 60 * SECOND;
+
+it.each<[string, string, Tried?]>([
+  ['retries=1@60 keys=1@60.001', 'fix'],
+  ['retries=1@1 retries=0@3', ''],
+  ['retries=1@1 retries=0@3.001', 'fix fix'],
+  ['retries=1@1 keys=1@2 retries=0@3', 'fix'],
+  ['load=3@1 load=4@3 load=5@5', 'fault'],
+  ['load=5@1 load=4@9', 'fault repair'],
+  ['load=5@1 load=2@2', ''],
+  ['load=5@1 load=3@2 load=2@2', 'fault repair', [2, 2]],
+  ['load=1@1', 'fault'],
+  ['lease=1@1 lease=2@5 lease=1@9', 'fault repair fault'],
+  ['workers=3@1 workers=4@9', 'fault fault'],
+  ['workers=3@1', 'repair', [1, 1]],
+  ['retries=1@1 load=5@5 workers=3@9', 'fix fault repair'],
+  ['bug=1@1 bug=0@9', 'fault repair'],
+  ['patched=true@1 patched=false@9', 'repair fault'],
+  ['crash:worker-1@1 crash:worker-2@1 restart:worker-1@2', 'fault fault repair'],
+])('the gestures of %s are “%s”', (script, kinds, tried) => {
+  const gestures = listGestures(createFakeRun(script, undefined, { tried }), NOW);
+  expect(gestures.map(({ kind }) => kind).join(' ')).toBe(kinds);
+});
+
+it.each([
+  ['a lower chance of failure is always a repair', 'loss=0@1', { parameters: { ...USUAL, loss: 3 } }, ['repair']],
+  ['the 2 s of one change are viewing time', 'retries=1@1 retries=0@2.001', { speed: 0.5 }, ['fix', 'fix']],
+])('%s', (_, script, scenario, kinds) => {
+  expect(listGestures(createFakeRun(script, undefined, { scenario }), NOW).map(({ kind }) => kind)).toEqual(kinds);
+});
+
+it.each<[string, string | undefined, Tried?]>([
+  ['retries=1@0', undefined],
+  ['retries=1@1 retries=0@9', '“retries” went off'],
+  ['limit=1@1 limit=2@2', '“limit: hard”'],
+  ['limit=1@1 limit=0@9', '“No limit”'],
+  ['limit=7@1', '“limit” changed'],
+  ['bug=1@1 bug=0@9', '“debug”'],
+  ['bug=2@1 bug=0@9', 'the repair'],
+  ['patched=true@1', '“patch”'],
+  ['redrive@1', 'the redrive'],
+  ['heal@1 mend@2', 'the network was restored'],
+  ['recover@1', 'the outage ended'],
+  ['resume:worker-1@1', 'worker 1 went back to normal'],
+  ['retries=1@1 keys=1@3', '“retries” and “keys”'],
+  ['retries=1@1 keys=1@3.001', '“keys”'],
+  ['retries=1@1 keys=1@3 limit=1@5', 'your 3 changes'],
+  ['retries=1@1 outage@9', '“retries”'],
+  ['load=5@1 workers=4@5 outage@9', '“workers” went to 4'],
+  ['crash:worker-1@1 restart:worker-1@5 outage@9', undefined],
+  ['load=5@1 load=2@5 outage@9', undefined],
+  ['restart:worker-1@5 outage@5', 'worker 1 restarted'],
+  ['retries=1@1 keys=1@9', '“retries”', [1, 9]],
+  ['retries=1@1 keys=1@9', '“keys”', [1, 8]],
+  ['retries=1@1 keys=1@2', '“keys”', [2, 2]],
+])('the latest change of %s is %s', (script, name, tried) => {
+  const run = createFakeRun(script, undefined, { tried });
+  const change = findFixChange(run, NOW);
+  expect(change && describeChange(change, run.history.frontier.view)).toBe(name);
+});
+
+it.each<[string, Tried | undefined, boolean]>([
+  ['retries=1@1', undefined, false],
+  ['retries=1@1 keys=1@9', [9, 9], false],
+  ['retries=1@1 keys=1@9', [1, 9], true],
+  ['workers=3@1', [1, 1], true],
+  ['recover@1 outage@9', [1, 9], false],
+  ['outage@5 recover@9', [9, 9], false],
+  ['retries=1@1 outage@5 recover@9', [9, 9], true],
+])('the twin of %s depends on Try it at %j: %s', (script, tried, expected) => {
+  expect(dependsOnTriedMove(createFakeRun(script, undefined, { tried }))).toBe(expected);
+});
+
+it.each([
+  ['crash@5 crash@9.001', false],
+  ['crash@5 crash@9', true],
+  ['pause@6', true],
+  ['drop@6', true],
+  ['outage@6 load=5@7', false],
+])('%s confounds the period from 5 to 9 s: %s', (script, expected) => {
+  expect(isConfounded(createFakeRun(script), 5 * SECOND, 9 * SECOND)).toBe(expected);
+});
+
+describe('the twin', () => {
+  const loses: Formula = ({ bug, retries }) => ({ lost: retries ? 0 : bug });
+  const alsoRefuses: Formula = (now) => ({ ...loses(now), refused: now.bug });
+  const alsoMoves: Formula = (now) => ({ ...loses(now), moved: now.bug });
+  const queues: Formula = ({ t, retries, bug }) => ({ backlog: t > 20 && !retries ? 20 : 0, refused: bug });
+  const surprises: Formula = ({ keys }) => ({ late: keys });
+  const FIX_FIRST = 'retries=1@10 bug=1@20 bug=0@30';
+  const FAULT_FIRST = 'bug=1@10 retries=1@20 load=5@25 bug=0@30';
+
+  function read(twin: Twin, micros: number) {
+    complete(twin.catchUp(micros));
+    return twin.read(micros)!;
+  }
+
+  it.each<[string, string, Formula, string, Tried?]>([
+    ['counts from the fix', 'bug=1@10 retries=1@20', loses, '“retries”: lost 40'],
+    ['suffers later faults', 'retries=1@10 bug=1@50', loses, '“retries”: lost 10'],
+    ['expects the price of a fix less', 'retries=1@1 bug=1@5 retries=0@59', loses, '“retries” went off: lost -1'],
+    ['shows a surprise', 'crash:worker-1@9 keys=1@10', surprises, '“keys”: late -50'],
+    ['shows none after a kill', 'keys=1@10 crash:worker-1@10', surprises, '“keys”: '],
+    ['passes over a repair that gains the clients nothing', FAULT_FIRST, alsoMoves, '“retries”: lost 10'],
+    ['passes over the end of the fault that proved the fix', FIX_FIRST, alsoRefuses, '“retries”: lost 10'],
+    ['keeps that repair if it was Try it', FIX_FIRST, alsoRefuses, '“debug”: refused 30', [30, 30]],
+    ['keeps a repair if the fix was proved before', FAULT_FIRST, alsoRefuses, '“debug”: refused 30'],
+    ['keeps the repair of an older fault', 'bug=1@10 retries=1@20 bug=0@30', alsoRefuses, '“debug”: refused 30'],
+    ['keeps a repair if the fix only shortened a wait', FIX_FIRST, queues, '“debug”: refused 30'],
+    ['keeps a repair if the fix gained nothing', FIX_FIRST, surprises, '“debug”: '],
+  ])('%s', (_, script, formula, expected, tried) => {
+    const { name, differences } = read(Twin.of(createFakeRun(script, formula, { tried }), NOW)!, NOW);
+    const gains = differences.flatMap(({ outcome, gain }) => (gain === 0 ? [] : `${outcome.id} ${gain}`));
+    expect(`${name}: ${gains.join()}`).toBe(expected);
+  });
+
+  it.each([
+    ['retries=1@10', 130, undefined],
+    ['retries=1@10', 130.5, { kind: 'limit' }],
+    ['bug=1@1 retries=1@10 bug=0@100', 140, undefined],
+    ['load=5@1 workers=3@10 crash:worker-3@20', 19.5, undefined],
+    ['load=5@1 workers=3@10 crash:worker-3@20', 20, { kind: 'process', address: 'worker-3' }],
+  ])('of %s has at %d s the end %j', (script, second, end) => {
+    const twin = Twin.of(createFakeRun(script, loses), second * SECOND)!;
+    read(twin, 140 * SECOND);
+    expect(twin.read(second * SECOND)!.end).toEqual(end);
+  });
+
+  it('shows the meters’ moments and the playhead, but no earlier pause', () => {
+    const twin = Twin.of(createFakeRun('retries=1@1'), NOW)!;
+    for (const micros of [1_200_000, 1_700_000, 3_000_000]) read(twin, micros);
+    const times = twin.read(1_700_000)!.samples.map(({ atMicros }) => atMicros);
+    expect(times).toEqual([999_999, 1_000_000, 1_500_000, 1_700_000]);
+  });
+
+  it.each<[string, number, boolean, Tried?]>([
+    ['retries=1@10', 15, true],
+    ['retries=1@10', 15.2, false],
+    ['retries=1@10', 20, false, [10, 10]],
+    ['retries=1@10 bug=1@20.001', 25, true],
+    ['retries=1@10 bug=1@20', 25, false],
+    ['retries=1@10 keys=1@22', 25, false],
+  ])('that has played 20 s is reused for %s at %d s: %s', (script, second, expected, tried) => {
+    const run = createFakeRun('retries=1@10');
+    const twin = Twin.of(run, 20 * SECOND)!;
+    read(twin, 20 * SECOND);
+    const edited = { ...createFakeRun(script, undefined, { tried }), history: run.history };
+    expect(Twin.of(edited, second * SECOND, twin) === twin).toBe(expected);
+  });
+});

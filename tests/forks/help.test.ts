@@ -1,0 +1,181 @@
+import { describe, expect, it } from 'vitest';
+import { describeOutlook, describeTable } from '../../src/forks/help/describeHelp.ts';
+import { describeMoves, listMoves, type Move } from '../../src/forks/help/moves.ts';
+import { findWhatHelps } from '../../src/forks/help/whatHelps.ts';
+import { complete } from '../../src/forks/task.ts';
+import type { Outcome } from '../../src/worlds/shared/picture/outcome.ts';
+import type { PlaygroundAlarm } from '../../src/worlds/shared/picture/playground.ts';
+import { createFakeRun, type Formula, SECOND, USUAL } from '../support/playground/fakeRun.ts';
+import { BACKLOG, DONE, LATE, LOST, PARKED, SPLIT, STALLED } from '../support/playground/sampleOutcomes.ts';
+
+type Subject = Outcome | PlaygroundAlarm;
+
+/** Asks at 130 s, so a trial ends at 160 s, and the long forecast at 250 s. */
+function ask(subject: Subject, script: string, formula: Formula, playground = {}) {
+  const topic = 'kind' in subject ? { asked: subject, state: undefined } : { asked: undefined, state: subject };
+  const question = { ...topic, isHarm: subject !== DONE, nowMicros: 130 * SECOND, usual: USUAL };
+  const help = complete(findWhatHelps(createFakeRun(script, formula, { playground }), question))!;
+  return { ...help, text: describeOutlook(help, topic.asked).join(' ') };
+}
+
+const formatMove = ({ commands: [command] }: Move) => command!.target ?? `${command!.parameter}=${command!.value}`;
+
+/** The offers' commands. Those in the past have the second at which they are tried. */
+const listOffers = (...question: Parameters<typeof ask>): string =>
+  ask(...question)
+    .tables.flatMap(({ kind, offers }) =>
+      offers.map(
+        ({ moves, from }) => moves.map(formatMove).join('+') + (kind === 'ahead' ? '' : `@${from.atMicros / SECOND}`),
+      ),
+    )
+    .join(' ');
+
+const at = (t: number, ...seconds: number[]) => Number(seconds.includes(t));
+const KILLS = 'crash:worker-1@100 crash:worker-2@100';
+/** One burst of losses at 110 s, which retries prevent. */
+const burst: Formula = ({ t, retries }) => ({ lost: retries ? 0 : 9 * at(t, 110) });
+
+it.each<[Move['kind'], string, string]>([
+  ['fix', 'keys=1@1 limit=1@1', 'Switch on “retries” and set “limit” to “hard”'],
+  ['rollback', 'retries=1@1 keys=1@1 limit=1@1', 'Switch off “retries” and “keys”, and set “limit” to “No limit”'],
+  ['capacity', 'workers=3@1', 'Set “workers” to 4 and “workers” to 5'],
+  ['capacity', 'workers=5@1', 'Do nothing'],
+  ['repair', '', 'Do nothing'],
+  ['repair', 'load=1@1 lease=4@1', 'Do nothing'],
+  ['repair', 'load=3@1 loss=1@1 lease=2@1', 'Set “load” to 2, “loss” to 0 and “lease” to 3'],
+  ['repair', 'bug=1@1 crash:worker-2@1', 'Restart worker 2 and press “debug”'],
+])('the moves of kind %s after “%s”', (kind, script, expected) => {
+  const run = createFakeRun(script);
+  const moves = listMoves(run, run.history.peek(SECOND).view, { ...USUAL, loss: 1 });
+  expect(describeMoves(moves.filter((move) => move.kind === kind))).toBe(expected);
+});
+
+describe('What helps offers', () => {
+  const scales =
+    (...backlogs: number[]): Formula =>
+    ({ workers }) => ({ backlog: backlogs[workers - 2] });
+  const races: Formula = ({ workers, keys }) => (workers < 4 ? { backlog: 40 } : { twice: 1 - keys });
+  const throttles: Formula = ({ limit, keys }) => (limit ? { backlog: 40 } : { twice: 1 - keys });
+
+  it.each<[string, Subject, string, Formula, string]>([
+    ['the fix, and the repair', LOST, 'bug=1@100', (s) => ({ lost: s.retries ? 0 : s.bug }), 'retries=1 bug=0'],
+    ['no fix that was lucky', LOST, '', (s) => ({ lost: s.keys && s.seed === 1 ? 0 : 1 }), ''],
+    ['the smallest step with 90%', BACKLOG, '', scales(100, 11, 10, 0), 'workers=4'],
+    ['the best step, if more do less', BACKLOG, '', scales(100, 50, 0, 50), 'workers=4'],
+    ['capacity with the fix for its price', BACKLOG, '', races, 'keys=1+workers=4'],
+    ['a fix less with the fix for its price', BACKLOG, 'limit=1@1', throttles, 'keys=1+limit=0'],
+    ['no pair if one fix helps', BACKLOG, '', (s) => (s.retries ? {} : races(s)), 'retries=1'],
+    ['no pair that keeps the price', BACKLOG, '', (s) => races({ ...s, keys: 0 }), ''],
+    ['only the repair that matters', LOST, `${KILLS} bug=1@100`, (s) => ({ lost: s.bug }), 'bug=0'],
+    ['two repairs that hide each other', LOST, KILLS, (s) => ({ lost: s.down && 1 }), 'worker-1+worker-2'],
+    ['the first of two equal repairs', LOST, KILLS, (s) => ({ lost: at(s.down, 2) }), 'worker-1'],
+    [
+      'all repairs that a cure needs',
+      LOST,
+      'bug=1@1 load=3@1',
+      (s) => ({ lost: 20 * s.bug + s.load - 2 }),
+      'bug=0+load=2',
+    ],
+    ['all repairs that a state needs', SPLIT, `${KILLS} bug=1@100`, (s) => ({ split: s.down }), 'worker-1+worker-2'],
+    ['all but sliders, if none gains', LOST, `${KILLS} load=3@100`, () => ({ lost: 1 }), 'worker-1+worker-2'],
+    ['no repair that worsens the harm', LOST, 'bug=1@100', (s) => ({ lost: 2 - s.bug }), ''],
+    ['no needless repair without a harm', DONE, 'bug=1@100', () => ({}), ''],
+    ['a useful repair without a harm', DONE, 'bug=1@100', (s) => ({ done: 2 - s.bug }), 'bug=0'],
+  ])('%s', (_, subject, script, formula, expected) => {
+    expect(listOffers(subject, script, formula)).toBe(expected);
+  });
+});
+
+describe('hindsight', () => {
+  const parks: Formula = (s) => ({ parked: burst(s).lost });
+  const postpones: Formula = ({ t, retries }) => ({ lost: 9 * at(t, retries ? 140 : 110) });
+  const isLate: Formula = ({ t, limit }) => ({ late: at(t, 110) * [90, 9, 0][limit]! });
+  const staysLate: Formula = (s) => (s.t > 150 ? { late: s.bug } : isLate(s));
+
+  it.each<[string, Subject, string, Formula, string]>([
+    ['begins 3 s before the first fault', LOST, 'outage@50 keys=1@60 outage@100', burst, 'retries=1@47'],
+    ['begins after the action before that', LOST, 'keys=1@99 outage@100', burst, 'retries=1@99'],
+    ['looks back less than two minutes', LOST, 'outage@10 outage@11', burst, 'retries=1@10'],
+    ['needs a fault', LOST, 'keys=1@100', burst, ''],
+    [
+      'falls back on the latest faults',
+      LOST,
+      'outage@20 retries=1@30 retries=0@40 outage@80 recover@90 outage@100',
+      burst,
+      'retries=1@77',
+    ],
+    ['comes before a repair that is too late', LOST, 'bug=1@100', burst, 'retries=1@97 bug=0'],
+    ['offers each fix', LATE, 'outage@100', isLate, 'limit=1@97 limit=2@97'],
+    ['gets one place after a repair that helps', LATE, 'bug=1@100', staysLate, 'bug=0 limit=1@97'],
+    ['tries only the harm’s own fixes', LOST, 'outage@100', (s) => burst({ ...s, retries: s.keys }), ''],
+    ['drops a fix that only postpones', LOST, 'outage@100', postpones, ''],
+    ['omits a fix that came too late', LOST, 'outage@100 retries=1@120 outage@125', burst, ''],
+    ['offers it while the harm remains', PARKED, 'outage@100 retries=1@120', parks, 'retries=1@97'],
+    ['prevents what a state has cost', STALLED, 'outage@100', burst, 'retries=1@97'],
+    ['prevents no loss for a backlog', BACKLOG, 'outage@100', burst, ''],
+  ])('%s', (_, subject, script, formula, expected) => {
+    expect(listOffers(subject, script, formula)).toBe(expected);
+  });
+});
+
+it.each<[string, Subject, Formula, string?]>([
+  ['“lost” has stopped rising.', LOST, ({ t }) => ({ lost: at(t, 130, 251), moved: 1 }), 'load=3@1'],
+  ['“lost” doesn’t rise in the next 30 s, but it may later.', LOST, ({ t }) => ({ lost: at(t, 250) })],
+  ['“lost” doesn’t rise in the next 30 s, but it may later.', LOST, () => ({}), 'loss=1@1 bug=1@1'],
+  ['“lost” has stopped rising. Another harm lies ahead: 30 jobs late in the next 30 s.', LOST, () => ({ late: 1 })],
+  ['“lost” rises further, and then stops by itself.', LOST, ({ t }) => ({ lost: at(t, 145), late: at(t, 140) })],
+  ['It comes and goes. No control that we tried clearly helps.', LOST, ({ t }) => ({ lost: at(t, 140, 161) })],
+  [
+    'If you do nothing: 1 job lost in the next 30 s. No control that we tried clearly helps.',
+    LOST,
+    ({ t }) => ({ lost: at(t, 140) }),
+    'loss=1@1',
+  ],
+  ['', LOST, ({ retries }) => ({ lost: 1 - retries }), 'bug=1@1'],
+  ['It clears by itself.', BACKLOG, ({ t }) => ({ backlog: t < 140 ? 40 : 5 }), 'loss=1@1'],
+  [
+    'It comes and goes. No control that we tried clearly helps.',
+    BACKLOG,
+    ({ t }) => ({ backlog: 40 * at(t, 130, 200) }),
+  ],
+  ['It shrinks by itself.', BACKLOG, ({ t }) => ({ backlog: 200 - t })],
+  ['It clears by itself.', SPLIT, ({ t }) => ({ split: at(t, 130, 200) })],
+  ['It goes on, but no client is harmed in the next 30 s.', SPLIT, () => ({ split: 1 })],
+  ['No harm comes in the next 30 s.', DONE, () => ({})],
+])('the forecast %# says “%s”', (text, subject, formula, script = '') => {
+  expect(ask(subject, script, formula).text).toBe(text);
+});
+
+const failing = (): never => {
+  throw new Error('the event limit');
+};
+
+it.each<[string, Formula]>([
+  ['', ({ t, bug }) => ({ parked: 9 * at(t, 1) - 9 * bug * at(t, 131) })],
+  [' We tried to redrive them, with no clear gain. No control that we tried clearly helps.', () => ({})],
+  [' Some controls couldn’t be tried, because the run is too busy.', ({ keys }) => (keys ? failing() : {})],
+])('after trying a set-up’s own remedy, it adds “%s”', (text, formula) => {
+  const listRemedies = () => [
+    { verb: 'Redrive', object: 'them', commands: [{ do: 'set', parameter: 'bug', value: 1 }] },
+  ];
+  expect(ask(PARKED, 'load=3@1', formula, { listRemedies }).text).toBe(`That won’t clear by itself.${text}`);
+});
+
+it('calls a fault a cause only if its repair gains', () => {
+  const { faults } = ask(LOST, 'bug=1@1 load=3@1', ({ bug }) => ({ lost: bug }));
+  expect(faults).toEqual({ causes: ['“bug” is on'], others: ['“load” is 3'] });
+});
+
+it.each<[string, Formula]>([
+  [
+    'What helps, in the next 10 s, Do nothing: done lost late',
+    (s) => (s.retries ? { refused: 1, late: 1 } : { lost: 9, wait: 900 }),
+  ],
+  ['What helps, in the next 10 s, Do nothing: done lost wait', (s) => (s.bug ? { lost: 9, wait: 100 } : { done: 9 })],
+  ['What a repair changes, in the next 10 s, Do nothing: done lost', () => ({ lost: 1 })],
+  ['What would have helped, from 1 min 37 s until now, As you played it: done lost', burst],
+])('the first table reads “%s”', (expected, formula) => {
+  const table = ask(LOST, 'bug=1@100', formula, { trialMs: 10_000 }).tables[0]!;
+  const { title, period, baseline } = describeTable(table);
+  expect(`${title}, ${period}, ${baseline}: ${table.columns.map(({ id }) => id).join(' ')}`).toBe(expected);
+});

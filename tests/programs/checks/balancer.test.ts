@@ -1,0 +1,124 @@
+import { expect, it } from 'vitest';
+import type { Distribution } from '../../../src/worlds/distribution/model/types.ts';
+import {
+  allWorkersShareRush,
+  noClientTimesOut,
+  succeedAtLeast,
+} from '../../../src/worlds/distribution/teaching/program/checks.ts';
+import {
+  getRecoveryPattern,
+  getRetryPattern,
+  getRoutingPattern,
+  getSpreadPattern,
+} from '../../../src/worlds/distribution/teaching/program/patterns.ts';
+import { entry, formatHarm, type Trace, toRun } from './trace.ts';
+
+/** A harm is shown one link delay, 0.5 s, after it happens. */
+const PARAMETERS = { workers: 2, submitLinkMs: 500, clientTimeoutMs: 10_000 };
+const run = (trace: Trace) => toRun<Distribution>(trace, { 'worker-1': {}, 'worker-2': {} }, PARAMETERS);
+
+const ENDINGS = { ok: 'clientAnswered', rejected: 'jobRefused', timeout: 'clientGaveUp' };
+
+/** Reads "ok@1 rejected@2". All jobs arrive at the start. */
+const jobs = (endings: string) =>
+  endings.split(' ').flatMap((ending, index) => {
+    const [name, second] = ending.split('@') as [keyof typeof ENDINGS, string];
+    const data = { itemId: index + 1 };
+    return [entry('itemCreated', 0, data), entry(ENDINGS[name], Number(second), data)];
+  });
+const call = (worker: number) => ({ name: 'http.send', args: [`worker-${worker}`] });
+const send = (worker: number, second: number, itemId = second) => [
+  entry('programCalled', second, call(worker)),
+  entry('jobDispatched', second, { to: `worker-${worker}`, itemId }),
+];
+const end = (worker: number, second: number, name?: string) =>
+  entry('programResumed', second, { ...call(worker), error: name && { name } });
+const fail = (worker: number, second: number) => entry('workFailed', second, {}, `worker-${worker}`);
+const store = (itemId: number, times = 1) => entry('effectApplied', 1, { itemId, times });
+
+it.each([
+  ['ok@9 rejected@9', 'passes'],
+  ['ok@9 timeout@10', '10.5: Job 2 has timed out: its client got neither a result nor a rejection in 10 s.'],
+  ['timeout@100', '100: Job 1 has timed out: its client got neither a result nor a rejection in 10 s.'],
+])('no client times out: %s', (endings, expected) => {
+  expect(formatHarm(noClientTimesOut.findHarm(run([jobs(endings)])))).toBe(expected);
+});
+
+const SHORT = 'so far, fewer than 50% of the';
+
+it.each<[string, Parameters<typeof succeedAtLeast>[1], string]>([
+  ['ok@9 ok@9 rejected@1 timeout@10', {}, 'passes'],
+  ['ok@20 timeout@10 rejected@2', {}, `10.5: With 1 rejected and 1 timed out ${SHORT} 3 jobs can succeed.`],
+  ['rejected@1 rejected@2 rejected@2.5', {}, `2.5: With 3 rejected ${SHORT} 3 jobs can succeed.`],
+  ['ok@5 ok@9', { isTimed: true }, 'passes'],
+  ['ok@5.001 timeout@10', { isTimed: true }, `5.5: With 2 late ${SHORT} 2 jobs can succeed within 5 s.`],
+  ['ok@9 timeout@5.5', { isTimed: true }, `5.5: With 1 late and 1 timed out ${SHORT} 2 jobs can succeed within 5 s.`],
+  ['ok@1 rejected@1 rejected@2', { firstJobs: 2 }, 'passes'],
+  ['rejected@1 rejected@2 ok@3 ok@3', { firstJobs: 2 }, `2.5: With 2 rejected ${SHORT} first 2 jobs can succeed.`],
+])('half of %s succeed, with %j', (endings, options, expected) => {
+  expect(formatHarm(succeedAtLeast(50, options).findHarm(run([jobs(endings)])))).toBe(expected);
+});
+
+it.each<[string, Trace]>([
+  ['…', [send(1, 1), send(2, 1), end(1, 2, 'Timeout'), end(2, 9, 'Timeout')]],
+  ['Most calls have timed out. …', [send(1, 1), end(1, 2, 'Timeout')]],
+  ['…', [store(1), store(2)]],
+  ['… In the album, 1 came too late.', [store(1), store(2), store(3)]],
+])('a missed share is explained %#: %s', (expected, trace) => {
+  const harm = succeedAtLeast(75).findHarm(run([jobs('ok@1 ok@1 rejected@3 rejected@3'), ...trace]));
+  expect(harm!.sentence).toBe(
+    expected.replace('…', 'With 2 rejected so far, fewer than 75% of the 4 jobs can succeed.'),
+  );
+});
+
+it.each([
+  [[10, 20], 'passes'],
+  [[9, 15], '20: Worker 2 got only 1 job in the 10 s of the last rush, and has 2 open calls.'],
+  [[9, 21], '20: Worker 2 got no job in the 10 s of the last rush, and has 1 open call.'],
+])('a worker with jobs at %j s shares the rush', (seconds, expected) => {
+  const trace = [send(1, 11), send(1, 12), ...seconds.map((second) => send(2, second))];
+  expect(formatHarm(allWorkersShareRush(2, 10_000, 20_000).findHarm(run(trace)))).toBe(expected);
+});
+
+it.each<[string, Trace, number[]]>([
+  ['a success', [end(1, 2)], [2, 1, 0, 0, 1]],
+  ['a failure', [fail(1, 2), end(1, 2, 'ServerError')], [2, 0, 1, 0, 1]],
+  ['a refused connection', [entry('connectionFailed', 2, { worker: 'worker-1' })], [2, 0, 1, 0, 2]],
+  ['a timeout', [end(1, 2, 'Timeout')], [2, 0, 0, 1, 1]],
+  ['the balancer’s crash', [entry('crashed', 2, {}, 'dispatcher')], [2, 0, 0, 0, 1]],
+  ['a worker’s crash', [entry('crashed', 2, {}, 'worker-1')], [2, 0, 0, 0, 2]],
+  ['other calls', [send(2, 2), entry('programCalled', 2, { ...call(1), name: 'log' })], [2, 0, 0, 0, 2]],
+])('the table counts two calls with %s between them', (_, trace, counts) => {
+  const { table } = noClientTimesOut.findHarm(
+    run([jobs('timeout@10'), send(1, 1), ...trace, send(1, 3), send(1, 11)]),
+  )!;
+  expect(table!.columns).toEqual(['sent', 'succeeded', 'failed', 'timed out', 'most open']);
+  expect(table!.rows[0]).toEqual({ name: 'Worker 1', counts });
+});
+
+it.each([
+  [store(1, 2), []],
+  [store(2), ['1 done after their call ended']],
+])('the totals are those of the harm’s moment: %#', (stored, album) => {
+  const calls = [send(1, 1, 1), send(2, 2, 1), send(2, 2, 2), end(1, 3), end(2, 3, 'Timeout'), send(1, 4, 1)];
+  const harm = noClientTimesOut.findHarm(run([jobs('timeout@10 rejected@2 rejected@11'), ...calls, store(1), stored]));
+  expect(harm).toMatchObject({
+    subject: 'job 1',
+    related: { names: [], fromMicros: -5_000_000 },
+    table: { totals: ['at most 3 open at once', '1 late (over 5 s)', '1 rejected', '1 repeated', ...album] },
+  });
+});
+
+it.each<[string, typeof getSpreadPattern, Trace]>([
+  ['Round robin', getSpreadPattern, [send(1, 1), send(2, 2), send(1, 3)]],
+  ['Load balancing', getSpreadPattern, [send(1, 1), send(2, 2), send(2, 3)]],
+  ['Load balancing', getSpreadPattern, [send(1, 1), send(1, 2)]],
+  ['Least outstanding requests', getRoutingPattern, [send(1, 1), send(2, 2), send(2, 3)]],
+  ['Routing around a slow worker', getRoutingPattern, [send(1, 1), send(1, 2), send(2, 3)]],
+  ['Retry on another worker', getRetryPattern, [send(1, 1, 7), send(2, 2, 7)]],
+  ['Routing around a broken worker', getRetryPattern, [send(1, 1), send(2, 2)]],
+  ['Passive health checks', getRecoveryPattern, [send(1, 0), fail(1, 1), send(2, 2), send(1, 4), fail(1, 5)]],
+  ['Failover and failback', getRecoveryPattern, [fail(1, 1), send(1, 3.9), fail(1, 5)]],
+])('pattern %# is named “%s”', (name, getPattern, trace) => {
+  expect(getPattern(run(trace)).name).toBe(name);
+});

@@ -1,0 +1,142 @@
+import { expect, it } from 'vitest';
+import type { WorkQueue } from '../../../src/worlds/work-queue/model/types.ts';
+import {
+  firstRetryWithin,
+  goodJobsSaved,
+  noDuplicates,
+  poisonSetAside,
+  queueEmptyWithin,
+  refusedAtMost,
+  workersResumeWithin,
+  workersSurvive,
+} from '../../../src/worlds/work-queue/teaching/program/checks.ts';
+import { getRetryPattern } from '../../../src/worlds/work-queue/teaching/program/patterns.ts';
+import { entry, formatHarm, type Trace, toRun } from './trace.ts';
+
+const run = (trace: Trace) => toRun<WorkQueue>(trace, { 'worker-1': {}, 'worker-2': {} });
+const job = (kind: string, second: number, data = {}) => entry(kind, second, { itemId: 1, ...data }, 'worker-1');
+const poll = (worker: number, second: number, kind = 'receive') =>
+  entry('messageSent', second, { message: { kind } }, `worker-${worker}`);
+
+const JOB_2 = { itemId: 2 };
+const GOOD = [job('itemCreated', 0), job('itemEnqueued', 0)];
+const POISON = [job('itemCreated', 0, { poison: true }), job('itemEnqueued', 0)];
+const DELIVERED = job('itemDelivered', 1);
+const SAVED = job('effectApplied', 2);
+const DELETED = job('itemDeleted', 3);
+const LOST = [DELETED, job('jobLost', 4)];
+const DEAD_LETTER = [job('itemDeadLettered', 5), job('letterArrived', 6)];
+const QUEUED = '100: Job 1 is still in the queue after 1 min 40 s and';
+
+it.each<[string, Trace]>([
+  ['passes', [GOOD, SAVED]],
+  ['passes', [POISON, DEAD_LETTER]],
+  [`${QUEUED} no delivery.`, [GOOD, job('effectApplied', 2, JOB_2)]],
+  [`${QUEUED} 2 deliveries.`, [GOOD, DELIVERED, DELIVERED]],
+  ['100: Job 1 has left the queue, but is not in the album.', [GOOD, DELETED]],
+  [
+    '4: Job 1 is lost: it was deleted from the queue, but is not in the album.',
+    [job('itemEnqueued', 0, JOB_2), GOOD, LOST],
+  ],
+  [
+    '4: Job 1 is lost: the album ignored it, because another job had used its key.',
+    [GOOD, job('resultIgnored', 2), LOST],
+  ],
+  ['6: Job 1 is a good job, but ends as a dead letter.', [GOOD, SAVED, DEAD_LETTER]],
+])('good jobs are saved %#: %s', (expected, trace) => {
+  expect(formatHarm(goodJobsSaved.findHarm(run(trace)))).toBe(expected);
+});
+
+it.each<[string, Trace]>([
+  ['passes', [GOOD]],
+  ['passes', [POISON, DEAD_LETTER]],
+  [`${QUEUED} 1 delivery.`, [POISON, DELIVERED]],
+  ['4: Job 1 is lost: it was deleted from the queue, but is not in the dead-letter queue.', [POISON, LOST]],
+])('poison is set aside %#: %s', (expected, trace) => {
+  expect(formatHarm(poisonSetAside.findHarm(run(trace)))).toBe(expected);
+});
+
+it.each([
+  ['passes', job('effectApplied', 7, JOB_2)],
+  ['7: Job 1 has a duplicate in the album.', job('effectApplied', 7)],
+])('no duplicates: %s', (expected, second) => {
+  expect(formatHarm(noDuplicates.findHarm(run([GOOD, SAVED, second])))).toBe(expected);
+});
+
+it.each([
+  ['passes', DELETED],
+  ['passes', DEAD_LETTER],
+  [`${QUEUED} 1 delivery.`, SAVED],
+])('the queue ends empty %#: %s', (expected, ending) => {
+  expect(formatHarm(queueEmptyWithin(100_000).findHarm(run([GOOD, DELIVERED, ending])))).toBe(expected);
+});
+
+const FAILED = job('workFailed', 2);
+const OVERDUE = '8: Job 1 failed 6 s ago, and still waits for its first retry.';
+
+it.each<[string, Trace, string]>([
+  ['no failure', [], 'passes'],
+  ['no retry', [job('workStarted', 1), FAILED, DELETED], OVERDUE],
+  ['a retry at the limit', [FAILED, job('workStarted', 8), job('workFailed', 9)], 'passes'],
+  ['a later retry', [FAILED, job('workStarted', 8.001)], OVERDUE],
+  ['another job’s', [FAILED, job('workStarted', 3, JOB_2), job('itemReleased', 3, { ...JOB_2, delayMs: 0 })], OVERDUE],
+  ['a visible job', [FAILED, job('itemVisible', 3)], 'passes'],
+  ['a visibility timeout', [FAILED, job('visibilityExpired', 3)], 'passes'],
+  ['a release', [FAILED, job('itemReleased', 3, { delayMs: 0 })], 'passes'],
+  ['a delayed release', [FAILED, job('itemReleased', 3, { delayMs: 9_000 })], OVERDUE],
+  ['a dead letter', [FAILED, DEAD_LETTER], 'passes'],
+  ['a lost job', [FAILED, LOST], 'passes'],
+  ['a failure near the end', [job('workFailed', 94)], 'passes'],
+])('the first retry, with %s', (_, trace, expected) => {
+  expect(formatHarm(firstRetryWithin(6_000).findHarm(run([GOOD, ...trace])))).toBe(expected);
+});
+
+it.each([
+  [3, undefined],
+  [2, { atMicros: 3_000_000, subject: 'job 1', sentence: 'The photo store has refused 3 calls so far.' }],
+])('three refused calls, with a limit of %i', (limit, expected) => {
+  expect(refusedAtMost(limit).findHarm(run([1, 2, 3].map((second) => job('callRefused', second))))).toEqual(expected);
+});
+
+const ABSENT = 'Worker 2 has not asked for a job';
+
+it.each<[string, number[], Trace]>([
+  ['passes', [], []],
+  ['passes', [5, 20], [poll(1, 20), poll(2, 30)]],
+  ['passes', [91], []],
+  [`30: ${ABSENT} since the outage ended 10 s ago.`, [20], [poll(1, 25), poll(2, 19), poll(2, 31)]],
+  [`100: ${ABSENT} since the outage ended 10 s ago.`, [90], [poll(1, 95), poll(2, 95, 'delete')]],
+])('workers resume %#: %s', (expected, recoveries, polls) => {
+  const trace = [recoveries.map((second) => entry('outageEnded', second)), ...polls];
+  expect(formatHarm(workersResumeWithin(10_000).findHarm(run(trace)))).toBe(expected);
+});
+
+it.each([
+  [40, 'passes'],
+  [39.999, `100: ${ABSENT} in the last minute.`],
+])('a worker’s last poll at %d s: %s', (second, expected) => {
+  expect(formatHarm(workersSurvive.findHarm(run([poll(1, 99), poll(2, second)])))).toBe(expected);
+});
+
+it('shows a delivered job’s calls, and its visibility timeouts up to the harm', () => {
+  const expiries = [4, 5].map((second) => job('visibilityExpired', second, { holder: 'worker-2' }));
+  expect(goodJobsSaved.findHarm(run([GOOD, DELIVERED, LOST, expiries]))).toMatchObject({
+    subject: 'job 1',
+    events: [{ atMicros: 4_000_000, process: 'worker-2', text: 'visibility timeout expired' }],
+  });
+  expect(goodJobsSaved.findHarm(run([GOOD]))!.subject).toBeUndefined();
+});
+
+it.each([
+  [[], 'Retry'],
+  [[5, 5.7, 5], 'Retry with a constant delay'],
+  [[5, 5.8, 5], 'Retry with a delay'],
+  [[5, 5, 8.9], 'Retry with a delay'],
+  [[5, 5, 9], 'Retry with backoff'],
+  [[5, 9], 'Retry with backoff'],
+])('waits of %j s are named “%s”, whether the job or the worker waits', (waits, name) => {
+  const failures = waits.map((_, index) => job('workFailed', 20 * index));
+  const retries = waits.map((wait, index) => job('itemVisible', 20 * index + wait));
+  const polls = waits.flatMap((wait, index) => [job('itemVisible', 20 * index + 0.7), poll(1, 20 * index + wait)]);
+  for (const ends of [retries, polls]) expect(getRetryPattern(run([failures, ends])).name).toBe(name);
+});

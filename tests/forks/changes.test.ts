@@ -110,6 +110,7 @@ describe('the twin', () => {
     ['expects the price of a fix less', 'retries=1@1 bug=1@5 retries=0@59', loses, '“retries” went off: lost -1'],
     ['shows a surprise', 'crash:worker-1@9 keys=1@10', surprises, '“keys”: late -50'],
     ['shows none after a kill', 'keys=1@10 crash:worker-1@10', surprises, '“keys”: '],
+    ['shows none after a later kill', 'keys=1@10 crash:worker-1@50', surprises, '“keys”: '],
     ['passes over a repair that gains the clients nothing', FAULT_FIRST, alsoMoves, '“retries”: lost 10'],
     ['passes over the end of the fault that proved the fix', FIX_FIRST, alsoRefuses, '“retries”: lost 10'],
     ['keeps that repair if it was Try it', FIX_FIRST, alsoRefuses, '“debug”: refused 30', [30, 30]],
@@ -135,15 +136,43 @@ describe('the twin', () => {
     expect(twin.read(second * SECOND)!.end).toEqual(end);
   });
 
+  it.each(['refused', 'twice'])('returns to a fix that has prevented “%s”', (id) => {
+    const run = createFakeRun(FIX_FIRST, ({ bug, retries }) => ({ [id]: retries ? 0 : bug, late: bug }));
+    expect(read(Twin.of(run, NOW)!, NOW).name).toBe('“retries”');
+  });
+
+  it('has no result from the moment at which it throws', () => {
+    const run = createFakeRun('retries=1@10', ({ t }) => {
+      if (t === 20) throw new Error('a bug');
+      return {};
+    });
+    const twin = Twin.of(run, NOW)!;
+    expect([read(twin, 20 * SECOND), read(twin, 19 * SECOND).name]).toEqual([undefined, '“retries”']);
+  });
+
+  it('passes a later fault on to the fix before its repair, but is not reused for another history', () => {
+    const run = createFakeRun('bug=1@1 retries=1@10 workers=3@20', ({ retries, down }) => ({
+      lost: retries ? 0 : down,
+    }));
+    const twin = Twin.of(run, NOW)!;
+    read(twin, 30 * SECOND);
+    const edited = createFakeRun('bug=1@1 retries=1@10 workers=3@20 crash:worker-1@40');
+    expect(Twin.of(edited, NOW, twin)).not.toBe(twin);
+    expect(Twin.of({ ...edited, history: run.history }, NOW, twin)).toBe(twin);
+    expect(read(twin, NOW).name).toBe('“retries”');
+  });
+
   it('shows the meters’ moments and the playhead, but no earlier pause', () => {
     const twin = Twin.of(createFakeRun('retries=1@1'), NOW)!;
     for (const micros of [1_200_000, 1_700_000, 3_000_000]) read(twin, micros);
     const times = twin.read(1_700_000)!.samples.map(({ atMicros }) => atMicros);
+    expect(twin.read(1_700_000)!.twinSamples).toHaveLength(4);
     expect(times).toEqual([999_999, 1_000_000, 1_500_000, 1_700_000]);
   });
 
   it.each<[string, number, boolean, Tried?]>([
     ['retries=1@10', 15, true],
+    ['retries=1@10', 10, true],
     ['retries=1@10', 15.2, false],
     ['retries=1@10', 20, false, [10, 10]],
     ['retries=1@10 bug=1@20.001', 25, true],

@@ -95,6 +95,12 @@ it.each([
   expect(compare([PARKED], toPeriod(own), toPeriod(without), REPAIR)).toMatchObject([expected]);
 });
 
+it('counts a known total of time as a price, even after a kill', () => {
+  const downtime = { ...PARKED, unit: 'ms' } as const;
+  const intent = afterKill(choose({ prices: ['parked'] }));
+  expect(compare([downtime], endingAt({ parked: 4 }), endingAt({}), intent)).toMatchObject([{ gain: -4 }]);
+});
+
 it.each<[string, Values, Outcome | undefined, string | undefined]>([
   ['a cause before its larger consequence', { lost: 4, twice: 9 }, undefined, 'lost'],
   ['an aim before a larger gain', { twice: 1, backlog: 90 }, undefined, 'twice'],

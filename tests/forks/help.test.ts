@@ -31,6 +31,9 @@ const listOffers = (...question: Parameters<typeof ask>): string =>
     .join(' ');
 
 const at = (t: number, ...seconds: number[]) => Number(seconds.includes(t));
+const failing = (): never => {
+  throw new Error('the event limit');
+};
 const KILLS = 'crash:worker-1@100 crash:worker-2@100';
 /** One burst of losses at 110 s, which retries prevent. */
 const burst: Formula = ({ t, retries }) => ({ lost: retries ? 0 : 9 * at(t, 110) });
@@ -66,6 +69,26 @@ describe('What helps offers', () => {
     ['a fix less with the fix for its price', BACKLOG, 'limit=1@1', throttles, 'keys=1+limit=0'],
     ['no pair if one fix helps', BACKLOG, '', (s) => (s.retries ? {} : races(s)), 'retries=1'],
     ['no pair that keeps the price', BACKLOG, '', (s) => races({ ...s, keys: 0 }), ''],
+    ['no pair if capacity alone helps', BACKLOG, '', (s) => (s.workers === 3 ? {} : races(s)), 'workers=3'],
+    ['no pair with a fix for something else', BACKLOG, '', (s) => races({ ...s, keys: s.retries }), ''],
+    ['no pair that costs more than it gains', BACKLOG, '', (s) => races({ ...s, keys: s.keys / 2 }), ''],
+    ['no pair without trouble', DONE, '', (s) => (s.workers > 3 ? { done: 4, twice: 1 - s.keys } : {}), ''],
+    ['all repairs that add to the gain', LOST, KILLS, (s) => ({ lost: 1 + s.down }), 'worker-1+worker-2'],
+    [
+      'all repairs for a passing state',
+      SPLIT,
+      `${KILLS} bug=1@100`,
+      (s) => ({ lost: s.down }),
+      'worker-1+worker-2+bug=0',
+    ],
+    ['no extra repair for a state that stays', LOST, `${KILLS} bug=1@1`, (s) => ({ lost: s.bug, split: 1 }), 'bug=0'],
+    [
+      'an unconfirmed fix if the second seed fails',
+      LOST,
+      '',
+      (s) => (s.seed > 1 ? failing() : { lost: 1 - s.keys }),
+      'keys=1',
+    ],
     ['only the repair that matters', LOST, `${KILLS} bug=1@100`, (s) => ({ lost: s.bug }), 'bug=0'],
     ['two repairs that hide each other', LOST, KILLS, (s) => ({ lost: s.down && 1 }), 'worker-1+worker-2'],
     ['the first of two equal repairs', LOST, KILLS, (s) => ({ lost: at(s.down, 2) }), 'worker-1'],
@@ -111,6 +134,10 @@ describe('hindsight', () => {
     ['drops a fix that only postpones', LOST, 'outage@100', postpones, ''],
     ['omits a fix that came too late', LOST, 'outage@100 retries=1@120 outage@125', burst, ''],
     ['offers it while the harm remains', PARKED, 'outage@100 retries=1@120', parks, 'retries=1@97'],
+    ['is needless once a fix has ended the harm', LATE, 'outage@100 keys=1@120 recover@125', isLate, ''],
+    ['is needed if that fix came before the harm', LATE, 'outage@100 keys=1@105', isLate, 'limit=1@97 limit=2@97'],
+    ['is needed if the harm returns', LATE, 'bug=1@100 keys=1@120', staysLate, 'bug=0 limit=1@97'],
+    ['is needed after another harm’s fix', LATE, 'outage@100 retries=1@120', isLate, 'limit=1@97 limit=2@97'],
     ['prevents what a state has cost', STALLED, 'outage@100', burst, 'retries=1@97'],
     ['prevents no loss for a backlog', BACKLOG, 'outage@100', burst, ''],
   ])('%s', (_, subject, script, formula, expected) => {
@@ -138,6 +165,16 @@ it.each<[string, Subject, Formula, string?]>([
     BACKLOG,
     ({ t }) => ({ backlog: 40 * at(t, 130, 200) }),
   ],
+  [
+    'If you do nothing: 20 jobs backlog after 30 s. No control that we tried clearly helps.',
+    BACKLOG,
+    () => ({ backlog: 20 }),
+  ],
+  [
+    'If you do nothing: no jobs lost in the next 30 s. No control that we tried clearly helps.',
+    LOST,
+    ({ t }) => (t > 160 ? failing() : {}),
+  ],
   ['It shrinks by itself.', BACKLOG, ({ t }) => ({ backlog: 200 - t })],
   ['It clears by itself.', SPLIT, ({ t }) => ({ split: at(t, 130, 200) })],
   ['It goes on, but no client is harmed in the next 30 s.', SPLIT, () => ({ split: 1 })],
@@ -145,10 +182,6 @@ it.each<[string, Subject, Formula, string?]>([
 ])('the forecast %# says “%s”', (text, subject, formula, script = '') => {
   expect(ask(subject, script, formula).text).toBe(text);
 });
-
-const failing = (): never => {
-  throw new Error('the event limit');
-};
 
 it.each<[string, Formula]>([
   ['', ({ t, bug }) => ({ parked: 9 * at(t, 1) - 9 * bug * at(t, 131) })],
@@ -178,4 +211,23 @@ it.each<[string, Formula]>([
   const table = ask(LOST, 'bug=1@100', formula, { trialMs: 10_000 }).tables[0]!;
   const { title, period, baseline } = describeTable(table);
   expect(`${title}, ${period}, ${baseline}: ${table.columns.map(({ id }) => id).join(' ')}`).toBe(expected);
+});
+
+it('tries a capacity only up to its useful maximum', () => {
+  const { world, playground, history } = createFakeRun('');
+  const sliders = [{ ...playground.sliders[0]!, getMaxUseful: () => 3 }];
+  const moves = listMoves({ world, playground: { ...playground, fixes: [], sliders } }, history.frontier.view, USUAL);
+  expect(moves.map(formatMove)).toEqual(['workers=3']);
+});
+
+it('ends hindsight with the forecast if the gain is still to come', () => {
+  // The loss is decided at 110 s, and happens at 140 s.
+  let isDoomed = false;
+  const { tables } = ask(LOST, 'outage@100', ({ t, retries }) => {
+    if (t === 110) isDoomed = !retries;
+    return { lost: isDoomed ? at(t, 140) : 0 };
+  });
+  expect(tables.map(describeTable)).toMatchObject([
+    { period: 'from 1 min 37 s until 2 min 40 s', baseline: 'Without it' },
+  ]);
 });

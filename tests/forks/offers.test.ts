@@ -118,6 +118,7 @@ describe('a move', () => {
     ['repairs a passing state sooner', REPAIR, { done: 40 }, ENDING],
     ['is aimed at a passing state', fix('done'), { done: 40 }, ENDING],
     ['ends a harm that outlasts its state', OTHER_FIX, {}, { ...LOSING, state: SPLIT }],
+    ['prevents a harm, whatever meter was asked', OTHER_FIX, {}, ask(DONE, { twice: 9 }, { isHarm: false })],
     ['prevents the next harm', OTHER_FIX, { late: 9 }, ask(BACKLOG, { backlog: 9, twice: 9, late: 9 })],
   ])('helps if it %s', (_, made, values, baseline) => {
     expect(helps(offer(made, values, baseline), baseline)).toBe(true);
@@ -186,6 +187,7 @@ describe('the offers', () => {
       { undo, a: aimed(3), b: aimed(2), c: aimed(1), d: aimed(0) },
       'd c b undo',
     ],
+    ['have them after the repair too', { undo, a: aimed(61), b: aimed(62), c: aimed(63) }, 'undo a b c'],
     ['are otherwise three in all', { undo, a: other(0), b: other(1), c: other(2) }, 'a b undo'],
     ['keep the best before aimed fixes', { a: other(0), b: aimed(1), c: aimed(2), d: aimed(3) }, 'a b c'],
     ['keep a place for an aimed fix', { a: other(0), b: other(1), c: other(2), d: aimed(3) }, 'a b d'],

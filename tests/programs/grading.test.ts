@@ -10,7 +10,7 @@ import { ProgramError, type ProgramHost } from '../../src/simulation/programs/pr
 import { type Check, FREE_PLAY_ID, type Level, type Program } from '../../src/worlds/shared/programs/program.ts';
 import { workerProgram } from '../../src/worlds/work-queue/teaching/program/program.ts';
 
-/* The program only sleeps, and needs no sandbox. */
+/* The programs are plain functions, and need no sandbox. */
 
 const PROGRAM: Program = { ...workerProgram, isIdle: undefined };
 const PATTERN = { name: 'Sleep', sentence: '', link: '' };
@@ -89,6 +89,20 @@ it.each([
   [2, 1_900, undefined],
 ])('polling every %i ms for %i ms is the mistake %j', async (sleepMs, untilMs, mistake) => {
   expect(await play({ untilMs }, sleepMs).then(() => undefined, toMistake)).toEqual(mistake);
+});
+
+it('records the lost jobs for the checks', async () => {
+  // It receives a job, deletes it, and exits.
+  const step: ProgramHost['step'] = (input) => {
+    if (input.kind === 'start') return { calls: [{ name: 'queue.receive', args: [], line: 1 }] };
+    return input.id === 1
+      ? { calls: [{ name: 'queue.delete', args: [input.value!], line: 2 }] }
+      : { calls: [], exit: {} };
+  };
+  const { checks, parameters } = PROGRAM.levels[0]!;
+  const level = { ...LEVEL, untilMs: 6_000, checks, parameters: { ...parameters, workers: 1, itemCount: 1 } };
+  const { failed } = await gradeLevel(PROGRAM, level, async () => ({ ...createHost(0), step }));
+  expect(failed!.harms[0]!.sentence).toMatch(/^Job 1 is lost/);
 });
 
 it('replays a tape to the same result', async () => {

@@ -1,9 +1,15 @@
 import { expect, test } from 'vitest';
 import type { ProgramState } from '../../../src/features/programs/programStore.ts';
-import { findPattern, getCheckStatus, getVerdict } from '../../../src/features/programs/verdict.ts';
+import {
+  describeVerdict,
+  findPattern,
+  getCheckStatus,
+  getVerdict,
+  passesAllLevels,
+} from '../../../src/features/programs/verdict.ts';
 import type { Program } from '../../../src/worlds/shared/programs/program.ts';
 
-const program = { levels: [{ id: 'first' }, { id: 'second' }] } as unknown as Program;
+const program = { levels: [{ id: 'first', title: 'First' }, { id: 'second' }] } as unknown as Program;
 const passing = { scenario: { code: 'a' }, harms: [undefined, undefined, undefined], pattern: { name: 'Lease' } };
 const failing = { scenario: { code: 'a' }, harms: [{ atMicros: 5 }, { atMicros: 9 }, undefined] };
 const passed = {
@@ -32,4 +38,31 @@ test.each([
   expect(verdict.kind).toBe(kind);
   expect(state.run!.harms.map((harm) => getCheckStatus(verdict, harm, viewMicros)).join(' ')).toBe(checks);
   expect(findPattern(program, state)?.name).toBe(pattern);
+});
+
+test.each([
+  [{}, true],
+  [{ results: { first: 'passed' } }, false],
+  [{ results: { first: 3, second: 'passed' } }, false],
+  [{ mistake: { sentence: 'Typo.' } }, false],
+])('with %j, all levels pass: %s', (change, expected) => {
+  expect(passesAllLevels(program, { ...passed, ...change } as unknown as ProgramState)).toBe(expected);
+});
+
+const inLevel = (level: object | undefined, results: object) => ({ level, stagedLevel: level, results });
+const FREE_PLAY = { id: 'free-play' };
+
+test.each([
+  [/^All 20 runs/, inLevel(program.levels[0], { first: 'passed', second: 3 }), 0],
+  [/^This level passes, but “First” fails/, { results: { first: 3, second: 'passed' } }, 0],
+  [/^This run passes, but “First” fails/, inLevel(FREE_PLAY, { first: 3, 'free-play': 'passed' }), 0],
+  [/^Without faults/, inLevel(FREE_PLAY, { 'free-play': 'passed' }), 0],
+  [/^With 1 action of yours/, {}, 1],
+  [/^This run fails a check at/, { run: failing }, 0],
+  [/^The marks/, { ranCode: undefined, results: {} }, 0],
+  [/^The marks/, { mistake: { sentence: 'Typo.' }, results: {} }, 0],
+  [/^The marks/, { results: { second: 3 } }, 0],
+])('the verdict %# reads %s', (text, change, ownFaultCount) => {
+  const state = { ...passed, ...change } as unknown as ProgramState;
+  expect(describeVerdict(getVerdict(program, state), state.level, ownFaultCount, 9_000)).toMatch(text);
 });

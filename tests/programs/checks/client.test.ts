@@ -75,6 +75,7 @@ const MISSING = `${CONFIRMED} it is not committed in any log.`;
 
 it.each<[string, Trace, string?]>([
   ['passes', [commit(1, JOB, 8), answer(READ, 9)]],
+  [`${MISSING} Its only send was answered by server 1.`, [send(JOB, 2, ok())], 'not committed'],
   [`${MISSING} It was never sent.`, [commit(1, JOB_2, 2), send(JOB, 10)], ''],
   [`${MISSING} Its only send had not returned.`, [commit(1, JOB, 8.001)], 'not committed'],
   [`${MISSING} Its only send had not returned.`, [noQuorum(1, 20), send(JOB, 9)], 'not committed; no quorum'],
@@ -173,10 +174,14 @@ it.each<[string, Trace, number?]>([
   ['passes', [ASKED, noQuorum(10, 80)], 2],
   [`30: ${UNANSWERED}. It waits for sleep(100) in line 7.`, [ASKED, sleep(6), down('server-1', 10, 20)]],
   [`30: ${UNANSWERED}. It waits for server 1, which was not running.`, [ASKED, down('server-1', 1, 9), send(JOB, 6)]],
+  [
+    `32: ${UNANSWERED}, plus 2 s without a quorum. It waits for server 1, which was outside the quorum.`,
+    [ASKED, noQuorum(5, 7), send(JOB, 6)],
+  ],
   [`30: ${UNANSWERED}. After 2 sends, it waits for server 1.`, [ASKED, refusals(6), send(JOB, 30)]],
   [
     `30: ${UNANSWERED}. Its last 3 sends went to server 1.`,
-    [ASKED, send(JOB, 6, REFUSAL, {}, 'server-2'), refusals(7, 8, 9)],
+    [ASKED, refusals(5), send(JOB, 6, REFUSAL, {}, 'server-2'), refusals(7, 8, 9)],
   ],
   [
     `30: ${UNANSWERED}. After 3 sends, it waits for app.next in line 7.`,

@@ -40,7 +40,7 @@ const PLAYGROUND = {
   harmRules: { faultCommands: {} },
   fixes: [
     { ...toggle('retries', ['lost', 'parked']), limitation: 'Lost jobs stay lost.' },
-    toggle('keys', ['twice']),
+    toggle('keys', ['twice', 'late']),
     {
       id: 'limit',
       label: 'limit',

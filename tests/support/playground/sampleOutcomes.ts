@@ -38,7 +38,7 @@ const state = (metricId: string, text: string): PlaygroundAlarm => ({
   when: { kind: 'atLeast', threshold: 1 },
   isState: true,
   describe: () => text,
-  findSubject: () => ({ kind: 'address', address: 'worker-1' }),
+  findSubject: () => ({ kind: 'address', id: 'worker-1' }),
 });
 
 export const SPLIT: PlaygroundAlarm = { ...state('split', 'Two leaders.'), outcomeId: 'moved' };

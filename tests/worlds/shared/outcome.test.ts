@@ -48,7 +48,7 @@ const losses = () =>
 it.each([
   ['the latest losses, of older jobs', losses, [], 2],
   ['no loss of a new job', losses, [created(2), created(3)], 0],
-  ['a duplicate whose first attempt came before', duplicates, [started(1), saved(1, 2), saved(2, 1)], 1],
+  ['a duplicate whose first attempt came before', duplicates, [started(1), saved(1, 2), saved(2, 1), saved(3, 1)], 1],
   ['no duplicate with both attempts since', duplicates, [started(1), started(1), saved(1, 2)], 0],
   ['no duplicate of a new job', duplicates, [created(1), saved(1, 2)], 0],
 ])('the leftovers of a change include %s', (_, createCounter, trace, expected) => {

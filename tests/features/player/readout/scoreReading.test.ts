@@ -8,7 +8,16 @@ import { readMetrics } from '../../../../src/playback/metricSamples.ts';
 import type { Session } from '../../../../src/playback/session.ts';
 import type { Outcome } from '../../../../src/worlds/shared/picture/outcome.ts';
 import { createFakeRun, type Formula, SECOND } from '../../../support/playground/fakeRun.ts';
-import { BACKLOG, DONE, LATE, LOST, MOVED, type Values, WAIT } from '../../../support/playground/sampleOutcomes.ts';
+import {
+  BACKLOG,
+  DONE,
+  LATE,
+  LOST,
+  MOVED,
+  SPLIT,
+  type Values,
+  WAIT,
+} from '../../../support/playground/sampleOutcomes.ts';
 
 /* Every run is paused at 70 s. */
 
@@ -125,6 +134,14 @@ it.each<[string, Formula, boolean, string | undefined]>([
   expect([reading.isStateFirst, reading.asked?.id]).toEqual([isStateFirst, askedId]);
 });
 
+it.each<[string, object, number, string]>([
+  ['an alarm before its limit', { alarms: [{ ...SPLIT, isState: undefined, metricId: 'backlog' }] }, 1, 'open'],
+  ['no sentence', { outcomes: [DONE, { ...BACKLOG, kind: 'internal', describe: undefined }] }, 9, 'calm'],
+  ['its limit reached', {}, 10, 'alarm'],
+])('a rising level with %s is not building up', (_, playground, level, tone) => {
+  expect(read(createFakeRun(FAULT, backlog(0, 67, level), { playground }))).toMatchObject({ tone, growing: undefined });
+});
+
 it.each([
   [60, 'calm'],
   [61, 'open'],
@@ -224,6 +241,23 @@ describe('Why?', () => {
   ])('explains %s by: %s', (_, expected, formula, chosen) => {
     const { kind, hasFlow } = ask(formula, chosen).meter;
     expect(hasFlow ? `flow, ${kind}` : kind).toBe(expected);
+  });
+
+  it.each([
+    [9, { kind: 'state', hasFlow: false }],
+    [10, { kind: 'backlog', hasFlow: true }],
+  ])('explains a state without a meter, and %i waiting jobs, by %j', (backlog, meter) => {
+    const alarms = [{ ...SPLIT, outcomeId: undefined }];
+    expect(ask(always({ split: 1, backlog }), undefined, [], { alarms })).toMatchObject({ meter });
+  });
+
+  it.each([
+    ['its own case', { ...LOST, findSubject: () => ({ kind: 'address', id: 'own' }) as const }, { id: 'own' }],
+    ['its alarm’s case', LOST, { id: 'worker-1' }],
+    ['no other alarm’s case', LATE, undefined],
+  ])('traces a harm by %s', (_, chosen, about) => {
+    const alarms = [{ ...SPLIT, metricId: 'lost' }];
+    expect(ask(always({ lost: 1, late: 1 }), chosen, [], { alarms })).toMatchObject({ about });
   });
 
   it.each<[string, boolean, string[], Formula, Outcome?]>([

@@ -39,3 +39,14 @@ test('a change without a gain keeps its price', () => {
   const loss = { ...WIN, result: 'no clear gain so far', text: { ...WIN.text, gain: undefined } };
   expect(listTexts(loss)).toContain('Since the change: cost.');
 });
+
+test.each([
+  ['no win', undefined, 'open', 'a|bc a|b a|'],
+  ['a win after the harm', { ...WIN, isFirst: false }, 'open', 'ab|** a|** a|* a|* a|b a|'],
+  ['a leading win in an alarm', { ...WIN, details: ['x', 'y'] }, 'alarm', '*|**ab *|**a *|**a *|*a *|** *|* *| *| *|'],
+] as const)('the two lines with %s, where * is about the change', (_, win, tone, expected) => {
+  const wordings = listWordings({ facts: ['a', 'b', 'c', 'd'], win, tone }).map((lines) =>
+    lines.map((line) => line.map(({ text, isAboutChange }) => (isAboutChange ? '*' : text)).join('')).join('|'),
+  );
+  expect(wordings.join(' ')).toBe(expected);
+});

@@ -22,7 +22,7 @@ export type Formula = (inputs: Inputs) => Values;
 const LEVELS = ['backlog', 'wait', 'split', 'stalled'];
 
 /** Reads "crash:worker-1@5 retries=1@10", whose times are seconds. */
-export const parseScript = (text: string): ScenarioEntry[] =>
+const parseScript = (text: string): ScenarioEntry[] =>
   [...text.matchAll(/(\w+)(?::(\S+)|=(\S+))?@(\S+)/g)].map(([, name, target, value, second]) => ({
     atMs: Math.round(Number(second) * 1_000),
     ...(value ? { do: 'set', parameter: name!, value: JSON.parse(value) } : { do: name!, ...(target && { target }) }),

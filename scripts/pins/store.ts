@@ -10,6 +10,7 @@ const SET_PATHS = {
   'run-output': /\/(fields\/.+|scenarios)$/,
   'diagnosis-output': undefined,
   'check-output': undefined,
+  programs: /\/(levels|calls\/.+|fields)$/,
 };
 
 export type PinKind = keyof typeof SET_PATHS;

@@ -278,7 +278,9 @@ describe('navigation', () => {
   const released = readPins<{ addresses: readonly string[] }>('surface').flatMap(([, { addresses }]) => addresses);
   // The player's routes have their own tests, and `releasedFailures.slow.test.tsx` opens the failures.
   it.each(
-    [...new Set(released)].filter((address) => !/^#\/(play|learn|lesson|notes|failures\/|concepts\/)/.test(address)),
+    [...new Set(released)].filter(
+      (address) => !/^#\/(play|learn|lesson|notes|build\/|failures\/|concepts\/)/.test(address),
+    ),
   )('the released address %s opens a page with a heading', async (address) => {
     history.replaceState(null, '', address);
     render(<App />);

@@ -9,6 +9,7 @@ import { useChallengeSettings } from '../../src/features/lessons/challengeSettin
 import { RecalledGuess } from '../../src/features/lessons/parts/Guess.tsx';
 import { joinLiveSession } from '../../src/features/live/join.tsx';
 import { createParticipantClient } from '../../src/features/live/participantClient.ts';
+import { ParticipantClientContext, WaitingScreen } from '../../src/features/live/participantComponents.tsx';
 import { restorePosition } from '../../src/features/live/presenterPosition.ts';
 import { getQuestionKey } from '../../src/features/live/questionKey.ts';
 import { openSessionLog } from '../../src/features/live/sessionLog.ts';
@@ -16,8 +17,10 @@ import { isStandaloneTab } from '../../src/features/live/standaloneTab.ts';
 import { getRecordedPolls, getRecordedRuns, listRecords } from '../../src/features/live/workshopRecord.ts';
 import { areSingleKeysEnabled } from '../../src/features/panels/singleKeys.ts';
 import { getLessonClock } from '../../src/features/presenter/projectorStore.ts';
+import { openDraft, openWallDraft } from '../../src/features/programs/draft.ts';
+import { readOwnFaults } from '../../src/features/programs/ownFaults.ts';
 import { useTechStack } from '../../src/features/recipes/techStackStore.ts';
-import { countSolvedDares } from '../../src/live-protocol/submissions.ts';
+import { collectPrograms, countPassed, countSolvedDares } from '../../src/live-protocol/submissions.ts';
 import type { UndoHistory } from '../../src/playback/session.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
@@ -28,13 +31,16 @@ import { readChoice } from '../../src/state/choices.ts';
 import { isDraft, readDrafts, readSavedRuns } from '../../src/state/drafts.ts';
 import { getSavedViewMs } from '../../src/state/historyEntries.ts';
 import { getLessonPosition, useIsParticipantRun, useStepState } from '../../src/state/lessonPosition.ts';
+import { readOpenLevel, readPassedLevels } from '../../src/state/programProgress.ts';
 import { readLessons } from '../../src/state/savedLessons.ts';
 import { getSolvedDares } from '../../src/state/solvedDares.ts';
+import { claimTabId, getTabId } from '../../src/state/tabId.ts';
 import { loadUndoHistory } from '../../src/state/undoStorage.ts';
 import { useWorkshopPlaces } from '../../src/state/workshopProgress.ts';
 import { readThemeChoice } from '../../src/ui/theme.ts';
 import { exercises } from '../../src/worlds/registry/exercises.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
+import { findProgram } from '../../src/worlds/registry/programs.ts';
 import { workshops } from '../../src/worlds/registry/workshops/workshops.prepared.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 
@@ -54,8 +60,19 @@ const challenges = Object.values(
   import.meta.glob<Challenge>('../../src/worlds/*/teaching/challenge.ts', { eager: true, import: 'challenge' }),
 );
 
+const worker = findProgram('worker')!;
+
+/** The app's reader for each key `lockstep.build.<program>.<part>`. */
+const PROGRAM_READERS: { readonly [part: string]: (id: string) => unknown } = {
+  code: (id) => openDraft(findProgram(id)!).read(),
+  versions: (id) => openDraft(findProgram(id)!).getStatus().versions,
+  level: readOpenLevel,
+  passed: readPassedLevels,
+};
+
 /** The app's reader for each key `lockstep.<name>` or `lockstep.<name>.<id>` of localStorage. */
-const LOCAL_READERS: { readonly [name: string]: (id: string) => unknown } = {
+const LOCAL_READERS: { readonly [name: string]: (id: string, part: string) => unknown } = {
+  build: (id, part) => PROGRAM_READERS[part]!(id),
   theme: readThemeChoice,
   singleKeys: areSingleKeysEnabled,
   author: getAuthorName,
@@ -107,7 +124,7 @@ function expectPlayedRuns(text: string): void {
 
 function expectSubmission(text: string): void {
   const { workshop, news } = JSON.parse(text);
-  const { name, bet, sentences, tried, dares, bets = { [bet.ask]: bet.place }, results = [tried] } = news;
+  const { name, bet, sentences, tried, dares, programs, bets = { [bet.ask]: bet.place }, results = [tried] } = news;
   const fetch = stubFetch();
   expect(createParticipantClient(workshop, 'key').store.getState()).toMatchObject({ name, bets, sentences, tried });
   const [, request] = fetch.mock.calls.find(([url]) => url.endsWith('/say'))!;
@@ -117,6 +134,7 @@ function expectSubmission(text: string): void {
     sentences,
     results,
     ...(dares && { dares }),
+    ...(programs && { programs }),
   });
 }
 
@@ -189,6 +207,31 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string, undoHistory?: Und
   'lockstep.phone': (text) => expectToRejoin('any-workshop', text),
   'lockstep.lead': expectToRejoinWithSecret,
   'lockstep.notes': expectToRejoinWithSecret,
+  'lockstep.tabId': (text) => {
+    claimTabId();
+    expect(getTabId()).toBe(JSON.parse(text));
+  },
+  'lockstep.detached': () => {
+    stubFetch();
+    expect(createParticipantClient('any-workshop', 'key').store.getState().isFollowing).toBe(false);
+  },
+  'lockstep.nameDraft': (text) => {
+    stubFetch();
+    const client = createParticipantClient('any-workshop', 'key');
+    client.submit({ name: 'Otter' });
+    const page = render(
+      <ParticipantClientContext value={client}>
+        <WaitingScreen />
+      </ParticipantClientContext>,
+    );
+    expect(page.getByRole('textbox')).toHaveValue(text);
+  },
+  'lockstep.build.client.unsaved': (text) =>
+    expect(openDraft(findProgram('client')!).read()).toBe(JSON.parse(text).code),
+  'lockstep.build.wall': () => {
+    restoreLocalStorage('1.7.0');
+    expect(openWallDraft(worker, worker.starter).read()).toMatch(/^\/\/ On the wall/);
+  },
 };
 
 beforeAll(async () => {
@@ -205,12 +248,21 @@ const localEntries = listDistinctCases(releases, ({ stored }) => Object.entries(
   ([version, [key, text]]) => ({ version, key, text }),
 );
 
-const plainEntries = localEntries.filter((entry) => !isLiveEntry(entry) && !isRetiredAnswer(entry));
+function restoreLocalStorage(version: string): void {
+  for (const [key, text] of Object.entries(new Map(releases).get(version)!.stored)) localStorage.setItem(key, text);
+}
+
+/** It is stored as a link and loads as a scenario, so it has its own test. */
+const OWN_FAULTS_KEY = 'lockstep.build.worker.faults.free-play';
+
+const plainEntries = localEntries.filter(
+  (entry) => !isLiveEntry(entry) && !isRetiredAnswer(entry) && entry.key !== OWN_FAULTS_KEY,
+);
 test.each(plainEntries)('localStorage of $version: $key loads completely', ({ key, text }) => {
   localStorage.setItem(key, text);
-  const [, name, id] = key.split('.');
+  const [, name, id, part] = key.split('.');
   const expected = name === 'theme' ? text : JSON.parse(text);
-  const loaded = LOCAL_READERS[name!]!(id!);
+  const loaded = LOCAL_READERS[name!]!(id!, part!);
   if (typeof expected === 'object') expect(loaded).toMatchObject(expected);
   else expect(loaded).toBe(expected);
 });
@@ -223,8 +275,7 @@ test.each(savedRunEntries)('localStorage of $version: every link in $key opens',
 });
 
 test('the record of a live session of 1.4.0 still counts its bets, met goals and votes', () => {
-  const [, { stored }] = releases.find(([version]) => version === '1.4.0')!;
-  for (const [key, text] of Object.entries(stored)) localStorage.setItem(key, text);
+  restoreLocalStorage('1.4.0');
   const { record } = listRecords()[0]!;
   // A room's bet is stored under the text of its question, so this one can be dated.
   expect(getRecordedRuns(record)[0]).toMatchObject({ ask: getQuestionKey(getLoadedPreset('herd')!), bets: [0, 1, 1] });
@@ -235,8 +286,7 @@ test('the record of a live session of 1.4.0 still counts its bets, met goals and
 });
 
 test('the record of a live session of 1.5.0 still counts its bets, met goals and votes', () => {
-  const [, { stored }] = releases.find(([version]) => version === '1.5.0')!;
-  for (const [key, text] of Object.entries(stored)) localStorage.setItem(key, text);
+  restoreLocalStorage('1.5.0');
   const { record } = listRecords()[0]!;
   expect(getRecordedRuns(record)[0]).toMatchObject({
     ask: getQuestionKey(getLoadedPreset('dotnet-auto-commit')!),
@@ -251,14 +301,24 @@ test('the record of a live session of 1.5.0 still counts its bets, met goals and
 });
 
 test('the record of a live session of 1.6.0 still counts its bets and solved dares', () => {
-  const [, { stored }] = releases.find(([version]) => version === '1.6.0')!;
-  for (const [key, text] of Object.entries(stored)) localStorage.setItem(key, text);
+  restoreLocalStorage('1.6.0');
   const { record } = listRecords()[0]!;
   expect(getRecordedRuns(record)[0]).toMatchObject({
     ask: getQuestionKey(getLoadedPreset('two-grab-one')!),
     bets: [0, 0, 1],
   });
   expect(countSolvedDares(Object.values(record.submissions))).toEqual(new Map([['sandbox-counter/lose-a-like', 1]]));
+});
+
+test('the record of a live session of 1.7.0 still counts its passed levels', () => {
+  restoreLocalStorage('1.7.0');
+  const programs = collectPrograms(Object.values(listRecords()[0]!.record.submissions));
+  expect(['failures', 'poison'].map((level) => countPassed(programs, 'worker', level))).toEqual([1, 0]);
+});
+
+test('the outage that a learner of 1.7.0 caused in free play is still their own fault', () => {
+  restoreLocalStorage('1.7.0');
+  expect(readOwnFaults(worker, worker.freePlay)).toMatchObject({ seed: 1, script: [{ atMs: 649.948, do: 'outage' }] });
 });
 
 test.each(releases.filter(([, { rightAnswers }]) => rightAnswers))(

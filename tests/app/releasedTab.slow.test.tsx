@@ -1,9 +1,11 @@
 import { act, cleanup, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { readPins } from '../../scripts/pins/store.ts';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
 import { restoreHistoryEntry } from '../../src/state/historyEntries.ts';
+import { navigate } from '../../src/state/navigation.ts';
+import { to } from '../../src/state/route.ts';
 import { getSolvedDares } from '../../src/state/solvedDares.ts';
 import { counter } from '../../src/worlds/shared-state/picture/setups/counter.ts';
 import { finishSeek, getRun, open, reload, setUpPlayer } from '../features/player/player.tsx';
@@ -16,7 +18,8 @@ import { listFields } from '../support/jsonFields.ts';
 
 type Released = { readonly tab: { readonly [key: string]: string } };
 
-const { tab } = new Map(readPins<Released>('surface')).get('1.6.0')!;
+const releases = new Map(readPins<Released>('surface'));
+const { tab } = releases.get('1.6.0')!;
 const unloaded: { entry: string; viewMs: number } = JSON.parse(tab['lockstep.unload']!);
 
 const ACTIONS = [
@@ -29,7 +32,7 @@ const LEFT_RUN = {
   stageView: 'messages',
 };
 
-beforeAll(() => Promise.all(['shared-state', 'leader-election'].map(loadCatalogue)));
+beforeAll(() => Promise.all(['shared-state', 'leader-election', 'distribution'].map(loadCatalogue)));
 setUpPlayer();
 
 /** Each test restores only its own keys, so that no other key can stand in for them. */
@@ -98,4 +101,34 @@ test('the goal lists its missed attempt', async () => {
   open('lesson=03-leader-election&step=tune-timeout');
   const attempts = await screen.findByRole('table', { name: 'Latest attempts' });
   expect(attempts).toHaveTextContent(/^2 s.*Missed: 1 false alarm.*Met: 1\.9 s failover$/);
+});
+
+describe('a tab of 1.7.0, whose user restarted a crashed process in Uneven workers', () => {
+  const stored = releases.get('1.7.0')!.tab;
+  const { entry, viewMs } = JSON.parse(stored['lockstep.unload']!);
+  const crash = { do: 'crash', target: 'worker-2', processOnly: true };
+  const leftRun = {
+    scenario: { preset: 'sandbox-uneven', script: [crash, { do: 'restart', target: 'worker-2' }] },
+    viewMicros: Math.round(viewMs * 1_000),
+  };
+
+  test('“Playground” resumes that set-up, with its undo step', async () => {
+    for (const key of ['lockstep.setup', 'lockstep.tab.sandbox-uneven']) sessionStorage.setItem(key, stored[key]!);
+    navigate(to.playground, 'playground');
+    reload();
+    await finishSeek();
+    expect(getRun()).toMatchObject(leftRun);
+    act(getRun().undo);
+    expect(getRun().scenario.script).toMatchObject([crash]);
+  });
+
+  test('a history entry whose URL was left unwritten opens its run', async () => {
+    const key = `lockstep.entry.${entry}`;
+    sessionStorage.setItem(key, stored[key]!);
+    history.replaceState({ entry }, '', '#/play?s=sandbox-uneven');
+    restoreHistoryEntry();
+    reload();
+    await finishSeek();
+    expect(getRun()).toMatchObject({ ...leftRun, playing: false });
+  });
 });

@@ -7,6 +7,7 @@ import { deriveNotesKey, deriveSessionName } from '../../src/cli/live/guards.ts'
 import { main as live } from '../../src/cli/live/main.ts';
 import { main as servePage } from '../../src/cli/live/page.ts';
 import { getSecretPath, readSecret } from '../../src/cli/live/secretFile.ts';
+import { main as start } from '../../src/cli/live/start.ts';
 import { main as watch } from '../../src/cli/live/watch.ts';
 import { type CommandOutcome, runCommandLine } from '../support/commandLine.ts';
 import { getQuestionFields } from '../support/exerciseQuestions.ts';
@@ -34,7 +35,7 @@ type Released = {
   };
 };
 
-const SERVERS = { live, watch, lockstep: servePage };
+const SERVERS = { live, start, watch, lockstep: servePage };
 
 /** A correction can change a scenario's script, so that no entry has a field any more. These lines reach it instead. */
 const AFTER_CORRECTIONS: { readonly [line: string]: string } = {
@@ -63,7 +64,7 @@ describe.each(readPins<Released>('surface'))('%s', (_, { terminal, servers = [],
     onTestFinished(() => stdout.mockRestore());
     // Unknown options are refused before `--help` is handled, and `--help` returns before anything listens.
     const main = SERVERS[command as keyof typeof SERVERS];
-    expect(await main([...args, '--help'], { pageFolder: '', commandPrefix: command! })).toBe(0);
+    expect(await main([...args, '--help'], { pageFolder: '', commandPrefix: command!, build() {} })).toBe(0);
   });
 
   test.each(Object.entries(exercises))('%s still asks with the same fields', (id, { question }) => {

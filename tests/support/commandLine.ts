@@ -21,7 +21,7 @@ createInterface({ input: process.stdin }).on('line', () => console.log('{"do":"g
 export async function runCommandLine(
   line: string,
   goodRule = afterFailure.solution.code,
-): Promise<CommandOutcome & { readonly said: string }> {
+): Promise<CommandOutcome & { readonly said: string; readonly stdout: string }> {
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-line-'));
   writeFileSync(join(folder, 'good.ts'), goodRule);
   writeFileSync(join(folder, 'bad.ts'), afterFailure.starter.code);
@@ -59,7 +59,7 @@ export async function runCommandLine(
   );
   const said = [status, existsSync(file), stdout, stderr].join('\n');
   rmSync(folder, { recursive: true });
-  return { status, names: [...getFieldPaths(stdout)].sort(), said };
+  return { status, names: [...getFieldPaths(stdout)].sort(), said, stdout };
 }
 
 /** The keys of these objects are ids that depend on the run, and other lists cover them. */

@@ -150,6 +150,15 @@ function createCurrentLinks(): readonly string[] {
     return createScenario({ preset, script, seed: 4_294_967_295 });
   };
   const { preset: _, ...custom } = withActions('dead-letters', 5);
+  const withBreaker = createScenario({
+    preset: 'sandbox-uneven',
+    parameters: { dispatchPolicy: 'leastBusy', tieBreak: 'leastRecentlyUsed' },
+    script: [
+      { atMs: 8_000, do: 'set', parameter: 'breakerFailures', value: 2 },
+      { atMs: 8_000, do: 'set', parameter: 'breakerTimeoutMs', value: 3_000 },
+      { atMs: 9_000, do: 'crash', target: 'worker-2', processOnly: true },
+    ],
+  });
   const links: (readonly [Scenario, LinkView])[] = [
     ...catalogue.presets.map((preset) => [preset, {}] as const),
     [withActions('naive', 3), { viewMs: 12_345.678, selection: { kind: 'item', id: 4 }, panel: 'log' }],
@@ -183,6 +192,9 @@ function createCurrentLinks(): readonly string[] {
     ],
     [withActions('naive', 2), { panel: 'desk' }],
     [createScenario({ preset: 'sandbox-counter' }), { dare: 'two-fixes' }],
+    [createScenario({ preset: 'sandbox-uneven', seed: 9 }), {}],
+    [withBreaker, { viewMs: 30_000, tried: { atMs: 8_000, keptUntilMs: 20_000 }, dare: 'one-slow-worker' }],
+    [withBreaker, { tried: { atMs: 8_000, keptUntilMs: 8_000 } }],
     [createScenario({ preset: 'claim-too-short' }), { selectedSide: 'second', showsBoth: true }],
     [createScenario({ preset: 'one-queue-or-four' }), { showsBoth: false }],
     [importLog('csharp-naive.jsonl', false), {}],

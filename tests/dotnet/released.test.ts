@@ -1,0 +1,27 @@
+import { copyFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { findMissingNames } from '../support/releasedNames.ts';
+import {
+  listCallFields,
+  listHarms,
+  readSource,
+  releasedPrograms,
+  runReleasedLevels,
+} from '../support/releasedPrograms.ts';
+import { setUpCompiler } from './support.ts';
+
+/* The programs name their arguments, and pass the last one by position, so the compiler checks both names and order. */
+
+describe.each(releasedPrograms)('$id of $version', (released) => {
+  const { folder, compile } = setUpCompiler(findProgram(released.id)!);
+
+  test('compiles in its released project, makes every call, and passes its levels', async () => {
+    // The project file is the learner's, so no upgrade replaces it.
+    copyFileSync(`tests/released/programs/${released.folder}/Lockstep.csproj`, join(folder, 'Lockstep.csproj'));
+    const runs = await runReleasedLevels(released, await compile(readSource(released, 'cs')));
+    expect(listHarms(runs)).toEqual([]);
+    expect(findMissingNames(Object.keys(listCallFields(runs)), Object.keys(released.calls))).toEqual([]);
+  });
+});

@@ -1,0 +1,70 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { listDistinctCases } from '../../scripts/pins/snapshots.ts';
+import { readPins } from '../../scripts/pins/store.ts';
+import { getLevelScenario, type ProgramRun, runProgram } from '../../src/grader/programs/levels.ts';
+import type { OpenHost } from '../../src/grader/programs/runtime.ts';
+import { findProgram } from '../../src/worlds/registry/programs.ts';
+import { listFields } from './jsonFields.ts';
+
+export type ReleasedProgram = {
+  readonly id: string;
+  /** The folder below `tests/released/programs` with a learner's program in each language. */
+  readonly folder: string;
+  readonly levels: readonly string[];
+  readonly calls: ReturnType<typeof listCallFields>;
+  readonly link: string;
+  readonly replay: ReturnType<typeof summarizeRun>;
+};
+
+export const releasedPrograms = listDistinctCases(
+  readPins<{ readonly programs: readonly ReleasedProgram[] }>('programs'),
+  ({ programs }) => programs,
+).map(([version, program]) => ({ version, ...program }));
+
+export const readSource = ({ id, folder }: ReleasedProgram, extension: 'ts' | 'cs'): string =>
+  readFileSync(`tests/released/programs/${folder}/${id}.${extension}`, 'utf8');
+
+/** The first run of each released level. A later level may ask for more. */
+export async function runReleasedLevels({ id, levels }: ReleasedProgram, open: OpenHost): Promise<ProgramRun[]> {
+  const program = findProgram(id)!;
+  const runs: ProgramRun[] = [];
+  for (const levelId of levels) {
+    const level = program.levels.find((candidate) => candidate.id === levelId);
+    if (level === undefined) throw new Error(`The level ${levelId} no longer exists`);
+    runs.push(await runProgram(program, level, getLevelScenario(program, level, 1), open));
+  }
+  return runs;
+}
+
+export const listHarms = (runs: readonly ProgramRun[]): readonly string[] =>
+  runs.flatMap(({ scenario, harms }) => harms.flatMap((harm) => (harm ? `${scenario.title}: ${harm.sentence}` : [])));
+
+/** By call: the typed fields of its arguments and result, and the names of its errors. */
+export function listCallFields(runs: readonly ProgramRun[]): { readonly [call: string]: readonly string[] } {
+  const byCall: { [call: string]: string[] } = {};
+  for (const { kind, text, args = [], outcome } of runs.flatMap(({ calls }) => calls)) {
+    if (kind !== 'call') continue;
+    const fields = [
+      ...args.flatMap((arg, index) => listFields(arg, [], `args[${index}]`)),
+      ...listFields(outcome?.value ?? null, [], 'result'),
+      ...(outcome?.error ? [`error: ${outcome.error.name}`] : []),
+    ];
+    const typed = fields.filter((field) => field.includes(': '));
+    byCall[text] = [...new Set([...(byCall[text] ?? []), ...typed])].sort();
+  }
+  return byCall;
+}
+
+/** What happened when. It has no sentences and no fields of results, which may be reworded and added. */
+export function summarizeRun({ scenario, calls, harms }: ProgramRun) {
+  const rows = calls.filter(({ kind }) => kind === 'call');
+  const timeline = rows.map((row) => [row.process, row.text, row.startMicros, row.endMicros, row.outcome?.error?.name]);
+  return {
+    seed: scenario.seed,
+    untilMs: scenario.untilMs,
+    callCount: rows.length,
+    callsHash: createHash('sha256').update(JSON.stringify(timeline)).digest('hex').slice(0, 16),
+    harmAtMicros: harms.find(Boolean)?.atMicros ?? null,
+  };
+}

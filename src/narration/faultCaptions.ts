@@ -1,11 +1,12 @@
 import { formatMs } from '../format/duration.ts';
 import { formatFactor } from '../format/inWords.ts';
-import { parseAddress } from '../simulation/kernel/addresses.ts';
+import { findMainSide, getCutOffSides, isClientAddress } from '../simulation/kernel/partitionSides.ts';
 import type { Address, WorldTypes } from '../simulation/kernel/types.ts';
 import { capitalize } from '../utils/text.ts';
 import { agree, type CaptionContext, getAddresses } from './captionContext.ts';
 import { type CaptionRule, type CaptionSentence, createRuleBuilder, Priority, unchanged } from './captionRule.ts';
 import { createPlannedStopRules } from './plannedStopCaptions.ts';
+import { findEndedFault } from './timelineQueries.ts';
 import { formatProcesses } from './wording.ts';
 
 export type FaultCaptionOptions<W extends WorldTypes = WorldTypes> = {
@@ -130,17 +131,17 @@ const environmentRules: readonly CaptionRule[] = [
     on: ['partitioned'],
     isPersistent: true,
     maxCount: MAX_RANDOM_FAULTS,
-    priority: (entry, run) => (run.isNetworkRuleActive(entry) ? Priority.High : undefined),
+    priority: (entry, run) => (run.isFaultActive(entry) ? Priority.High : undefined),
     format(entry, run) {
-      const sides = entry.data.sides.filter((side) => side.length > 0).toSorted((a, b) => a.length - b.length);
-      const largest = sides.pop();
-      if (largest === undefined || sides.length === 0) return undefined;
-      const includesAll = () => run.view.addresses().length === largest.length + sides.flat().length;
-      const others = includesAll() ? 'the others' : formatProcesses(largest, run.name, 'or');
+      const sides = getCutOffSides(entry.data.sides);
+      const main = findMainSide(entry.data.sides);
+      if (main === undefined || sides.length === 0) return undefined;
+      const includesAll = () => run.view.addresses().length === main.length + sides.flat().length;
+      const others = includesAll() ? 'the others' : formatProcesses(main, run.name, 'or');
       const hasSameProcesses = unchanged(includesAll);
       return {
         text: `The network splits: ${sides.map((side) => formatSide(side, run.name)).join('; ')} can’t reach ${others}.`,
-        holds: () => run.isNetworkRuleActive(entry) && hasSameProcesses(),
+        holds: () => run.isFaultActive(entry) && hasSameProcesses(),
         past: 'The network was split.',
       };
     },
@@ -163,7 +164,7 @@ const environmentRules: readonly CaptionRule[] = [
     on: ['linkCut'],
     isPersistent: true,
     maxCount: MAX_RANDOM_FAULTS,
-    priority: (entry, run) => (run.isNetworkRuleActive(entry) ? Priority.High : undefined),
+    priority: (entry, run) => (run.isFaultActive(entry) ? Priority.High : undefined),
     format(_, run, batch) {
       const bothWays = batch.every(({ data }) => data.bothWays);
       const links = batch.map(({ data }) => data);
@@ -176,7 +177,7 @@ const environmentRules: readonly CaptionRule[] = [
       const suffix = groups.length > 1 ? '' : bothWays ? ' any more' : ' from now on';
       return {
         text: groups.length > 2 ? `${links.length} links fail.` : capitalize(`${clauses.join('; ')}${suffix}.`),
-        holds: () => batch.every((entry) => run.isNetworkRuleActive(entry)),
+        holds: () => batch.every((entry) => run.isFaultActive(entry)),
         past: agree(links, 'A link was cut.', `${links.length} links were cut.`),
       };
     },
@@ -187,10 +188,7 @@ const environmentRules: readonly CaptionRule[] = [
     maxCount: MAX_RANDOM_FAULTS,
     priority: () => Priority.Normal,
     format(_, run, batch) {
-      // Rule ids are reused, so only the latest cut with an id is the one that ended.
-      const cuts = batch.flatMap(
-        (mend) => run.last('linkCut', ({ id, data }) => id < mend.id && data.id === mend.data.id) ?? [],
-      );
+      const cuts = batch.map((mend) => findEndedFault(run.timeline, mend)).filter((fault) => fault?.kind === 'linkCut');
       const holds = () => cuts.every(({ data }) => run.isConnected(data.from, data.to));
       if (cuts.length === 0) return undefined;
       return {
@@ -290,7 +288,7 @@ const coversLink = ({ from, to }: LinkGroup, link: Link): boolean =>
 
 /** "servers 1 and 5, with client 1,". */
 function formatSide(side: readonly Address[], name: (address: Address) => string): string {
-  const clients = side.filter((address) => ['client', 'producer'].includes(parseAddress(address).kind));
+  const clients = side.filter(isClientAddress);
   const rest = side.filter((address) => !clients.includes(address));
   if (rest.length === 0 || clients.length === 0) return formatProcesses(side, name);
   return `${formatProcesses(rest, name)}, with ${formatProcesses(clients, name)},`;

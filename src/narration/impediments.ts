@@ -3,6 +3,7 @@ import { TRUE_RATE_PPM } from '../simulation/kernel/processClock.ts';
 import type { Address, KernelEntry, Micros, TraceEntry } from '../simulation/kernel/types.ts';
 import { findDropFault, findSlowLinks, getEntryIdAt } from './activeFaults.ts';
 import { cite, type ExplanationSentence, type RunHistory } from './runHistory.ts';
+import { findRecovery } from './timelineQueries.ts';
 import { timeLink } from './wording.ts';
 
 /*
@@ -36,15 +37,12 @@ function getOverlapShare(period: Period, startMicros: Micros, endMicros = Number
 export const isSignificant = (fault: TraceEntry, end: TraceEntry | undefined, period: Period): boolean =>
   getOverlapShare(period, fault.atMicros, end?.atMicros) >= MIN_SHARE;
 
-const isNextAtProcess = (entry: TraceEntry) => (next: TraceEntry) =>
-  next.address === entry.address && next.id > entry.id;
-
 /** The crashes and pauses of a process that took up much of a period, or lasted until its end. */
 export function findOutages(address: Address, period: Period, run: RunHistory): readonly ExplanationSentence[] {
   return (['crashed', 'paused'] as const)
     .flatMap((kind) => run.all(kind, (fault) => fault.address === address && fault.atMicros <= period.untilMicros))
     .filter((fault) => {
-      const end = run.first(['crashed', 'restarted', 'resumed'], isNextAtProcess(fault));
+      const end = findRecovery(run.timeline, fault);
       return end === undefined || end.atMicros > period.untilMicros || isSignificant(fault, end, period);
     })
     .map((fault) => run.explainFault(fault));
@@ -61,7 +59,7 @@ export const findSlowDisk = (
     .all('slowed', (slowdown) => {
       const { factor } = slowdown.data;
       if (slowdown.address !== address || writeMs * (factor - 1) < MIN_SHARE * getPeriodMs(period)) return false;
-      return isSignificant(slowdown, run.first('slowed', isNextAtProcess(slowdown)), period);
+      return isSignificant(slowdown, findRecovery(run.timeline, slowdown), period);
     })
     .map((slowdown) => {
       const write = `a disk write took ${formatMs(writeMs * slowdown.data.factor)} instead of ${formatMs(writeMs)}`;

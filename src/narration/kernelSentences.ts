@@ -1,4 +1,5 @@
 import { formatMs } from '../format/duration.ts';
+import { getCutOffSides } from '../simulation/kernel/partitionSides.ts';
 import { type DropReason, isKernelEntry } from '../simulation/kernel/trace.ts';
 import type {
   Json,
@@ -185,10 +186,9 @@ function describeSignal(
   return `${name} is ${phrase}${occasion}${limit}`;
 }
 
-/** "the network is split: server 1 and client 1 apart from the others". "The others" are the largest side. */
+/** "the network is split: server 1 and client 1 apart from the others". */
 function describePartition(sides: readonly (readonly string[])[], name: (address: unknown) => string): string {
-  const largest = sides.reduce((best, side) => (side.length > best.length ? side : best));
-  const apart = sides.filter((side) => side !== largest && side.length > 0).map((side) => formatList(side.map(name)));
+  const apart = getCutOffSides(sides).map((side) => formatList(side.map(name)));
   if (apart.length === 0) return 'the network is split';
   return `the network is split: ${apart.join('; ')} apart from the others`;
 }

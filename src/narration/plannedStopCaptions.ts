@@ -1,7 +1,7 @@
 import type { Address, WorldTypes } from '../simulation/kernel/types.ts';
 import { agree, type CaptionContext, getAddresses } from './captionContext.ts';
 import { type CaptionRule, type CaptionSentence, createRuleBuilder, Priority } from './captionRule.ts';
-import { findPendingSignal, formatGracePeriod, getStopPhrase } from './plannedStops.ts';
+import { formatGracePeriod, getStopPhrase } from './plannedStops.ts';
 
 const rule = createRuleBuilder<WorldTypes>();
 
@@ -29,7 +29,7 @@ export const createPlannedStopRules = (
     isPersistent: true,
     maxCount: MAX_ROUTINE_STOPS,
     // A process that stops at once gets one caption, for its exit.
-    priority: (entry, run) => (findPendingSignal(entry.address, run) === entry ? Priority.High : undefined),
+    priority: (entry, run) => (run.isFaultActive(entry) ? Priority.High : undefined),
     format(entry, run, batch) {
       const addresses = getAddresses(batch);
       const subject = run.subject(addresses);
@@ -38,7 +38,7 @@ export const createPlannedStopRules = (
       const limit = grace === undefined ? '' : ` The grace period is ${grace}.`;
       return {
         text: `${subject} ${agree(addresses, 'is', 'are')} ${phrase}.${limit}`,
-        holds: () => batch.every((signal) => findPendingSignal(signal.address, run) === signal),
+        holds: () => batch.every((signal) => run.isFaultActive(signal)),
         past: `${subject} ${agree(addresses, 'was', 'were')} ${phrase}.`,
       };
     },

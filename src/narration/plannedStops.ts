@@ -1,14 +1,16 @@
 import { formatMs } from '../format/duration.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
 import type { Address, KernelEntry } from '../simulation/kernel/types.ts';
+import type { FaultTimeline } from '../simulation/metrics/faultTimeline.ts';
 import type { ParameterDescription } from '../simulation/scenarios/types.ts';
 import { capitalize } from '../utils/text.ts';
-import type { EntryIndex } from './entryIndex.ts';
+import { getActiveFaults } from './timelineQueries.ts';
 import { timeLink } from './wording.ts';
 
 /* Finds and words planned stops: the signal (`terminated`), and the exit or kill that follows (`crashed` with `stop`). */
 
 export type Signal = KernelEntry<'terminated'>;
+type Run = { readonly timeline: FaultTimeline };
 
 /**
  * Whether a stop in this world can begin with a preStop hook. Then its start must not be called SIGTERM, because Kubernetes sends
@@ -22,17 +24,11 @@ export const getStopPhrase = (parameters: readonly ParameterDescription[]): stri
   hasPreStopHook(parameters) ? 'told to stop' : 'sent SIGTERM';
 
 /** The signal that a process had got and was still draining for, at an entry id; by default at the end. */
-export function findPendingSignal(
-  address: Address,
-  run: EntryIndex,
-  untilId = Number.POSITIVE_INFINITY,
-): Signal | undefined {
-  const last = run.last(['terminated', 'crashed', 'left'], (entry) => entry.address === address && entry.id <= untilId);
-  return last?.kind === 'terminated' ? last : undefined;
-}
+export const findPendingSignal = (address: Address, run: Run, untilId?: number): Signal | undefined =>
+  getActiveFaults(run.timeline, ['terminated'], untilId).find((signal) => signal.address === address);
 
 /** The signal that led to an exit or a kill. Undefined for a crash. */
-export const findSignal = ({ id, address, data }: KernelEntry<'crashed'>, run: EntryIndex): Signal | undefined =>
+export const findSignal = ({ id, address, data }: KernelEntry<'crashed'>, run: Run): Signal | undefined =>
   data.stop === undefined ? undefined : findPendingSignal(address, run, id - 1);
 
 /** "30 seconds". Undefined if there is no limit. */

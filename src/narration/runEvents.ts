@@ -2,9 +2,11 @@ import { areConnected } from '../simulation/kernel/network.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
 import { isKind } from '../simulation/kernel/trace.ts';
 import type { Address, Rule, TraceEntry, WorldTypes } from '../simulation/kernel/types.ts';
+import { advanceTimeline, NO_FAULTS } from '../simulation/metrics/faultTimeline.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import type { ScenarioOf, World } from '../simulation/scenarios/types.ts';
 import { EntryIndex } from './entryIndex.ts';
+import { getNetworkRules } from './timelineQueries.ts';
 
 /** Entry kinds such as messages and timers, which are not narrated themselves but cause entries that are. */
 const TRIGGERS: ReadonlySet<string> = new Set([
@@ -14,7 +16,10 @@ const TRIGGERS: ReadonlySet<string> = new Set([
 const MAX_RECENT_TRIGGERS = 32;
 
 /** A position to which `RunEvents` can rewind. */
-export type EventsBookmark<W extends WorldTypes = WorldTypes> = Pick<RunEvents<W>, 'nowMs' | 'parameters' | 'rules'> & {
+export type EventsBookmark<W extends WorldTypes = WorldTypes> = Pick<
+  RunEvents<W>,
+  'nowMs' | 'parameters' | 'timeline'
+> & {
   readonly lastId: number;
   readonly recentTriggers: readonly TraceEntry<W>[];
 };
@@ -23,8 +28,7 @@ export type EventsBookmark<W extends WorldTypes = WorldTypes> = Pick<RunEvents<W
 export class RunEvents<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
   nowMs = 0;
   parameters: W['params'];
-  /** The current network rules, mirroring the kernel's. */
-  rules: readonly Rule[] = [];
+  timeline = NO_FAULTS;
   private lastId = 0;
   private recentTriggers: TraceEntry<W>[] = [];
   private readonly triggerByEntryId = new Map<number, TraceEntry<W>>();
@@ -43,7 +47,7 @@ export class RunEvents<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
     this.lastId = entry.id;
     if (isKind(entry, 'parameterChanged'))
       this.parameters = { ...this.parameters, [entry.data.name]: entry.data.value };
-    this.rules = rulesAfter(this.rules, entry);
+    this.timeline = advanceTimeline(this.timeline, entry);
     if (TRIGGERS.has(entry.kind)) {
       this.recentTriggers.push(entry);
       if (this.recentTriggers.length > MAX_RECENT_TRIGGERS) this.recentTriggers.shift();
@@ -55,15 +59,15 @@ export class RunEvents<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
   }
 
   bookmark(): EventsBookmark<W> {
-    const { nowMs, parameters, rules, lastId } = this;
-    return { nowMs, parameters, rules, lastId, recentTriggers: [...this.recentTriggers] };
+    const { nowMs, parameters, timeline, lastId } = this;
+    return { nowMs, parameters, timeline, lastId, recentTriggers: [...this.recentTriggers] };
   }
 
   /** Removes the entries that were added since the bookmark, and returns the indexed ones. */
   rewind(bookmark: EventsBookmark<W>): readonly TraceEntry[] {
     this.nowMs = bookmark.nowMs;
     this.parameters = bookmark.parameters;
-    this.rules = bookmark.rules;
+    this.timeline = bookmark.timeline;
     this.lastId = bookmark.lastId;
     this.recentTriggers = [...bookmark.recentTriggers];
     const removed = this.truncateAfter(bookmark.lastId);
@@ -76,10 +80,8 @@ export class RunEvents<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
     return this.triggerByEntryId.get(id);
   }
 
-  /** A process's current status. */
-  getStatus(target: Address): 'up' | 'paused' | 'crashed' {
-    const last = this.last(['crashed', 'restarted', 'paused', 'resumed'], ({ address }) => address === target);
-    return last?.kind === 'crashed' || last?.kind === 'paused' ? last.kind : 'up';
+  get rules(): readonly Rule[] {
+    return getNetworkRules(this.timeline);
   }
 
   /** The sides of the current partition, if any. */
@@ -92,21 +94,12 @@ export class RunEvents<W extends WorldTypes = WorldTypes> extends EntryIndex<W> 
     return areConnected(this.rules, a, b);
   }
 
-  /** Whether the network rule that an entry created is still active. */
-  isNetworkRuleActive({ data }: TraceEntry): boolean {
-    return this.rules.some(({ id }) => id === data.id);
+  /** Whether the fault that an entry began still holds. */
+  isFaultActive({ id }: TraceEntry): boolean {
+    return this.timeline.active.some(({ start }) => start.id === id);
   }
 
   readonly name = (address: unknown): string => withDisplayNames(this.world, String(address));
 }
 
 export const getEntryMs = ({ atMicros }: TraceEntry): number => microsToMs(atMicros);
-
-/** The network rules after an entry. An entry that creates a rule contains the whole rule. */
-function rulesAfter(rules: readonly Rule[], entry: TraceEntry): readonly Rule[] {
-  const others = () => rules.filter(({ id }) => id !== entry.data.id);
-  if (isKind(entry, 'partitioned')) return [...others(), { ...entry.data, kind: 'partition' }];
-  if (isKind(entry, 'linkCut')) return [...others(), { ...entry.data, kind: 'cut' }];
-  if (isKind(entry, 'linkSlowed')) return [...others(), { ...entry.data, kind: 'slowLink' }];
-  return entry.kind === 'healed' || entry.kind === 'linkMended' ? others() : rules;
-}

@@ -1,12 +1,15 @@
 import { formatMs } from '../format/duration.ts';
+import { getCutOffSides, isClientAddress } from '../simulation/kernel/partitionSides.ts';
 import { isKernelEntry, isKind } from '../simulation/kernel/trace.ts';
 import type { Address, Micros, ParamName, TraceEntry, WorldTypes, WorldView } from '../simulation/kernel/types.ts';
+import type { FaultTimeline } from '../simulation/metrics/faultTimeline.ts';
 import type { Band } from '../simulation/metrics/metric.ts';
 import type { ScenarioOf, World } from '../simulation/scenarios/types.ts';
 import { capitalize } from '../utils/text.ts';
 import { EntryIndex } from './entryIndex.ts';
 import { findSignal, formatSignal, formatStop, hasPreStopHook } from './plannedStops.ts';
 import { getEntryMs, RunEvents } from './runEvents.ts';
+import { findRecovery } from './timelineQueries.ts';
 import { formatProcesses, timeLink } from './wording.ts';
 
 /** No process records that a job is lost. The run recorder derives these entries from the `noJobLost` checker. */
@@ -59,8 +62,9 @@ export const cite = (text: string, ...evidence: readonly (TraceEntry | undefined
  * An index of a run for causal queries. It holds only entries up to `untilMicros`, so no explanation uses the future.
  */
 export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W> {
-  /** State shared with captions: process statuses, partitions, parameters and names. */
+  /** State shared with captions: partitions, parameters and names. */
   readonly events: RunEvents<W>;
+  readonly timeline: FaultTimeline;
   private readonly byId = new Map<number, TraceEntry<W>>();
   private readonly effects = new Map<number, TraceEntry<W>[]>();
 
@@ -83,6 +87,7 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
       if (siblings === undefined) this.effects.set(entry.causeId, [entry]);
       else siblings.push(entry);
     }
+    this.timeline = this.events.timeline;
   }
 
   readonly name = (address: unknown): string => this.events.name(address);
@@ -160,17 +165,19 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
         return `${capitalize(name)} ${isClean ? 'shut down' : 'crashed'} ${when}.`;
       }
       case 'paused': {
-        const end = this.first(['resumed', 'crashed'], (next) => next.address === address && next.id > entry.id);
+        const end = findRecovery(this.timeline, entry);
         const length = end?.kind === 'resumed' ? `, for ${formatMs(getEntryMs(end) - getEntryMs(entry))}` : '';
         return isOwn ? `You froze ${name} ${when}${length}.` : `${capitalize(name)} was paused ${when}${length}.`;
       }
       case 'diskWiped':
         return isOwn ? `You wiped the disk of ${name} ${when}.` : `The disk of ${name} was wiped ${when}.`;
       case 'partitioned': {
-        const [small = []] = entry.data.sides.toSorted((a, b) => a.length - b.length);
-        const apart = small.filter((address) => !/^(client|producer)/.test(address));
-        const who = formatProcesses(apart.length > 0 ? apart : small, this.name);
-        return `${isOwn ? 'You split the network' : 'The network split'} ${when}: ${who} could no longer reach the others.`;
+        const named = getCutOffSides(entry.data.sides).flatMap((side) =>
+          side.every(isClientAddress) ? side : side.filter((member) => !isClientAddress(member)),
+        );
+        const split = `${isOwn ? 'You split the network' : 'The network split'} ${when}`;
+        if (named.length === 0) return `${split}.`;
+        return `${split}: ${formatProcesses(named, this.name)} could no longer reach the others.`;
       }
       case 'linkCut': {
         const [from, to] = [this.name(entry.data.from), this.name(entry.data.to)];

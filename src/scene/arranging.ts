@@ -1,7 +1,8 @@
+import { getCutOffAddresses } from '../simulation/kernel/partitionSides.ts';
 import type { Address, WorldTypes, WorldView } from '../simulation/kernel/types.ts';
 import { sumBy } from '../utils/math.ts';
 import { MIN_FONT_PX } from './painter.ts';
-import { getCutOffAddresses, getPartitionSides } from './partitionGroups.ts';
+import { getPartitionSides } from './partitionGroups.ts';
 import type { Box } from './parts/box.ts';
 import type { FaultAppearance } from './scene.ts';
 import { group, type PlacedGroup, type Placement, type SceneContext, type Shape } from './sceneDescription.ts';

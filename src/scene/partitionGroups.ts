@@ -1,3 +1,4 @@
+import { getCutOffAddresses } from '../simulation/kernel/partitionSides.ts';
 import type { Address, WorldView } from '../simulation/kernel/types.ts';
 import { type Box, type Point, union } from './parts/box.ts';
 import type { LayoutBand, LayoutGroup, Placement } from './sceneDescription.ts';
@@ -24,12 +25,6 @@ export type Sides = readonly (readonly Address[])[];
 /** The sides of the active partition, or an empty list if there is none. */
 export const getPartitionSides = (view: WorldView): Sides =>
   view.rules().flatMap((rule) => (rule.kind === 'partition' ? [rule.sides] : []))[0] ?? [];
-
-/** The processes that a partition separates from its largest side. */
-export function getCutOffAddresses(sides: Sides): readonly Address[] {
-  const [largestSide = [], ...others] = sides.toSorted((a, b) => b.length - a.length);
-  return others.flat().filter((address) => !largestSide.includes(address));
-}
 
 /** In layout units. */
 const PARTITION_GROUP = {
@@ -119,12 +114,12 @@ function filterBands(bands: readonly LayoutBand[], side: readonly Address[]) {
   return { bands: subset, members: subset.flatMap(({ groups }) => groups.flatMap(({ members }) => members)) };
 }
 
-/** Moves the members that are cut off from the largest side to the end of their group. */
+/** Moves the members that are cut off to the end of their group. */
 export function splitGroup(group: LayoutGroup, sides: Sides): LayoutGroup {
   if (group.as === 'ring' || (group.as === 'one' && group.members.length > 1) || sides.length < 2) return group;
-  const [largestSide, ...others] = sides.toSorted((a, b) => b.length - a.length);
-  const isCutOff = (address: Address): boolean => others.some((side) => side.includes(address));
-  const connected = group.members.filter((address) => !isCutOff(address) || largestSide!.includes(address));
+  const cutOff = getCutOffAddresses(sides);
+  const isCutOff = (address: Address): boolean => cutOff.includes(address);
+  const connected = group.members.filter((address) => !isCutOff(address));
   if (connected.length === group.members.length) return group;
   return { ...group, members: [...connected, ...group.members.filter(isCutOff)], cutOffIndex: connected.length };
 }

@@ -104,9 +104,14 @@ const COMMON_VERIFIERS: readonly SentenceVerifier[] = [
   regexVerifier(`network split ${AT}: (.*?) could no longer reach the others`, (run, at, who) => {
     const away = parseAddresses(who!, run);
     const splits = run.entries.filter(({ kind, atMicros }) => kind === 'partitioned' && atMicros === Number(at));
-    const isAway = (side: readonly Address[]) =>
-      away.every((one) => side.includes(one)) && side.every((one) => away.includes(one) || /^(client|prod)/.test(one));
-    return splits.some(({ data }) => (data.sides as Address[][]).some(isAway));
+    const isWhole = (side: readonly Address[]) => side.every((one) => away.includes(one) || /^(client|prod)/.test(one));
+    return splits.some(({ data }) => {
+      const sides = (data.sides as Address[][]).filter((side) => side.length > 0);
+      const named = sides.filter((side) => side.some((one) => away.includes(one)));
+      return (
+        named.length === sides.length - 1 && named.every(isWhole) && away.every((one) => named.flat().includes(one))
+      );
+    });
   }),
   regexVerifier(`[Ll]inks? (?:between .*? |from .*? )?(?:broke|failed) ${AT}`, ({ entries }, at) =>
     entries.some(({ kind, atMicros }) => kind === 'linkCut' && atMicros === Number(at)),

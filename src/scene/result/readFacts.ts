@@ -1,12 +1,13 @@
 import type { Micros, Parameters, TraceEntry } from '../../simulation/kernel/types.ts';
+import { FAULT_ENTRY_KINDS } from '../../simulation/metrics/faultTimeline.ts';
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import type { World } from '../../simulation/scenarios/types.ts';
 import type { ResultFact, WorldFacts } from './fact.ts';
-import { getFaultFacts, isFaultEntry } from './faultFacts.ts';
+import { getFaultFacts } from './faultFacts.ts';
 
 /** Whether `readFacts` needs this entry. Filter a trace once, so that reading its facts in each frame is cheap. */
 export const isFactEntry = (world: WorldFacts, entry: TraceEntry): boolean =>
-  isFaultEntry(entry) || world.isRelevant(entry);
+  FAULT_ENTRY_KINDS.has(entry.kind) || world.isRelevant(entry);
 
 /** The facts of a run as known at `untilMicros`, ordered by their start. Later entries are ignored. */
 export function readFacts(

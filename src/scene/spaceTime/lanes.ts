@@ -1,4 +1,5 @@
 import { compareAddresses, parseAddress } from '../../simulation/kernel/addresses.ts';
+import { findMainSide } from '../../simulation/kernel/partitionSides.ts';
 import type { Address, Micros } from '../../simulation/kernel/types.ts';
 import type { ProcessDescription } from '../../simulation/scenarios/types.ts';
 import { clamp, sum } from '../../utils/math.ts';
@@ -96,11 +97,11 @@ export function sortByProcessKind(
 
 /**
  * Groups addresses by partition side, keeping their order. A process on no side reaches everyone, and stays with the
- * largest side.
+ * main side.
  */
 function groupBySide(addresses: readonly Address[], sides: Sides): Sides {
-  const [largest] = sides.toSorted((a, b) => b.length - a.length);
-  const getSide = (address: Address) => sides.find((side) => side.includes(address)) ?? largest;
+  const main = findMainSide(sides);
+  const getSide = (address: Address) => sides.find((side) => side.includes(address)) ?? main;
   return [...new Set(addresses.map(getSide))].map((side) => addresses.filter((address) => getSide(address) === side));
 }
 

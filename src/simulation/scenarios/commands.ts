@@ -97,7 +97,7 @@ export const kernelCommands: readonly CommandDescription[] = [
     sentence: 'It crashes at once. Its memory is gone; what was written to its disk stays.',
     fields: [target],
     on: onEveryKind,
-    end: { recovery: { do: 'restart' }, entryKinds: ['restarted'] },
+    end: { recovery: { do: 'restart' }, faultKind: 'crashed' },
   },
   {
     do: 'restart',
@@ -126,7 +126,7 @@ export const kernelCommands: readonly CommandDescription[] = [
     sentence: 'It is paused for a while, as in a long garbage collection. Messages and timers wait.',
     fields: [target, forMs],
     on: onEveryKind,
-    end: { recovery: { do: 'resume' }, entryKinds: ['resumed', 'crashed'] },
+    end: { recovery: { do: 'resume' }, faultKind: 'paused' },
   },
   {
     do: 'skew',
@@ -152,7 +152,7 @@ export const kernelCommands: readonly CommandDescription[] = [
       },
     ],
     on: onEveryKind,
-    end: { recovery: { do: 'skew', ratePpm: TRUE_RATE_PPM, offsetMs: 0 }, entryKinds: ['skewed'] },
+    end: { recovery: { do: 'skew', ratePpm: TRUE_RATE_PPM, offsetMs: 0 }, faultKind: 'skewed' },
   },
   {
     do: 'slow',
@@ -160,7 +160,7 @@ export const kernelCommands: readonly CommandDescription[] = [
     sentence: 'Its work and its disk take several times as long. A factor of 1 restores the usual speed.',
     fields: [target, { name: 'factor', kind: 'number', min: 1, max: 1_000, sentence: 'How many times longer.' }, forMs],
     on: onEveryKind,
-    end: { recovery: { do: 'slow', factor: 1 }, entryKinds: ['slowed'] },
+    end: { recovery: { do: 'slow', factor: 1 }, faultKind: 'slowed' },
   },
   {
     do: 'partition',
@@ -174,7 +174,7 @@ export const kernelCommands: readonly CommandDescription[] = [
       },
       { name: 'id', kind: 'text', optional: true, sentence: 'A name for it, to change or heal it later.' },
     ],
-    end: { recovery: { do: 'heal' }, entryKinds: ['healed', 'partitioned'] },
+    end: { recovery: { do: 'heal' }, faultKind: 'partitioned' },
   },
   {
     do: 'heal',
@@ -194,14 +194,14 @@ export const kernelCommands: readonly CommandDescription[] = [
     label: 'Cut link',
     sentence: 'The two cannot reach each other.',
     fields: endpointFields,
-    end: { recovery: { do: 'mend' }, entryKinds: ['linkMended'] },
+    end: { recovery: { do: 'mend' }, faultKind: 'linkCut' },
   },
   {
     do: 'slowLink',
     label: 'Slow link',
     sentence: 'Messages between the two take longer.',
     fields: [...endpointFields.slice(0, 2), byMs, ...endpointFields.slice(2)],
-    end: { recovery: { do: 'mend' }, entryKinds: ['linkMended'] },
+    end: { recovery: { do: 'mend' }, faultKind: 'linkSlowed' },
   },
   {
     do: 'mend',

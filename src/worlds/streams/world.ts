@@ -1,4 +1,4 @@
-import type { CommandOf, EntryKind } from '../../simulation/kernel/types.ts';
+import type { CommandOf } from '../../simulation/kernel/types.ts';
 import { faultPeriodsMetric } from '../../simulation/metrics/faultPeriods.ts';
 import { forMs } from '../../simulation/scenarios/commands.ts';
 import { withMayBreak } from '../../simulation/scenarios/mayBreak.ts';
@@ -19,7 +19,7 @@ import type { Streams } from './model/types.ts';
 import { streamsActions } from './model/userActions.ts';
 import { formatStreamsHeadline } from './picture/headlines.ts';
 
-const commands: readonly (CommandDescription<EntryKind<Streams>> & Pick<CommandOf<Streams>, 'do'>)[] = [
+const commands: readonly (CommandDescription & Pick<CommandOf<Streams>, 'do'>)[] = [
   {
     do: 'submit',
     label: 'Send a record',
@@ -48,7 +48,7 @@ const commands: readonly (CommandDescription<EntryKind<Streams>> & Pick<CommandO
     label: 'Stop all',
     sentence: 'Each consumer finishes its batch, commits and stops.',
     fields: [forMs],
-    end: { recovery: { do: 'startAll' }, entryKinds: ['restarted'] },
+    end: { recovery: { do: 'startAll' }, faultKind: 'terminated' },
   },
   { do: 'startAll', label: 'Start all', sentence: 'Each consumer that isn’t running starts again.', fields: [] },
 ];

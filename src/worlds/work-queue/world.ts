@@ -1,4 +1,4 @@
-import type { CommandOf, EntryKind } from '../../simulation/kernel/types.ts';
+import type { CommandOf } from '../../simulation/kernel/types.ts';
 import { faultPeriodsMetric } from '../../simulation/metrics/faultPeriods.ts';
 import { withMayBreak } from '../../simulation/scenarios/mayBreak.ts';
 import type { CommandDescription, World } from '../../simulation/scenarios/types.ts';
@@ -15,7 +15,7 @@ import type { WorkQueue } from './model/types.ts';
 import { workQueueActions } from './model/userActions.ts';
 import { formatWorkQueueHeadline } from './picture/headlines.ts';
 
-const commands: readonly (CommandDescription<EntryKind<WorkQueue>> & Pick<CommandOf<WorkQueue>, 'do'>)[] = [
+const commands: readonly (CommandDescription & Pick<CommandOf<WorkQueue>, 'do'>)[] = [
   {
     do: 'submit',
     label: 'Submit a job',
@@ -53,7 +53,7 @@ const commands: readonly (CommandDescription<EntryKind<WorkQueue>> & Pick<Comman
     sentence: 'The photo store refuses every call until it recovers.',
     fields: [],
     on: ['photo-store'],
-    end: { recovery: { do: 'recover' }, entryKinds: ['outageEnded'] },
+    end: { recovery: { do: 'recover' }, faultKind: 'outageBegan' },
   },
   {
     do: 'recover',

@@ -1,6 +1,6 @@
 import type { Session } from '../../../playback/session.ts';
 import { TraceReplay } from '../../../playback/traceReplay.ts';
-import { getActionEntryKinds } from '../../../scene/result/actionSummary/actions.ts';
+import { ACTION_ENTRY_KINDS } from '../../../scene/result/actionSummary/actions.ts';
 import type { ResultRun } from '../../../scene/result/drawResult.ts';
 import type { WorldFacts } from '../../../scene/result/fact.ts';
 import { isFactEntry, readFacts, withFactTerms } from '../../../scene/result/readFacts.ts';
@@ -21,10 +21,9 @@ export function createFactReader(session: Session, facts: WorldFacts): FactReade
   const replay = new TraceReplay(session, () => {
     const entries: TraceEntry[] = [];
     const actionEntries: TraceEntry[] = [];
-    const actionKinds = getActionEntryKinds(session.getState().world);
     const addEntry = (entry: TraceEntry) => {
       if (isFactEntry(facts, entry)) entries.push(entry);
-      if (actionKinds.has(entry.kind)) actionEntries.push(entry);
+      if (ACTION_ENTRY_KINDS.has(entry.kind)) actionEntries.push(entry);
     };
     return { entries, actionEntries, addEntry };
   });

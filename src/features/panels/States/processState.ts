@@ -1,4 +1,5 @@
 import { parseAddress } from '../../../simulation/kernel/addresses.ts';
+import { getCutOffAddresses } from '../../../simulation/kernel/partitionSides.ts';
 import type { Address, ProcessView, Rule, RunningTimer } from '../../../simulation/kernel/types.ts';
 import { getTimerEventType } from '../../../simulation/machines/machineEvent.ts';
 import { OFF, type Statechart } from '../../../simulation/machines/statechart.ts';
@@ -7,14 +8,8 @@ import { OFF, type Statechart } from '../../../simulation/machines/statechart.ts
 export const getStateId = ({ status, state }: ProcessView): string =>
   status === 'crashed' || state === '' ? OFF : state;
 
-/** Whether a partition keeps a process from the largest side of the network. */
-export function isCutOff(address: Address, rules: readonly Rule[]): boolean {
-  return rules.some((rule) => {
-    if (rule.kind !== 'partition') return false;
-    const [, ...smallerSides] = rule.sides.toReversed().sort((a, b) => b.length - a.length);
-    return smallerSides.some((side) => side.includes(address));
-  });
-}
+export const isCutOff = (address: Address, rules: readonly Rule[]): boolean =>
+  rules.some((rule) => rule.kind === 'partition' && getCutOffAddresses(rule.sides).includes(address));
 
 /** The first of a process's timers that can take it along one of the chart's arrows. */
 export function findNextTimer({ arrows }: Statechart, process: ProcessView): RunningTimer | undefined {

@@ -1,7 +1,9 @@
-import { group, max } from 'd3-array';
+import { group } from 'd3-array';
 import { formatNumber } from '../../../format/format.ts';
+import { findEndedFault, getRecoveryMicros } from '../../../narration/timelineQueries.ts';
 import { isKind } from '../../../simulation/kernel/trace.ts';
 import type { Address, Micros, TraceEntry } from '../../../simulation/kernel/types.ts';
+import type { FaultTimeline } from '../../../simulation/metrics/faultTimeline.ts';
 import { getCommandLabel, getCommands } from '../../../simulation/scenarios/commands.ts';
 import { getFaultEnd, isRecoveryOf } from '../../../simulation/scenarios/recoveries.ts';
 import type { World } from '../../../simulation/scenarios/types.ts';
@@ -18,8 +20,9 @@ export type ActionLane = Subject & { readonly facts: readonly ResultFact[] };
 export type ActionTrace = {
   readonly world: World;
   readonly getProcessName: (address: Address) => string;
-  /** The entries of `getActionEntryKinds`, up to `untilMicros`. */
+  /** The entries of `ACTION_ENTRY_KINDS`, up to `untilMicros`. */
   readonly entries: readonly TraceEntry[];
+  readonly timeline: FaultTimeline;
   readonly untilMicros: Micros;
 };
 
@@ -50,7 +53,7 @@ function getSubject(action: Action, run: ActionTrace): Subject {
   const { command } = action;
   if (command.do === 'set') return { key: `set ${command.parameter}`, name: getSetting(command, run.world).label };
   if (NETWORK_VERBS.includes(command.do)) return { key: 'network', name: 'network' };
-  const links = action.effects.flatMap((effect) => findLink(effect, run.entries) ?? []);
+  const links = action.effects.flatMap((effect) => findLink(effect, run.timeline) ?? []);
   if (links.length > 0) {
     const [from, to] = [links[0]!.from, links[0]!.to].map(run.getProcessName);
     if (links.some((link) => link.to !== links[0]!.to && link.from === links[0]!.from))
@@ -63,12 +66,10 @@ function getSubject(action: Action, run: ActionTrace): Subject {
 }
 
 /** The link that an entry breaks or restores. */
-function findLink(effect: TraceEntry, entries: readonly TraceEntry[]): { from: Address; to: Address } | undefined {
+function findLink(effect: TraceEntry, timeline: FaultTimeline): { from: Address; to: Address } | undefined {
   if (isKind(effect, 'linkCut') || isKind(effect, 'linkSlowed')) return effect.data;
-  if (effect.kind !== 'linkMended') return undefined;
-  // A rule's id is used again once the rule is removed.
-  const fault = entries.findLast(({ id, data }) => id < effect.id && data.id === effect.data.id);
-  return fault && findLink(fault, entries);
+  const fault = effect.kind === 'linkMended' ? findEndedFault(timeline, effect) : undefined;
+  return fault && findLink(fault, timeline);
 }
 
 function toFacts(action: Action, run: ActionTrace): ResultFact[] {
@@ -78,18 +79,20 @@ function toFacts(action: Action, run: ActionTrace): ResultFact[] {
   // A recovery shows as the end of its fault's bar.
   if (isRecovery || LIFECYCLE_VERBS.includes(command.do)) return [];
   const fact = { kind: ACTION_KIND, fromMicros: atMicros, ...getAppearance(action, run.world) };
-  const endKinds = command.do === 'set' ? ['parameterChanged'] : getFaultEnd(command.do, commands)?.entryKinds;
+  if (command.do === 'set') return [{ ...fact, toMicros: findNextChange(action, run)?.atMicros ?? run.untilMicros }];
+  const faultKind = getFaultEnd(command.do, commands)?.faultKind;
   // A signal is a moment. Its process then drains and stops.
-  if (endKinds === undefined || command.do === 'terminate') return [fact];
-  return [{ ...fact, toMicros: max(effects, (effect) => findEnd(effect, endKinds, run)) ?? atMicros }];
+  if (faultKind === undefined || command.do === 'terminate') return [fact];
+  const endMicros = effects.length === 0 ? atMicros : getRecoveryMicros(run.timeline, effects, faultKind);
+  return [{ ...fact, toMicros: Math.min(endMicros, run.untilMicros) }];
 }
 
-function findEnd(effect: TraceEntry, kinds: readonly string[], { entries, untilMicros }: ActionTrace): Micros {
-  const isAboutSame = ({ address, data }: TraceEntry) =>
-    address === effect.address && data.id === effect.data.id && data.name === effect.data.name;
-  const end = entries.find((entry) => entry.id > effect.id && kinds.includes(entry.kind) && isAboutSame(entry));
-  return end?.atMicros ?? untilMicros;
-}
+/** The next entry with which the script changes the same parameter. */
+const findNextChange = ({ effects: [change] }: Action, { entries }: ActionTrace): TraceEntry | undefined =>
+  change &&
+  entries.find(
+    ({ id, address, data }) => id > change.id && address === change.address && data.name === change.data.name,
+  );
 
 function getAppearance({ command }: Action, world: World): Pick<ResultFact, 'label' | 'shortLabel' | 'tone' | 'shape'> {
   switch (command.do) {

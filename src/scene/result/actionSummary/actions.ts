@@ -1,7 +1,8 @@
 import { isKernelCommand, isPoolCommand } from '../../../simulation/kernel/kernelCommand.ts';
 import { isKind, type KernelEntryKind, SCRIPT_ADDRESS } from '../../../simulation/kernel/trace.ts';
 import type { Address, Command, Micros, TraceEntry } from '../../../simulation/kernel/types.ts';
-import { getCommandLabel, getCommands } from '../../../simulation/scenarios/commands.ts';
+import { FAULT_ENTRY_KINDS } from '../../../simulation/metrics/faultTimeline.ts';
+import { getCommandLabel } from '../../../simulation/scenarios/commands.ts';
 import { formatTarget } from '../../../simulation/scenarios/formatCommand.ts';
 import { formatParameterValue } from '../../../simulation/scenarios/formatParameter.ts';
 import type { World } from '../../../simulation/scenarios/types.ts';
@@ -14,22 +15,10 @@ export type Action = {
   readonly effects: readonly TraceEntry[];
 };
 
-const COMMAND_ENTRY_KINDS: readonly KernelEntryKind[] = [
-  'commandGiven',
-  'commandMissed',
-  'commanded',
-  'parameterChanged',
-  'paused',
-  'terminated',
-  'diskWiped',
-  'deployStarted',
-  'linkCut',
-  'linkSlowed',
-];
+const COMMAND_KINDS: readonly KernelEntryKind[] = ['commandGiven', 'commandMissed', 'parameterChanged', 'diskWiped'];
 
 /** The kinds of entry that record a command, its effects, and the end of a fault. */
-export const getActionEntryKinds = (world: World): ReadonlySet<string> =>
-  new Set([...COMMAND_ENTRY_KINDS, ...getCommands(world).flatMap(({ end }) => end?.entryKinds ?? [])]);
+export const ACTION_ENTRY_KINDS: ReadonlySet<string> = new Set([...COMMAND_KINDS, ...FAULT_ENTRY_KINDS]);
 
 /** The commands in a trace, without those that missed their target. */
 export function readActions(trace: readonly TraceEntry[]): Action[] {

@@ -1,6 +1,4 @@
-import type { EntryKind } from '../../../simulation/kernel/types.ts';
 import type { CommandDescription, FieldDescription } from '../../../simulation/scenarios/types.ts';
-import type { LeaderElection } from './types.ts';
 
 const coordinator: FieldDescription = {
   name: 'target',
@@ -9,14 +7,14 @@ const coordinator: FieldDescription = {
 };
 
 /** This world's own commands, in addition to the common ones. */
-export const leaderElectionCommands: readonly CommandDescription<EntryKind<LeaderElection>>[] = [
+export const leaderElectionCommands: readonly CommandDescription[] = [
   {
     do: 'stop',
     label: 'Shut down cleanly',
     sentence: 'The coordinator releases its lease or lock and shuts down, until it is restarted.',
     fields: [coordinator],
     on: ['coordinator'],
-    end: { recovery: { do: 'restart' }, entryKinds: ['restarted'] },
+    end: { recovery: { do: 'restart' }, faultKind: 'crashed' },
   },
   {
     do: 'elect',

@@ -1,7 +1,5 @@
-import type { EntryKind } from '../../../simulation/kernel/types.ts';
 import { DAY_MS } from '../../../simulation/scenarios/commands.ts';
 import type { CommandDescription, FieldDescription } from '../../../simulation/scenarios/types.ts';
-import type { ReplicatedQueue } from './types.ts';
 
 const server: FieldDescription = {
   name: 'target',
@@ -14,7 +12,7 @@ const client: FieldDescription = { name: 'client', kind: 'target', sentence: 'Th
 const key: FieldDescription = { name: 'key', kind: 'text', sentence: 'The name of the value.' };
 
 /** This world's own commands, in addition to the common ones. */
-export const replicatedQueueCommands: readonly CommandDescription<EntryKind<ReplicatedQueue>>[] = [
+export const replicatedQueueCommands: readonly CommandDescription[] = [
   {
     do: 'transfer',
     label: 'Transfer leadership here',
@@ -59,7 +57,7 @@ export const replicatedQueueCommands: readonly CommandDescription<EntryKind<Repl
       },
     ],
     on: ['server'],
-    end: { recovery: { do: 'freeDisk' }, entryKinds: ['diskFreed', 'crashed'] },
+    end: { recovery: { do: 'freeDisk' }, faultKind: 'diskHung' },
   },
   {
     do: 'freeDisk',

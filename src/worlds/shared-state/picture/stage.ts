@@ -1,4 +1,4 @@
-import { getCutOffAddresses, getPartitionSides } from '../../../scene/partitionGroups.ts';
+import { getCutOffFaults } from '../../../scene/arranging.ts';
 import type { MessageAppearance } from '../../../scene/scene.ts';
 import type { SceneDescription } from '../../../scene/sceneDescription.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
@@ -37,10 +37,7 @@ export const stage: SceneDescription<SharedState> = {
   getMessageAppearance,
   read: formatSharedStateMessage,
 
-  getFaults: (address, { view }) =>
-    getCutOffAddresses(getPartitionSides(view)).includes(address)
-      ? [{ kind: 'broken', labels: ['network partition', 'no network'] }]
-      : [],
+  getFaults: (address, { view }) => getCutOffFaults(address, view),
 
   describeSide: ({ length }) => ({ all: length, here: length, up: length, canProgress: false, words: [] }),
 

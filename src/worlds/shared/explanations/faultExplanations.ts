@@ -1,7 +1,9 @@
 import { formatFactor } from '../../../format/inWords.ts';
+import { findDropFault, findProcessFault } from '../../../narration/activeFaults.ts';
 import { findArrival } from '../../../narration/impediments.ts';
 import { findPendingSignal, findSignal } from '../../../narration/plannedStops.ts';
 import { cite, type ExplanationSentence, type RunHistory } from '../../../narration/runHistory.ts';
+import { findRecovery } from '../../../narration/timelineQueries.ts';
 import { timeLink } from '../../../narration/wording.ts';
 import type { Address, KernelEntry, TraceEntry } from '../../../simulation/kernel/types.ts';
 
@@ -16,29 +18,13 @@ export const UNKNOWN_CAUSE = cite('The run doesn’t show the cause.');
 
 export const formatPercent = (probability: number): string => `${Number((probability * 100).toPrecision(3))}%`;
 
-/** The latest crash, planned stop or pause that kept a process from working at some time in the period. */
-export function findDowntime(
-  address: Address,
-  run: RunHistory,
-  fromId: number,
-  toId = fromId,
-): KernelEntry<'crashed' | 'paused'> | undefined {
-  const fault = run.last(['crashed', 'paused'], (entry) => entry.address === address && entry.id <= toId);
-  if (fault === undefined) return undefined;
-  const recovery = run.first(
-    ['restarted', 'resumed', 'started'],
-    (entry) => entry.address === address && entry.id > fault.id,
-  );
-  return recovery === undefined || recovery.id > fromId ? fault : undefined;
-}
-
 export function explainDowntime(
   address: Address,
   run: RunHistory,
   fromId: number,
   toId = fromId,
 ): ExplanationSentence | undefined {
-  const fault = findDowntime(address, run, fromId, toId);
+  const fault = findProcessFault(address, run, fromId, toId);
   return fault && run.explainFault(fault);
 }
 
@@ -58,7 +44,7 @@ export function explainDraining(address: Address, run: RunHistory, untilId = NOW
 export function findSlowdown(address: Address, run: RunHistory, fromId: number, toId = fromId) {
   const start = run.last('slowed', (entry) => entry.address === address && entry.id <= toId && entry.data.factor > 1);
   if (start === undefined) return undefined;
-  const end = run.first('slowed', (entry) => entry.address === address && entry.id > start.id);
+  const end = findRecovery(run.timeline, start);
   return end === undefined || end.id > fromId ? { start, end, factor: start.data.factor } : undefined;
 }
 
@@ -100,9 +86,8 @@ export function explainDrop(dropped: KernelEntry<'messageDropped'>, run: RunHist
       return cite(`The network was losing ${formatPercent(probability)} of the messages.`, dropped);
     }
     default: {
-      // Rule ids are reused after a link is restored, so take the last rule before the drop.
-      const rule = run.last(['partitioned', 'linkCut'], (entry) => entry.data.id === data.rule && entry.id < id);
-      return rule && run.explainFault(rule);
+      const fault = findDropFault(dropped, run);
+      return fault && run.explainFault(fault);
     }
   }
 }

@@ -43,7 +43,7 @@ export const createPlannedStopCommands = (
       optionalMs('forMs', 0.001, 'It is back this many milliseconds after the signal; without it, it stays stopped.'),
     ],
     on: [kind],
-    end: { recovery: { do: 'restart' }, entryKinds: ['restarted'] },
+    end: { recovery: { do: 'restart' }, faultKind: 'terminated' },
   },
   {
     do: 'deploy',
@@ -57,7 +57,7 @@ export const createPlannedStopCommands = (
         `The time from one's restart to the next one's signal, in milliseconds; ${DEFAULT_GAP_MS} if absent.`,
       ),
     ],
-    end: { entryKinds: ['deployFinished'] },
+    end: { faultKind: 'deployStarted' },
   },
 ];
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type FaultPeriods, faultPeriodsMetric } from '../../../../src/simulation/metrics/faultPeriods.ts';
+import { faultPeriodsMetric } from '../../../../src/simulation/metrics/faultPeriods.ts';
+import type { FaultTimeline } from '../../../../src/simulation/metrics/faultTimeline.ts';
 import type { LeadershipTimeline } from '../../../../src/simulation/metrics/leadershipTimeline.ts';
 import { leaderElectionMetric } from '../../../../src/worlds/leader-election/model/metrics/index.ts';
 import {
@@ -143,7 +144,7 @@ describe('the timeline of an election', () => {
       { atMs: 3_000, do: 'cut', from: 'coordinator-2', to: 'lock-service' },
       { atMs: 9_000, do: 'resume', target: 'coordinator-1' },
     ]).runUntil(10_000);
-    expect(faultPeriodsMetric.bands!(run.simulation.foldState(faultPeriodsMetric.id) as FaultPeriods)).toMatchObject([
+    expect(faultPeriodsMetric.bands!(run.simulation.foldState(faultPeriodsMetric.id) as FaultTimeline)).toMatchObject([
       { words: 'coordinator-1 is paused', fromMicros: 2_000_000, toMicros: 9_000_000 },
       { words: 'the link between coordinator-2 and lock-service is cut', fromMicros: 3_000_000, toMicros: undefined },
     ]);

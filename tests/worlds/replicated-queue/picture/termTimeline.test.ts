@@ -4,7 +4,8 @@ import { layoutTimelineBands } from '../../../../src/scene/charts/timelineBands.
 import { createSimulation } from '../../../../src/simulation/kernel/simulation.ts';
 import { msToMicros } from '../../../../src/simulation/kernel/time.ts';
 import type { Command, TraceEntry } from '../../../../src/simulation/kernel/types.ts';
-import { type FaultPeriods, faultPeriodsMetric } from '../../../../src/simulation/metrics/faultPeriods.ts';
+import { faultPeriodsMetric } from '../../../../src/simulation/metrics/faultPeriods.ts';
+import type { FaultTimeline } from '../../../../src/simulation/metrics/faultTimeline.ts';
 import type { LeadershipTimeline } from '../../../../src/simulation/metrics/leadershipTimeline.ts';
 import { getDefaultParameters } from '../../../../src/simulation/scenarios/parameters.ts';
 import { getLeaderStatus } from '../../../../src/worlds/replicated-queue/model/metrics/leaderStatus.ts';
@@ -22,7 +23,7 @@ function recordTimeline(seed: number, script: readonly (readonly [number, Comman
     folds: [termTimeline, faultPeriodsMetric],
     onEntry: (entry) => entries.push(entry),
   });
-  const troublesNow = () => faultPeriodsMetric.bands!(simulation.foldState(faultPeriodsMetric.id) as FaultPeriods);
+  const troublesNow = () => faultPeriodsMetric.bands!(simulation.foldState(faultPeriodsMetric.id) as FaultTimeline);
   return { simulation, entries, troublesNow, tape: () => simulation.foldState(termTimeline.id) as LeadershipTimeline };
 }
 

@@ -3,7 +3,9 @@ import { formatProcedure } from '../../../../failures/advice.ts';
 import { HEADROOM, HOUR_MS, MINUTE_MS, roundUp, SECOND_MS } from '../../../../failures/formulas.ts';
 import { formatExactMs, formatMs } from '../../../../format/duration.ts';
 import { formatCounted } from '../../../../format/format.ts';
+import { findSignal } from '../../../../narration/plannedStops.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
+import { findRecovery } from '../../../../narration/timelineQueries.ts';
 import { timeLink } from '../../../../narration/wording.ts';
 import { maxOf, sumBy } from '../../../../utils/math.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
@@ -32,8 +34,8 @@ function findKills(run: DistributionEvidence) {
   const kills = run.all('crashed', ({ data }) => data.stop === 'killed' && !data.isUnhealthy);
   return kills.flatMap((kill) => {
     const { address, id } = kill;
-    const signal = run.last('terminated', (entry) => entry.address === address && entry.id < id);
-    const nextId = run.first('restarted', (entry) => entry.address === address && entry.id > id)?.id ?? Infinity;
+    const signal = findSignal(kill, run);
+    const nextId = findRecovery(run.timeline, kill)?.id ?? Infinity;
     const failed = run.all('connectionFailed', (entry) => {
       return entry.data.worker === address && entry.id > id && entry.id < nextId;
     });

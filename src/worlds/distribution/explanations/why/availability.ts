@@ -1,10 +1,11 @@
 import { formatExactMs } from '../../../../format/duration.ts';
+import { findProcessFault } from '../../../../narration/activeFaults.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import type { Reason } from '../../../../narration/why.ts';
 import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../../utils/text.ts';
-import { findDowntime, NOW, type Sentences } from '../../../shared/explanations/faultExplanations.ts';
+import { NOW, type Sentences } from '../../../shared/explanations/faultExplanations.ts';
 import {
   explainUndelivered,
   findDowntimes,
@@ -78,7 +79,7 @@ function findKnownStop(worker: Address, run: DistributionHistory, atId: number):
 
 /** Whether a worker was up, and the dispatcher could choose it. */
 export const isAvailable = (worker: Address, run: DistributionHistory, atId: number): boolean =>
-  [findDowntime, findEjection, findOpenBreaker, findWarmUp, findKnownStop].every(
+  [findProcessFault, findEjection, findOpenBreaker, findWarmUp, findKnownStop].every(
     (find) => find(worker, run, atId) === undefined,
   );
 
@@ -229,7 +230,7 @@ export function explainBusyEjections(
     (ejection) =>
       ejection.id <= toId &&
       (ejection.id >= fromId || findEjection(ejection.data.worker, run, fromId) === ejection) &&
-      findDowntime(ejection.data.worker, run, fromId, toId) === undefined &&
+      findProcessFault(ejection.data.worker, run, fromId, toId) === undefined &&
       traceFailedCheck(ejection, run).busyWith !== undefined,
   );
   if (ejections.length === 0) return undefined;
@@ -245,10 +246,10 @@ export function explainMissingWorkers(run: DistributionHistory, atId: number): S
   const workers = getLoadsBefore(atId, run).map(({ worker }) => worker);
   const missing = workers.filter((worker) => !isAvailable(worker, run, atId));
   if (missing.length === 0) return [];
-  const faults = missing.flatMap((worker) => findDowntime(worker, run, atId) ?? []).sort((a, b) => a.id - b.id);
+  const faults = missing.flatMap((worker) => findProcessFault(worker, run, atId) ?? []).sort((a, b) => a.id - b.id);
   const fault = faults.at(-1);
   const names = capitalize(formatProcesses(missing, run.name));
-  if (missing.every((worker) => !findDowntime(worker, run, atId) && findWarmUp(worker, run, atId)))
+  if (missing.every((worker) => !findProcessFault(worker, run, atId) && findWarmUp(worker, run, atId)))
     return [cite(`${names} had not finished starting.`)];
   const summary = cite(`${names} ${atId === NOW ? 'can’t' : 'could not'} take jobs.`, ...faults);
   if (fault !== undefined) return [missing.length > 1 ? summary : undefined, run.explainFault(fault)];

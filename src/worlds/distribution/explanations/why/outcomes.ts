@@ -1,5 +1,6 @@
 import { formatExactMs } from '../../../../format/duration.ts';
 import { formatTimes } from '../../../../format/inWords.ts';
+import { findProcessFault } from '../../../../narration/activeFaults.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import type { Reason } from '../../../../narration/why.ts';
@@ -9,7 +10,6 @@ import {
   explainDowntime,
   explainDrop,
   explainSlowdown,
-  findDowntime,
   UNKNOWN_CAUSE,
 } from '../../../shared/explanations/faultExplanations.ts';
 import { withFaults } from '../../../shared/explanations/jobImpediments.ts';
@@ -123,7 +123,7 @@ function explainStall(worker: Address, run: DistributionHistory, atId: number): 
   const busySince = run.last('workStarted', (entry) => entry.address === worker && entry.id <= atId && wasIdle(entry));
   if (busySince === undefined) return undefined;
   const { uploaded, dispatched } = traceCopy(busySince.data, run, atId);
-  const downtime = uploaded && dispatched && findDowntime(DISPATCHER, run, uploaded.id, dispatched.id);
+  const downtime = uploaded && dispatched && findProcessFault(DISPATCHER, run, uploaded.id, dispatched.id);
   return downtime?.kind === 'paused' ? run.explainFault(downtime) : undefined;
 }
 
@@ -257,7 +257,8 @@ export function explainLoss(loss: Entry<'jobLost'>, run: DistributionHistory): R
 
   const dispatched = run.last('jobDispatched', isAboutJob(itemId));
   const started = run.last('workStarted', (entry) => entry.address === holder && entry.data.itemId === itemId);
-  const fault = crash ?? (dropped?.data.reason === 'recipientDown' ? findDowntime(holder, run, dropped.id) : undefined);
+  const fault =
+    crash ?? (dropped?.data.reason === 'recipientDown' ? findProcessFault(holder, run, dropped.id) : undefined);
   if (dropped === undefined)
     return {
       kind: 'trouble',

@@ -1,12 +1,13 @@
 import { formatExactMs, formatMs } from '../../../../format/duration.ts';
 import { formatCounted } from '../../../../format/format.ts';
+import { findProcessFault } from '../../../../narration/activeFaults.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import type { Reason } from '../../../../narration/why.ts';
 import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
 import { createAddress } from '../../../../simulation/kernel/addresses.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
-import { findDowntime, NOW } from '../../../shared/explanations/faultExplanations.ts';
+import { NOW } from '../../../shared/explanations/faultExplanations.ts';
 import { getWorkerNumber } from '../../model/protocol/addresses.ts';
 import { DISPATCHER } from '../../model/protocol/index.ts';
 import type { Distribution, Entry } from '../../model/types.ts';
@@ -98,7 +99,7 @@ export function explainSurplus(
     .slice(0, run.setting('workers', start.id))
     .filter((load) => load.working === undefined && load.waiting.length === 0)
     .map((load) => load.worker)
-    .filter((other) => findDowntime(other, run, start.id) === undefined);
+    .filter((other) => findProcessFault(other, run, start.id) === undefined);
   const others = idle.length === 0 ? '' : `, and ${formatProcesses(idle, run.name)} sat idle`;
   return cite(`${rule}. ${run.capitalisedName(worker)} was working on a job${others}.`, start, working);
 }
@@ -189,5 +190,5 @@ function explainRouting(stop: WorkerStop, run: DistributionHistory): Explanation
       ? ['dropped its cached address', 'still has its address in the DNS cache']
       : ['learned of the stop', 'doesn’t know of the stop yet'];
   if (learned !== undefined) return cite(`The load balancer ${known} ${timeLink(learned)}.`, learned);
-  return run.events.getStatus(DISPATCHER) === 'crashed' ? undefined : cite(`The load balancer ${unknown}.`);
+  return findProcessFault(DISPATCHER, run)?.kind === 'crashed' ? undefined : cite(`The load balancer ${unknown}.`);
 }

@@ -1,3 +1,4 @@
+import { findProcessFault } from '../../../../narration/activeFaults.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
@@ -31,20 +32,18 @@ export type Takeover = {
 
 function getAllTakeovers(run: Evidence): readonly Takeover[] {
   const leaders = new Set<Address>();
-  const paused = new Set<Address>();
   const takeovers: Takeover[] = [];
   const add = (entry: Entry, successor: Address, deposed: Address, sinceId: number) => {
     if (successor === deposed) return;
     const atMs = getEntryMs(entry);
     const parameters = run.getParametersAt(atMs);
-    takeovers.push({ entry, atMs, sinceId, parameters, successor, deposed, isPaused: paused.has(deposed) });
+    const isPaused = findProcessFault(deposed, run, sinceId)?.kind === 'paused';
+    takeovers.push({ entry, atMs, sinceId, parameters, successor, deposed, isPaused });
   };
   let grant: Entry<'leaseGranted'> | undefined;
   for (const entry of run.recorded.entries) {
     const { id, kind, address } = entry;
     if (kind === 'leadershipEnded' || kind === 'crashed') leaders.delete(address);
-    if (kind === 'paused') paused.add(address);
-    if (kind === 'resumed' || kind === 'crashed') paused.delete(address);
     if (entry.kind === 'leaseGranted') {
       grant = entry;
       for (const leader of leaders) add(entry, entry.data.holder, leader, id);

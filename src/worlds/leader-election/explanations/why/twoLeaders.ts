@@ -11,6 +11,7 @@ import {
   unknownCause,
 } from '../../../../narration/lostContact.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
+import { findRecovery } from '../../../../narration/timelineQueries.ts';
 import type { Reason } from '../../../../narration/why.ts';
 import { timeLink } from '../../../../narration/wording.ts';
 import type { Address } from '../../../../simulation/kernel/values.ts';
@@ -41,8 +42,9 @@ export function explainOverlap(
 export function explainTwoLeaders(old: Address, takeover: Takeover, run: ElectionHistory): Reason<LeaderElection> {
   const question = `Why did both ${run.name(old)} and ${run.name(takeover.address)} lead?`;
   const cause = explainUnawareLeader(old, takeover, run);
-  if (findProcessFault(old, run, takeover.id) !== undefined) {
-    const next = run.first(['resumed', 'crashed'], ({ id, address }) => address === old && id > takeover.id);
+  const fault = findProcessFault(old, run, takeover.id);
+  if (fault !== undefined) {
+    const next = findRecovery(run.timeline, fault);
     const resumed = cite(`When ${run.name(old)} resumed, it still thought that it led.`);
     return {
       kind: 'trouble',

@@ -1,5 +1,6 @@
 import { formatDuration } from '../../../../format/duration.ts';
 import type { RecordedRun } from '../../../../narration/runHistory.ts';
+import { createFaultTimeline, getActiveFaults } from '../../../../narration/timelineQueries.ts';
 import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import type { Address, Micros, TraceEntry } from '../../../../simulation/kernel/types.ts';
 import type { PendingCall, ProgramFact } from '../../../../simulation/programs/protocol.ts';
@@ -30,14 +31,10 @@ export const findLeaseChange = (run: Run, atMicros: Micros) =>
   );
 
 export function getStatus(run: Run, process: Address, atMicros: Micros): 'up' | 'down' | 'frozen' {
-  const change = run.entries.findLast(
-    (entry) =>
-      entry.address === process &&
-      entry.atMicros <= atMicros &&
-      ['crashed', 'restarted', 'paused', 'resumed'].includes(entry.kind),
-  );
-  if (change?.kind === 'crashed') return 'down';
-  return change?.kind === 'paused' ? 'frozen' : 'up';
+  const entries = run.entries.filter((entry) => entry.address === process && entry.atMicros <= atMicros);
+  const [fault] = getActiveFaults(createFaultTimeline(entries), ['crashed', 'paused']);
+  if (fault === undefined) return 'up';
+  return fault.kind === 'crashed' ? 'down' : 'frozen';
 }
 
 export function listPendingCalls(run: Run, process: Address, atMicros: Micros): readonly PendingCall[] {

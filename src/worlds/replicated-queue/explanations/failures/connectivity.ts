@@ -1,8 +1,9 @@
-import { getEntryMs, RunEvents } from '../../../../narration/runEvents.ts';
+import { getEntryMs } from '../../../../narration/runEvents.ts';
+import { getActiveFaults, getNetworkRules } from '../../../../narration/timelineQueries.ts';
 import { areConnected } from '../../../../simulation/kernel/network.ts';
 import type { Address, Rule } from '../../../../simulation/kernel/types.ts';
+import { advanceTimeline, type FaultTimeline, NO_FAULTS } from '../../../../simulation/metrics/faultTimeline.ts';
 import { type Configuration, initialConfiguration, isQuorum } from '../../model/protocol/index.ts';
-import type { RaftEntryKind, ReplicatedQueue } from '../../model/types.ts';
 import type { RaftEvidence } from './types.ts';
 
 /* Which servers could work together at each moment of a run. */
@@ -20,19 +21,13 @@ export type ClusterPeriod = {
   readonly rules: readonly Rule[];
 };
 
-const CHANGE_KINDS: ReadonlySet<RaftEntryKind> = new Set([
-  'crashed',
-  'restarted',
-  'paused',
-  'resumed',
-  'diskHung',
-  'diskFreed',
-  'partitioned',
-  'healed',
-  'linkCut',
-  'linkMended',
-  'configurationChanged',
-]);
+const UNAVAILABLE_KINDS = ['crashed', 'paused', 'diskHung'] as const;
+
+/** Identifies the faults that keep servers from working together. A slowdown or a wrong clock doesn't. */
+const getObstacleIds = (timeline: FaultTimeline): string =>
+  getActiveFaults(timeline, [...UNAVAILABLE_KINDS, 'partitioned', 'linkCut'])
+    .map(({ id }) => id)
+    .join();
 
 /** Caches what is derived from a run, because most detectors ask for it. */
 export function cacheByRun<T, Run extends object = RaftEvidence>(derive: (run: Run) => T): (run: Run) => T {
@@ -44,20 +39,16 @@ export function cacheByRun<T, Run extends object = RaftEvidence>(derive: (run: R
 }
 
 const getClusterPeriods = cacheByRun((run: ClusterRun): readonly ClusterPeriod[] => {
-  const events = new RunEvents<ReplicatedQueue>(run.recorded.scenario, run.recorded.world);
-  const hungDisks = new Set<Address>();
-  const affected = new Set<Address>();
+  let timeline = NO_FAULTS;
   let configuration = initialConfiguration('server-1', run.parameters);
   const starts: Omit<ClusterPeriod, 'toMs'>[] = [{ fromMs: 0, configuration, unavailable: new Set(), rules: [] }];
   for (const entry of run.recorded.entries) {
-    if (!CHANGE_KINDS.has(entry.kind)) continue;
-    events.addEntry(entry);
-    affected.add(entry.address);
+    const before = timeline;
+    timeline = advanceTimeline(timeline, entry);
     if (entry.kind === 'configurationChanged') configuration = entry.data;
-    if (entry.kind === 'diskHung') hungDisks.add(entry.address);
-    if (entry.kind === 'diskFreed' || entry.kind === 'crashed') hungDisks.delete(entry.address);
-    const unavailable = [...affected].filter((address) => hungDisks.has(address) || events.getStatus(address) !== 'up');
-    starts.push({ fromMs: getEntryMs(entry), configuration, unavailable: new Set(unavailable), rules: events.rules });
+    else if (timeline === before || getObstacleIds(timeline) === getObstacleIds(before)) continue;
+    const unavailable = new Set(getActiveFaults(timeline, UNAVAILABLE_KINDS).map(({ address }) => address));
+    starts.push({ fromMs: getEntryMs(entry), configuration, unavailable, rules: getNetworkRules(timeline) });
   }
   return starts.map((start, index) => ({ ...start, toMs: starts[index + 1]?.fromMs ?? run.endMs }));
 });

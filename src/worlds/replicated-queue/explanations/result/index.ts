@@ -20,8 +20,6 @@ const RELEVANT_KINDS: ReadonlySet<string> = new Set<RaftEntryKind>([
   'committed',
   'configurationChanged',
   'skewed',
-  'diskHung',
-  'diskFreed',
   'parameterChanged',
   'workStarted',
   'workSucceeded',

@@ -1,9 +1,11 @@
 import { formatExactMs, formatMs } from '../../../../format/duration.ts';
 import { formatCounted } from '../../../../format/format.ts';
 import { inWords } from '../../../../format/inWords.ts';
+import { createFaultTimeline } from '../../../../narration/timelineQueries.ts';
 import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
 import { Periods } from '../../../../scene/result/periods.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { listFaultPeriods } from '../../../../simulation/metrics/faultTimeline.ts';
 import { formatList } from '../../../../utils/text.ts';
 import type { Term } from '../../model/protocol/index.ts';
 import type { RaftTraceEntry } from '../../model/types.ts';
@@ -100,28 +102,28 @@ function getRoleFacts(trace: readonly RaftTraceEntry[], untilMicros: Micros): Re
           severity: FACT_SEVERITY.moderate,
         });
         break;
-      case 'diskHung':
-        periods.begin(`disk ${process}`, atMicros, () => ({
-          kind: 'diskHung',
-          process,
-          label: 'disk hangs',
-          tone: 'failed',
-          shape: 'bracket',
-          severity: FACT_SEVERITY.minor,
-        }));
-        break;
-      case 'diskFreed':
-        periods.end(`disk ${process}`, atMicros);
-        break;
       case 'crashed':
       case 'left':
         periods.end(process, atMicros);
-        periods.end(`disk ${process}`, atMicros);
         break;
     }
   }
-  return [...moments, ...periods.getFacts(untilMicros)];
+  return [...moments, ...periods.getFacts(untilMicros), ...getDiskHangs(trace, untilMicros)];
 }
+
+const getDiskHangs = (trace: readonly RaftTraceEntry[], untilMicros: Micros): ResultFact[] =>
+  listFaultPeriods(createFaultTimeline(trace))
+    .filter(({ start }) => start.kind === 'diskHung')
+    .map(({ start, end }) => ({
+      kind: 'diskHung',
+      process: start.address,
+      label: 'disk hangs',
+      tone: 'failed',
+      shape: 'bracket',
+      severity: FACT_SEVERITY.minor,
+      fromMicros: start.atMicros,
+      toMicros: end?.atMicros ?? untilMicros,
+    }));
 
 function getCurrentRoles(trace: readonly RaftTraceEntry[], fromMicros: Micros): ResultFact[] {
   const states = new Map<Address, string>();

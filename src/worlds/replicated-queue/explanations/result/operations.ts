@@ -1,5 +1,6 @@
 import { formatMs } from '../../../../format/duration.ts';
 import { formatCounted } from '../../../../format/format.ts';
+import { createFaultTimeline, findRecovery } from '../../../../narration/timelineQueries.ts';
 import { FACT_SEVERITY, type ResultFact } from '../../../../scene/result/fact.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../../utils/text.ts';
@@ -149,7 +150,7 @@ function getAvailability(
 ): ResultFact[] {
   const start = trace.findLast(({ kind }) => kind === 'partitioned');
   if (start === undefined) return [];
-  const endId = trace.find(({ kind, id }) => kind === 'healed' && id > start.id)?.id ?? Infinity;
+  const endId = findRecovery(createFaultTimeline(trace), start)?.id ?? Infinity;
   const sent = requests.filter(({ invoked }) => invoked.id > start.id && invoked.id < endId);
   return [...new Set(sent.map(({ invoked }) => invoked.address))].flatMap((process) => {
     const own = sent.filter(({ invoked }) => invoked.address === process);

@@ -3,28 +3,20 @@ import { getEntryIdAt, getParametersAt } from '../../../../narration/activeFault
 import { findSlowDisk, isSignificant, type Period } from '../../../../narration/impediments.ts';
 import { joinSentences } from '../../../../narration/lostContact.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
+import { findRecovery, getActiveFaults } from '../../../../narration/timelineQueries.ts';
 import { formatProcesses } from '../../../../narration/wording.ts';
-import type { Address } from '../../../../simulation/kernel/values.ts';
+import type { Address, TraceEntry } from '../../../../simulation/kernel/types.ts';
 import type { Params } from '../../model/parameters.ts';
 import { getMajoritySize } from '../../model/protocol/quorum.ts';
-import type { RaftHistory, RaftTraceEntry } from '../../model/types.ts';
+import type { RaftHistory } from '../../model/types.ts';
 import { getMembers, getReachableMembers } from './membership.ts';
 
-/** The entry since which a server's disk hangs. A crash ends the hang. */
-function findDiskHang(address: Address, run: RaftHistory, untilId: number): RaftTraceEntry | undefined {
-  const last = run.last(
-    ['diskHung', 'diskFreed', 'crashed'],
-    (entry) => entry.address === address && entry.id <= untilId,
-  );
-  return last?.kind === 'diskHung' ? last : undefined;
-}
-
-const findHangEnd = (hang: RaftTraceEntry, run: RaftHistory): RaftTraceEntry | undefined =>
-  run.first(['diskFreed', 'crashed'], ({ id, address }) => address === hang.address && id > hang.id);
+const findDiskHang = (server: Address, run: RaftHistory, untilId: number): TraceEntry | undefined =>
+  getActiveFaults(run.timeline, ['diskHung'], untilId).find(({ address }) => address === server);
 
 /** "The disk of server 1 has hung since …", without a full stop. */
-function formatDiskHang(hang: RaftTraceEntry, run: RaftHistory): string {
-  const end = findHangEnd(hang, run);
+function formatDiskHang(hang: TraceEntry, run: RaftHistory): string {
+  const end = findRecovery(run.timeline, hang);
   const disk = `The disk of ${run.name(hang.address)}`;
   return end === undefined
     ? `${disk} has hung since {${hang.atMicros}}`
@@ -45,7 +37,7 @@ export function explainDiskHangs(
     hangs.map(({ address }) => address),
     run.name,
   );
-  const isOngoing = hangs.every((hang) => findDiskHang(hang.address, run, Number.POSITIVE_INFINITY) === hang);
+  const isOngoing = hangs.every((hang) => run.events.isFaultActive(hang));
   return cite(`The disks of ${names} ${isOngoing ? 'hang' : 'hung'}.`, ...hangs);
 }
 
@@ -53,7 +45,7 @@ export function explainDiskHangs(
 export function findDiskFaults(address: Address, period: Period, run: RaftHistory): readonly ExplanationSentence[] {
   const hangs = run.all(
     'diskHung',
-    (hang) => hang.address === address && isSignificant(hang, findHangEnd(hang, run), period),
+    (hang) => hang.address === address && isSignificant(hang, findRecovery(run.timeline, hang), period),
   );
   const writeMs = run.setting('diskSyncMs', getEntryIdAt(run, period.untilMicros));
   return [

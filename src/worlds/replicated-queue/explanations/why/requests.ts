@@ -3,6 +3,7 @@ import { findDropFault, findProcessFault, getEntryIdAt, getParametersAt } from '
 import { findDelays } from '../../../../narration/impediments.ts';
 import { describeImpediments, explainDrops, joinSentences } from '../../../../narration/lostContact.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
+import { getActiveFaults } from '../../../../narration/timelineQueries.ts';
 import { timeLink } from '../../../../narration/wording.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/values.ts';
 import { capitalize } from '../../../../utils/text.ts';
@@ -163,10 +164,10 @@ function explainGapAt(run: RaftHistory, atMicros: Micros): ExplanationSentence |
 
 /** What is wrong with the network, unless the `told` sentences say so. An earlier attempt may have failed because of it. */
 function describeNetwork(run: RaftHistory, untilId: number, told: RaftReason['sentences']) {
-  const last = run.last(['partitioned', 'healed'], ({ id }) => id <= untilId);
+  const last = getActiveFaults(run.timeline, ['partitioned'], untilId).at(-1);
   const isTold = told.some((sentence) => sentence?.evidence.some(({ id }) => id === last?.id));
   const isLossTold = told.some((sentence) => sentence?.evidence.some(({ data }) => data.reason === 'lost'));
-  const partition = last?.kind === 'partitioned' && !isTold && !isLossTold ? run.explainFault(last) : undefined;
+  const partition = last !== undefined && !isTold && !isLossTold ? run.explainFault(last) : undefined;
   return joinSentences(
     partition,
     ...findRaisedDelay(run, untilId),

@@ -1,8 +1,9 @@
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
+import { findRecovery } from '../../../../narration/timelineQueries.ts';
 import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
 import { NOW } from '../../../shared/explanations/faultExplanations.ts';
 import { findSubmissionImpediments } from '../../../shared/explanations/jobExplanations.ts';
-import { findEnd, type Impediments } from '../../../shared/explanations/jobImpediments.ts';
+import type { Impediments } from '../../../shared/explanations/jobImpediments.ts';
 import { isCooperative } from '../../model/protocol/assignors.ts';
 import { findOffset, formatPartition, type Partition } from '../../model/protocol/records.ts';
 import type { Entry } from '../../model/types.ts';
@@ -59,7 +60,7 @@ const stillMatters = (cause: Cause, backlog: Backlog): boolean =>
 
 /** A consumer's fault stops acting on a partition once that has a new owner. After a crash, a restart is not enough. */
 function findEndOfEffect(fault: TraceEntry, partition: Partition, run: StreamsHistory): number | undefined {
-  const endId = findEnd(fault, run)?.id;
+  const endId = findRecovery(run.timeline, fault)?.id;
   const isOfConsumer = run.first('started', ({ address }) => address === fault.address)?.data.process === 'consumer';
   const isScaleIn = fault.kind === 'parameterChanged' && fault.data.name === 'consumers';
   if (!isOfConsumer && !isScaleIn) return endId;

@@ -1,4 +1,5 @@
 import { formatCounted } from '../../../../format/format.ts';
+import { findProcessFault } from '../../../../narration/activeFaults.ts';
 import { findNetworkObstacle, findProcessObstacle, type Obstacle } from '../../../../narration/obstacles.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import { formatProcesses } from '../../../../narration/wording.ts';
@@ -74,7 +75,7 @@ function explainNoReader(partition: Partition, run: StreamsHistory): Explanation
       const down = run.last(
         'crashed',
         ({ address }) =>
-          run.recorded.end.process(address)?.kind === 'consumer' && run.events.getStatus(address) === 'crashed',
+          run.recorded.end.process(address)?.kind === 'consumer' && findProcessFault(address, run)?.kind === 'crashed',
       );
       return joinSentences(cite('The group has no members.'), down && run.explainFault(down));
     }

@@ -11,6 +11,7 @@ import {
 } from '../../../../narration/captionRule.ts';
 import { createFaultRules } from '../../../../narration/faultCaptions.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
+import { getActiveFaults } from '../../../../narration/timelineQueries.ts';
 import { formatOrdinal } from '../../../../narration/wording.ts';
 import { getDataOrDisk, getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import type { Address, EntryOf } from '../../../../simulation/kernel/types.ts';
@@ -41,8 +42,7 @@ const countWaiting = (run: WorkQueueCaptionContext): number => getQueue(run)?.re
 const countFailures = (job: number, run: WorkQueueCaptionContext): number => run.ofJob(job).all('workFailed').length;
 const isDone = (job: number, run: WorkQueueCaptionContext): boolean =>
   run.ofJob(job).last('effectApplied') !== undefined;
-const isOutage = (run: WorkQueueCaptionContext): boolean =>
-  run.last(['outageBegan', 'outageEnded'])?.kind === 'outageBegan';
+const isOutage = (run: WorkQueueCaptionContext): boolean => getActiveFaults(run.timeline, ['outageBegan']).length > 0;
 const getDeadLetters = ({ view }: WorkQueueCaptionContext) =>
   getDataOrDisk(getProcess(view, DEAD_LETTER_QUEUE))?.letters ?? [];
 const getDeadLetterIds = (run: WorkQueueCaptionContext): readonly number[] =>

@@ -1,6 +1,7 @@
 import { formatMs } from '../../../../format/duration.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
+import { findRecovery, getActiveFaults } from '../../../../narration/timelineQueries.ts';
 import type { Address, TraceEntry } from '../../../../simulation/kernel/types.ts';
 import { NOW } from '../../../shared/explanations/faultExplanations.ts';
 import { findSubmissionImpediments } from '../../../shared/explanations/jobExplanations.ts';
@@ -20,16 +21,13 @@ import type { Entry, WorkQueueHistory } from './types.ts';
 
 /* The faults that acted on a worker, on one delivery, or on a job from its submission on. Periods are entry ids. */
 
-const isAtStore = ({ address }: TraceEntry) => address === DEPENDENCY;
-
 /** The outage in which the photo store refused or aborted a call, if that is why it did. */
 export function explainOutage(refusal: TraceEntry, run: WorkQueueHistory): ExplanationSentence | undefined {
-  const outage = run.last(
-    ['outageBegan', 'outageEnded', 'crashed'],
-    (entry) => isAtStore(entry) && entry.id < refusal.id,
-  );
-  if (outage?.kind !== 'outageBegan') return undefined;
-  const end = run.first(['outageEnded', 'restarted'], (entry) => isAtStore(entry) && entry.id > outage.id);
+  const [outage] = getActiveFaults(run.timeline, ['outageBegan'], refusal.id - 1);
+  if (outage === undefined) return undefined;
+  const next = findRecovery(run.timeline, outage);
+  // A store that crashes during its outage is down until it restarts.
+  const end = next?.kind === 'crashed' ? findRecovery(run.timeline, next) : next;
   if (end === undefined) return cite(`The photo store has been down since {${outage.atMicros}}.`, outage);
   const duration = formatMs(getEntryMs(end) - getEntryMs(outage));
   return cite(`The photo store was down for ${duration}, from {${outage.atMicros}} on.`, outage, end);

@@ -1,4 +1,5 @@
 import { formatMs, formatMsPair } from '../../../../format/duration.ts';
+import { findProcessFault } from '../../../../narration/activeFaults.ts';
 import { joinSentences } from '../../../../narration/lostContact.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
@@ -6,7 +7,7 @@ import type { Reason } from '../../../../narration/why.ts';
 import { timeLink } from '../../../../narration/wording.ts';
 import { microsToMs } from '../../../../simulation/kernel/time.ts';
 import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
-import { findDowntime, type Sentences, UNKNOWN_CAUSE } from '../../../shared/explanations/faultExplanations.ts';
+import { type Sentences, UNKNOWN_CAUSE } from '../../../shared/explanations/faultExplanations.ts';
 import { explainUndelivered, withFaults } from '../../../shared/explanations/jobImpediments.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { type DeliveryTrace, findDelivery, traceDelivery } from './deliveries.ts';
@@ -74,7 +75,7 @@ function explainPosition(
   if (ignored !== undefined)
     return [cite(`${Worker} ignored job ${itemId} ${timeLink(ignored)}, because it no longer expected it.`, ignored)];
 
-  const fault = isInTime(crashed) ? crashed : findDowntime(holder, run, expired.id);
+  const fault = isInTime(crashed) ? crashed : findProcessFault(holder, run, expired.id);
   const { ended } = trace;
   const heldForBatch =
     ended?.kind === 'workFinished' && ended.data.awaitsBatch && isInTime(ended)

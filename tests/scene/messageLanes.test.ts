@@ -24,7 +24,7 @@ const FAULTS: { readonly [name: string]: (targets: readonly Address[]) => readon
   paused: (targets) => targets.map((target) => ({ do: 'pause', target })),
   slow: (targets) => targets.map((target) => ({ do: 'slow', target, factor: 50 })),
   skewed: (targets) => targets.map((target) => ({ do: 'skew', target, offsetMs: 500 })),
-  partitioned: (targets) => [{ do: 'partition', sides: [['rest'], ...targets.map((target) => [target])] }],
+  partitioned: (targets) => [{ do: 'partition', sides: [...targets.map((target) => [target]), ['rest']] }],
   'cut link': ([from, ...others]) => others.map((to) => ({ do: 'cut', from: from!, to })),
   'slow link': ([from, ...others]) => others.map((to) => ({ do: 'slowLink', from: from!, to, byMs: 500 })),
 };

@@ -106,6 +106,14 @@ export const test = base
     };
   });
 
+/**
+ * Follows a link in an open page, which takes a fraction of a new page's CPU time. The old content stays for a moment, so
+ * wait for something that only the new content has.
+ */
+export async function goTo(page: Page, fragment: string): Promise<void> {
+  await page.goto(new URL(fragment, page.url()).href);
+}
+
 /** Freezes the page's clock. Time then advances only through `page.clock.runFor`, however slow the machine is. */
 export async function freezeClock(page: Page): Promise<void> {
   await page.clock.install({ time: 0 });

@@ -10,6 +10,7 @@ import {
   findAccessibilityViolations,
   getHorizontalOverflow,
   getStageRegion,
+  goTo,
   LAPTOP,
   node,
   openDetails,
@@ -36,6 +37,13 @@ const SCENARIOS = ['kill-the-leader', 'naive', 'kill-the-coordinator'];
 /** A phone takes the caption's row from the picture, so it counts towards the stage's share. */
 const TOOL_ROW_PX = 44;
 
+/** Opens a run in a page that shows no bet, and waits for the run's own. */
+async function goToBet(page: Page, link: string): Promise<void> {
+  await goTo(page, link);
+  await page.locator('[data-answers]').waitFor();
+  await waitForPlayer(page);
+}
+
 /** The bounding box of everything drawn on the stage, including text. */
 function getDrawnBounds(page: Page): Promise<Box> {
   return getStageRegion(page).evaluate((stage) => {
@@ -61,9 +69,9 @@ for (const [device, theme, options, minCoverage, discPx] of [
   ['a phone on its side', 'light', PHONE_LANDSCAPE, 0.52, 48],
 ] as const) {
   test(`on ${device} the stage covers most of the page, and the scene fills it, in every world`, async ({ open }) => {
+    const { page } = await open('#/limits', options);
     for (const scenario of SCENARIOS) {
-      const { page } = await open(`#/play?s=${scenario}&theme=${theme}`, options);
-      await waitForPlayer(page);
+      await goToBet(page, `#/play?s=${scenario}&theme=${theme}`);
       expect(await findAccessibilityViolations(page), `the bet of ${scenario}`).toEqual([]);
       await page.keyboard.press('ArrowRight');
       await page.locator('[data-answers]').waitFor({ state: 'detached' });
@@ -87,7 +95,6 @@ for (const [device, theme, options, minCoverage, discPx] of [
       expect(kill.y + kill.height).toBeLessThanOrEqual(height);
       expect(await getHorizontalOverflow(page)).toBeLessThanOrEqual(0);
       expect(await findAccessibilityViolations(page), scenario).toEqual([]);
-      await page.close();
     }
   });
 }
@@ -111,9 +118,9 @@ for (const [device, viewport] of [
   ['a phone on its side', PHONE_LANDSCAPE.viewport],
 ] as const)
   test(`on ${device} the headline and the actions are not clipped, and nothing covers the nodes`, async ({ open }) => {
+    const { page } = await open('#/limits', { ...PHONE, viewport });
     for (const scenario of SCENARIOS) {
-      const { page } = await open(`#/play?s=${scenario}`, { ...PHONE, viewport });
-      await waitForPlayer(page);
+      await goToBet(page, `#/play?s=${scenario}`);
       for (const answer of await page.locator('[data-answers] button').all()) {
         await answer.click();
         expect((await answer.boundingBox())!.height, scenario).toBeGreaterThanOrEqual(44);
@@ -142,7 +149,6 @@ for (const [device, viewport] of [
         await page.keyboard.press('Escape');
         await menu.waitFor({ state: 'detached' });
       }
-      await page.close();
     }
   });
 

@@ -4,6 +4,7 @@ import {
   action,
   button,
   expect,
+  goTo,
   PROJECTOR,
   panel,
   pressPageDown,
@@ -271,14 +272,16 @@ test('the phones follow a run that the wall steps by hand', async ({ room }) => 
 });
 
 test('a following phone has room for the set-up of a goal with two rows of controls', async ({ room }) => {
-  const { phones, openStep } = await openRoom(room);
-  const [phone] = phones;
+  const wall = await room.openPresenter(PROJECTOR);
+  const phone = await room.openParticipant();
+  await wall.getByRole('dialog').getByText('1 here').waitFor();
+  await wall.keyboard.press('Escape');
   for (const [step, lesson, label] of [
     ['tune-checks', '02-sharing-work', 'Failures in a row'],
     ['end-the-storm', '02-sharing-work', 'Concurrency limit'],
     ['tune-elections', '04-consensus', 'Longest'],
   ] as const) {
-    await openStep(step, lesson);
+    await goTo(wall, `#/learn/${lesson}?step=${step}`);
     await panel(phone).locator('[data-goal-row]').getByText(label, { exact: true }).waitFor();
     await phone.getByText('Try it yourself.').waitFor();
     const content = panel(phone).locator('[data-panel-content]:visible');

@@ -11,6 +11,7 @@ import {
   button,
   expect,
   findAccessibilityViolations,
+  goTo,
   LAPTOP,
   PHONE,
   PROJECTOR,
@@ -96,9 +97,14 @@ describe.each([
 ] as const)('on a $name', ({ name, device, theme, presets }) => {
   const tabs = 'hasTouch' in device ? ['Break it', 'Fix it', 'Dares'] : [];
 
-  test.for(presets)('%s fits: paused, with each hint, and playing with a twin', async (preset, { open }) => {
+  async function expectToFit(page: Page, preset: string): Promise<void> {
     const base = getPlaygroundPreset(preset);
-    const { page } = await open(await toLink(base, base.opensAtMs!, theme), device);
+    await goTo(page, await toLink(base, base.opensAtMs!, theme));
+    // The previous set-up was left playing.
+    await button(page, 'Play$').waitFor();
+    await waitForSeek(page);
+    if (tabs.length > 0) await press(page, '[role="tab"]:has-text("Dares")');
+    await card(page).getByText(getPlayground(preset).dares[0].say).waitFor();
     const overflows: string[] = [];
     const measure = async (state: string) =>
       overflows.push(...(await findOverflows(page)).map((overflow) => `${state}: ${overflow}`));
@@ -122,18 +128,24 @@ describe.each([
       await measure('hint');
     }
     for (const track of name === 'laptop' ? await page.locator('[data-panel] [type="range"]').all() : [])
-      expect((await track.boundingBox())!.width).toBeGreaterThanOrEqual(140);
+      expect((await track.boundingBox())!.width, preset).toBeGreaterThanOrEqual(140);
 
     const { scenario, endMicros } = playSolutionWithFix(preset);
     await page.evaluate(() => sessionStorage.clear());
-    await page.goto(new URL(await toLink(scenario, Math.floor(endMicros / 1_000), theme), page.url()).href);
+    await goTo(page, await toLink(scenario, Math.floor(endMicros / 1_000), theme));
     await card(page).getByText('Solved in this run').waitFor();
     await measureTabs('solved');
-    if (name === 'laptop' || preset === SETUP_IDS[0]) expect(await findAccessibilityViolations(page)).toEqual([]);
+    if (name === 'laptop' || preset === SETUP_IDS[0])
+      expect.soft(await findAccessibilityViolations(page), preset).toEqual([]);
     await button(page, 'Play$').dispatchEvent('click');
     await button(page, 'Pause').waitFor();
     await measureTabs('playing');
-    expect(overflows, [...new Set(overflows)].join(' | ')).toEqual([]);
+    expect.soft(overflows, `${preset}: ${[...new Set(overflows)].join(' | ')}`).toEqual([]);
+  }
+
+  test('each set-up fits: paused, with each hint, and playing with a twin', async ({ open }) => {
+    const { page } = await open('#/limits', device);
+    for (const preset of presets) await expectToFit(page, preset);
   });
 });
 
@@ -141,7 +153,7 @@ test('on a phone, the first Try it needs no scrolling in any set-up, or in a wor
   const { page } = await open('#/', PHONE);
   const links = await Promise.all(SETUP_IDS.map(toHarmLink));
   for (const link of [...links, links[0]!.replace('#/play?', '#/learn/01-work-queues?step=sandbox&')]) {
-    await page.goto(new URL(link, page.url()).href);
+    await goTo(page, link);
     await page.locator('[data-why]').waitFor({ state: 'detached' });
     await waitForSeek(page);
     await page.getByRole('region', { name: 'How it is doing' }).getByRole('button', { name: 'Why?' }).tap();
@@ -165,7 +177,7 @@ test('a dare solved by keyboard stays solved after a reload, and the front page 
   expect((await apps.boundingBox())!.y).toBe(box!.y);
   await page.reload();
   await card(page).getByText('Dare 1 solved').waitFor();
-  await page.goto(new URL('#/', page.url()).href);
+  await goTo(page, '#/');
   await page.getByRole('link', { name: /Shared state.*1 of 9 dares solved/ }).waitFor();
 });
 

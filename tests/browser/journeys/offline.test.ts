@@ -5,18 +5,10 @@ import type { Page } from 'playwright';
 import { inject } from 'vitest';
 import { button, expect, waitForPlayer } from '../../support/journey.ts';
 import { type Host, OFFLINE_NOTICE, test } from '../../support/staticHost.ts';
+import { writeRule } from '../../support/writeRule.ts';
 
 /** Every phone in a room downloads this over the same Wi-Fi. */
 const MAX_CACHE_BYTES = 3_100_000;
-
-/** Writes a rule that passes all checks. */
-async function writeRule(page: Page): Promise<void> {
-  await page.getByRole('textbox', { name: /^Your rule/ }).press('Control+a');
-  await page.keyboard.insertText(
-    'export function afterFailure(failed) {\n  if (failed.attempt >= 8) return giveUp();\n  return retryAfter(Math.min(8000, 500 * 2 ** failed.attempt) * failed.random);\n}',
-  );
-  await page.getByText('All 4 pass.').waitFor();
-}
 
 /** From a page of text, because the front page would keep playing meanwhile. */
 async function cacheAndDisconnect(page: Page, host: Host): Promise<void> {
@@ -50,39 +42,6 @@ test('once the offline notice shows, a rule can be written and run offline', asy
   await waitForPlayer(page);
 });
 
-test('after a hard reload, the offline notice waits until the service worker controls the page', async ({
-  page,
-  host,
-}) => {
-  await page.goto(host.url);
-  await page.getByText(OFFLINE_NOTICE).waitFor();
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Page.reload', { ignoreCache: true });
-  await page.getByText(OFFLINE_NOTICE).waitFor();
-  expect(await page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
-});
-
-test('if storage is full, the page reports that it can’t be cached, and files still load', async ({ page, host }) => {
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(host.url).origin, quotaSize: 500_000 });
-  await page.goto(host.url);
-  await page.getByText('Everything is loaded, but this browser could not keep it for use offline.').waitFor();
-  expect(await page.evaluate(() => caches.keys())).toEqual([]);
-  await page.goto(`${host.url}#/learn/01-work-queues?step=rule`);
-  await page.reload();
-  await writeRule(page);
-
-  // Once there is space again, the next visit caches the page.
-  await devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(host.url).origin });
-  await page.goto(host.url);
-  await page.getByText(OFFLINE_NOTICE).waitFor();
-
-  // The service worker passes on an uncached file even if it can't cache it.
-  await devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(host.url).origin, quotaSize: 1 });
-  const fetched = await page.evaluate(() => fetch('licenses.md').then(({ ok }) => ok, String));
-  expect(fetched).toBe(true);
-});
-
 test('a workshop’s last page works offline, and prints only itself, with its code wrapped', async ({ page, host }) => {
   await cacheAndDisconnect(page, host);
   await page.goto(`${host.url}#/learn/06-shared-state?step=recap`);
@@ -98,7 +57,10 @@ test('a workshop’s last page works offline, and prints only itself, with its c
   expect(await page.locator('button:visible').count()).toBe(0);
 });
 
-test('offline, the search finds a failure’s page, with its picture and its code', async ({ page, host }) => {
+test('offline, the search leads to a failure’s page, and Workshop 4 to the lab and its script', async ({
+  page,
+  host,
+}) => {
   await cacheAndDisconnect(page, host);
   await page.goto(`${host.url}#/failures?q=MessageLockLost`);
   await page.reload();
@@ -107,10 +69,7 @@ test('offline, the search finds a failure’s page, with its picture and its cod
   await page.getByText('Show the code').first().click();
   await button(page, '.NET on Azure').click();
   await page.getByText('MaxAutoLockRenewalDuration').first().waitFor();
-});
 
-test('offline, Workshop 4 leads to the lab, which offers its script and hides the outcome', async ({ page, host }) => {
-  await cacheAndDisconnect(page, host);
   await page.goto(`${host.url}#/learn/04-consensus?step=recap`);
   await page.getByRole('link', { name: 'Do it to a real etcd' }).click();
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Download etcd-lab').click()]);

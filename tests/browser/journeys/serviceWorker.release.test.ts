@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { inject } from 'vitest';
 import { expect } from '../../support/journey.ts';
 import { OFFLINE_NOTICE, test } from '../../support/staticHost.ts';
+import { writeRule } from '../../support/writeRule.ts';
 
 test('only the page’s own URL gets the page', async ({ page, host }) => {
   await page.goto(host.url);
@@ -76,4 +77,37 @@ test('a copy below another one has its own cache, and each removes only its own 
     await page.goto(url);
     await page.getByText(OFFLINE_NOTICE).waitFor();
   }
+});
+
+test('after a hard reload, the offline notice waits until the service worker controls the page', async ({
+  page,
+  host,
+}) => {
+  await page.goto(host.url);
+  await page.getByText(OFFLINE_NOTICE).waitFor();
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Page.reload', { ignoreCache: true });
+  await page.getByText(OFFLINE_NOTICE).waitFor();
+  expect(await page.evaluate(() => navigator.serviceWorker.controller !== null)).toBe(true);
+});
+
+test('if storage is full, the page reports that it can’t be cached, and files still load', async ({ page, host }) => {
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(host.url).origin, quotaSize: 500_000 });
+  await page.goto(host.url);
+  await page.getByText('Everything is loaded, but this browser could not keep it for use offline.').waitFor();
+  expect(await page.evaluate(() => caches.keys())).toEqual([]);
+  await page.goto(`${host.url}#/learn/01-work-queues?step=rule`);
+  await page.reload();
+  await writeRule(page);
+
+  // Once there is space again, the next visit caches the page.
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(host.url).origin });
+  await page.goto(host.url);
+  await page.getByText(OFFLINE_NOTICE).waitFor();
+
+  // The service worker passes on an uncached file even if it can't cache it.
+  await devtools.send('Storage.overrideQuotaForOrigin', { origin: new URL(host.url).origin, quotaSize: 1 });
+  const fetched = await page.evaluate(() => fetch('licenses.md').then(({ ok }) => ok, String));
+  expect(fetched).toBe(true);
 });

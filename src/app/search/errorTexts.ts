@@ -20,8 +20,8 @@ export function findErrorText(errorText: string, query: Phrases): readonly Occur
 
 function findPart(part: string, query: Phrases): readonly Occurrence[] {
   const { text } = query;
-  const words = tokenize(part);
   return query.findAll(part).flatMap(({ start, end }) => {
+    const words = tokenize(part);
     const typed = tokenize(text.slice(start, end));
     // "Does not exist" in a sentence is not the class `DoesNotExist`.
     if (words.length === 1 && typed.length > 1) return [];

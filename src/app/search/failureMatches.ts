@@ -1,7 +1,7 @@
 import { failurePages, type Page } from '../failurePages.prepared.ts';
 import { findErrorText } from './errorTexts.ts';
 import { Phrases, type Span } from './phrases.ts';
-import { getContentWords, normalize } from './query.ts';
+import { getContentWords, normalize, normalizeCached } from './query.ts';
 
 /* Matches a query with the pages' error texts, names and vendors' keys, without a stemmer. */
 
@@ -82,7 +82,7 @@ function matchFragments(query: Phrases, normalized: string): readonly Match[] {
 }
 
 function matchNames(page: Page, query: Phrases, normalized: string): readonly Match[] {
-  const name = page.names.find((other) => normalize(other) === normalized);
+  const name = page.names.find((other) => normalizeCached(other) === normalized);
   if (name === undefined) return [];
   const strength = page.aliases.includes(name) ? STRENGTH.similar : STRENGTH.distinctive;
   return [{ page, spans: [getWholeSpan(query)], strength, length: normalized.length }];
@@ -90,7 +90,7 @@ function matchNames(page: Page, query: Phrases, normalized: string): readonly Ma
 
 /** A key names a setting, not a cause. Lambda's key `Timeout` is an ordinary word in a sentence. */
 function matchKeys(page: Page, query: Phrases, normalized: string): readonly Match[] {
-  const isNamed = (key: string) => (COMPOUND_KEY.test(key) ? query.find(key) : normalize(key) === normalized);
+  const isNamed = (key: string) => (COMPOUND_KEY.test(key) ? query.find(key) : normalizeCached(key) === normalized);
   return page.keys.filter(isNamed).map((text) => ({
     page,
     quote: { text, isAmbiguous: false },

@@ -1,4 +1,4 @@
-import { normalize, tokenize, toSingular } from './query.ts';
+import { normalizeCached, tokenize, toSingular } from './query.ts';
 
 /** A word, or one part of a name in camel case. */
 const WORD_PART = /\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|\p{L}+|\d+/gu;
@@ -35,7 +35,7 @@ export class Phrases {
 
   /** Every occurrence of the phrase, in order. */
   findAll(phrase: string): readonly Span[] {
-    const wanted = normalize(phrase);
+    const wanted = normalizeCached(phrase);
     return this.findStarts(wanted.replace(/y$/, '')).flatMap((start) => {
       const end = EXTRA_LETTER_COUNTS.map((extra) => start + wanted.length + extra).find(
         (offset) => this.ends.has(offset) && toSingular(this.letters.slice(start, offset)) === wanted,

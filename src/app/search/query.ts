@@ -32,6 +32,14 @@ export const toSingular = (letters: string): string =>
 /** Drops case, separators and a final plural. */
 export const normalize = (phrase: string): string => toSingular(tokenize(phrase).join(''));
 
+const normalizedPhrases = new Map<string, string>();
+
+/** For our own names, keys and error texts, which every search reads. The cache is unbounded, so pass no query. */
+export function normalizeCached(phrase: string): string {
+  if (!normalizedPhrases.has(phrase)) normalizedPhrases.set(phrase, normalize(phrase));
+  return normalizedPhrases.get(phrase)!;
+}
+
 /**
  * MiniSearch's options that complete or correct the terms which an index lacks. A known term is taken as typed, so
  * that "poll" doesn't find Polly, and so is a pasted text, which has no typos.

@@ -2,7 +2,7 @@ import { getPresetHit, SCENARIO_HITS, type ScenarioHit } from './hits.ts';
 import { MISSING_TOPICS } from './notModelled.ts';
 import type { Phrases } from './phrases.ts';
 import { findProducts } from './products.ts';
-import { getContentWords, isPasted, normalize, tokenize } from './query.ts';
+import { getContentWords, isPasted, normalize, normalizeCached, tokenize } from './query.ts';
 import { findScenariosWithWords } from './scenarioIndex.ts';
 import { findNamedService, type NamedService } from './services.ts';
 import { TOPICS, type Topic } from './topics.ts';
@@ -71,7 +71,7 @@ const getOwnScenarios = (worlds: readonly string[]): readonly ScenarioHit[] =>
 function findName(name: string, { phrases, spellings }: Query): readonly string[] | undefined {
   const spelling = phrases.find(name);
   if (spelling !== undefined) return tokenize(spelling);
-  const typed = tokenize(name).map((word) => spellings.get(normalize(word)));
+  const typed = tokenize(name).map((word) => spellings.get(normalizeCached(word)));
   return typed.every((word) => word !== undefined) ? typed : undefined;
 }
 

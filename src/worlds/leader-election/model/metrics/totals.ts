@@ -116,11 +116,10 @@ function closeBuckets(totals: LeaderElectionTotals, atMicros: Micros, parameters
   let { buckets, stats } = totals;
   const { messages } = totals;
   for (let end = (buckets.size + 1) * BUCKET_MICROS; end <= atMicros; end += BUCKET_MICROS) {
-    const aged = markLateJobs(stats.work, end);
-    stats = mergeStats(stats, { work: { ...aged, timeToAssign: slideWindow(aged.timeToAssign, end) } });
+    stats = advanceStats(stats, end);
     const { sliding } = stats.work.timeToAssign;
     buckets = buckets.append({
-      counts: counters.sync(stats.counts, stats),
+      counts: stats.counts,
       messages,
       leaders: stats.leadership.acting.length,
       waiting: stats.work.waiting,
@@ -130,6 +129,16 @@ function closeBuckets(totals: LeaderElectionTotals, atMicros: Micros, parameters
     });
   }
   return buckets === totals.buckets ? totals : { messages, buckets, stats };
+}
+
+/** Ages the jobs and syncs the counters. Most buckets change neither, so it copies only what has changed. */
+function advanceStats(before: ElectionStats, nowMicros: Micros): ElectionStats {
+  const aged = markLateJobs(before.work, nowMicros);
+  const timeToAssign = slideWindow(aged.timeToAssign, nowMicros);
+  const work = timeToAssign === aged.timeToAssign ? aged : { ...aged, timeToAssign };
+  const stats = work === before.work ? before : mergeStats(before, { work });
+  const counts = counters.sync(stats.counts, stats);
+  return counts === stats.counts ? stats : mergeStats(stats, { counts });
 }
 
 const mergeStats = (stats: ElectionStats, change: Partial<ElectionStats>): ElectionStats => ({ ...stats, ...change });

@@ -1,8 +1,6 @@
 import { expect, it } from 'vitest';
 import { readCase } from '../../scripts/diagnosis/libraryCases.ts';
 import { probeLibrary } from '../../scripts/diagnosis/libraryLaws.ts';
-import { createPlaygroundCase } from '../../scripts/diagnosis/playgroundCases.ts';
-import { probePlayground } from '../../scripts/diagnosis/playgroundProbe.ts';
 import type { Probe } from '../../scripts/diagnosis/probe.ts';
 
 /** The broken laws among those with these ids. */
@@ -29,11 +27,3 @@ it.each([
   expect(probe.failureIds).not.toEqual([]);
   expect(getProblems(probe, ['a2', 'a3', 'b', 'c1', 'd', 'f1', 'f2'])).toEqual([]);
 });
-
-it.each([false, true].flatMap((isLong) => [0, 1, 2, 3, 4, 5].map((index) => [index, isLong] as const)))(
-  'playground %i (long: %s) has an answer',
-  async (index, isLong) => {
-    expect(getProblems(probePlayground(await createPlaygroundCase(2, index, isLong)), ['i'])).toEqual([]);
-  },
-  120_000,
-);

@@ -9,20 +9,26 @@ import { findFalseClaims } from '../support/whyVerifiers.ts';
 
 const WORLDS = ['leader-election', 'replicated-queue'] as const;
 
-// Every fault of these runs is in the trace, so there is always a cause to name.
+/** Every fault of these runs is in the trace, so there is always a cause to name. */
+function expectCauses(answers: ReturnType<typeof askEverything>): void {
+  const texts = answers.map(({ answer }) => formatAnswer(answer).join(' '));
+  expect(texts.length).toBeGreaterThan(0);
+  expect(texts.filter((text) => text.includes('doesn’t show'))).toEqual([]);
+}
+
 it.each(WORLDS)('%s: no answer about overlapping faults says that the run doesn’t show the cause', (worldId) => {
   const property = fc.property(arbitraryOverlappingFaults(worldId), (scenario) => {
-    const texts = askEverything(scenario).map(({ answer }) => formatAnswer(answer).join(' '));
-    expect(texts.length).toBeGreaterThan(0);
-    expect(texts.filter((text) => text.includes('doesn’t show'))).toEqual([]);
+    expectCauses(askEverything(scenario));
   });
-  fc.assert(property, { ...lawOptions(100, 410), endOnFailure: true });
+  fc.assert(property, { ...lawOptions(60, 410), endOnFailure: true });
 });
 
 it.each(WORLDS)('%s: the answers about gaps and processes are true under overlapping faults', (worldId) => {
   const property = fc.property(arbitraryOverlappingFaults(worldId), (scenario) => {
     const end = runUpTo(scenario, getWorld(worldId)!, scenario.untilMs * 1_000);
-    const asked = askEverything(scenario).filter(({ about }) => about.kind === 'noLeader' || about.kind === 'address');
+    const answers = askEverything(scenario);
+    expectCauses(answers);
+    const asked = answers.filter(({ about }) => about.kind === 'noLeader' || about.kind === 'address');
     expect(asked.flatMap(({ answer }) => findFalseClaims(answer, end))).toEqual([]);
   });
   fc.assert(property, { ...lawOptions(40, 411), endOnFailure: true });

@@ -41,19 +41,21 @@ describe.each(rounds.map((round) => [round.preset!, round] as const))('%s', (_, 
       if (action.kind !== 'parameter') return [];
       return PLAYER_VALUES.map((value) => ({ do: 'set', parameter: action.parameter, value }));
     });
-    const run = summarize(round);
-    const wins = (command: Command) => {
-      const { playerFixes, actions } = [...findFixes(run, { invariantId: promise, playerCommands: [command] })].at(-1)!;
-      return [
-        ...playerFixes,
-        ...actions.filter((action) => action.commands.every((step) => step.do === command.do)),
-      ].some(
-        ({ deadline, scenario }) =>
-          (deadline?.untilMicros ?? 0) > beganMs * 1_000 &&
-          !isCheat(round, scenario, world) &&
-          runScenario(scenario, world).promises.some(({ id, kept }) => id === promise && kept),
-      );
-    };
-    expect(commands.some(wins)).toBe(true);
+    const { playerFixes, actions } = [
+      ...findFixes(summarize(round), { invariantId: promise, playerCommands: commands }),
+    ].at(-1)!;
+    const singleMoves = [
+      ...playerFixes.filter((fix) => fix.commands.length === 1),
+      ...actions.filter((action) =>
+        commands.some((command) => action.commands.every((step) => step.do === command.do)),
+      ),
+    ];
+    const isWon = singleMoves.some(
+      ({ deadline, scenario }) =>
+        (deadline?.untilMicros ?? 0) > beganMs * 1_000 &&
+        !isCheat(round, scenario, world) &&
+        runScenario(scenario, world).promises.some(({ id, kept }) => id === promise && kept),
+    );
+    expect(isWon).toBe(true);
   });
 });

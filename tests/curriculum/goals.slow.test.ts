@@ -15,15 +15,16 @@ import { createLink } from '../../src/state/links.ts';
 import { openLink } from '../../src/state/openLink.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { deliverAJobTwice } from '../../src/worlds/work-queue/teaching/goals.ts';
+import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
 import { memoize } from '../support/memoize.ts';
 import { GOAL_ATTEMPTS, type Press } from './support/goalAttempts.ts';
 import { getPreset, getPresetWorld } from './support/library.ts';
 import { MISS_REASONS } from './support/missReasons.ts';
-import { getMissReasons, playGoal } from './support/playGoal.ts';
+import { getMissReasons, playGoal, pressControls } from './support/playGoal.ts';
 import { findPreset } from './support/playToVerdict.ts';
 import { getProse, getVerdictTexts, render, workshops } from './support/workshops.ts';
 
-const RANDOM_ATTEMPTS = 12;
+const RANDOM_ATTEMPTS = IS_FULL_SWEEP ? 12 : 6;
 /** Two lines on a phone, where the hint stands between the goal and its controls. */
 const MAX_HINT_LENGTH = 100;
 /** In viewing time, from a wrong press. */
@@ -156,7 +157,7 @@ describe.each(goals)('the goal of $name', ({ name, step, goal, verdict }) => {
 
   it('allows whatever its controls add, and an enabled control always has an effect', () => {
     const property = fc.property(arbitraryPresses(world, goal, start), (presses) => {
-      const { scenario, missed } = playGoal(step.preset, goal, presses);
+      const { scenario, missed } = pressControls(step.preset, goal, presses);
       expect(isGoalAttempt(goal, start, scenario)).toBe(true);
       expect(missed).toEqual([]);
     });

@@ -8,6 +8,7 @@ import { checkChange } from '../../src/simulation/scenarios/scriptValidation.ts'
 import { readSlider } from '../../src/simulation/scenarios/sliders.ts';
 import type { ScenarioEntry, World } from '../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import type { Dare } from '../../src/worlds/shared/picture/dare.ts';
 import type { Playground } from '../../src/worlds/shared/picture/playground.ts';
 import { getPlayground, getPlaygroundPreset } from '../support/playground/driver.ts';
 
@@ -20,6 +21,10 @@ export type Variant = {
   readonly shift?: number;
   readonly pace?: number;
   readonly waits?: boolean;
+  /** The dares to judge, instead of all. */
+  readonly dares?: readonly Dare[];
+  /** Ends the run once all steps are played, and those dares are solved. */
+  readonly endsWhenSolved?: boolean;
 };
 
 export type Sample = {
@@ -31,6 +36,8 @@ export type Sample = {
 const TICKS_PER_SECOND = 20;
 const TICKS_PER_SAMPLE = 10;
 const MAX_WAIT_SECONDS = 8;
+
+const isSolved = ({ solvedAtMicros }: DareProgress): boolean => solvedAtMicros !== undefined;
 
 function getCommands(playground: Playground, world: World, view: WorldView, [, id, value]: Step): readonly Command[] {
   if (id === 'command') return [value as Command];
@@ -51,7 +58,8 @@ export function playSetup(preset: string, steps: readonly Step[], seconds: numbe
   const base = getPlaygroundPreset(preset);
   const { seed = base.seed, shift = 0, pace = 1, waits = true } = variant;
   const [playground, world] = [getPlayground(preset), getWorld(base.world)!];
-  const entryKinds = new Set(playground.dares.flatMap(({ entryKinds = [] }) => entryKinds));
+  const { dares = playground.dares, endsWhenSolved = false } = variant;
+  const entryKinds = new Set(dares.flatMap(({ entryKinds = [] }) => entryKinds));
   const entries: TraceEntry[] = [];
   const onEntry = (entry: TraceEntry) => entryKinds.has(entry.kind) && entries.push(entry);
   const run = startRun({ ...base, seed }, { ...world, checkers: [] }, { onEntry });
@@ -60,7 +68,7 @@ export function playSetup(preset: string, steps: readonly Step[], seconds: numbe
 
   function takeSample(last: Sample | undefined): Sample {
     const now = { view: run.view, metrics: readMetrics(world, run), entries, intervalMs: 500 * base.speed };
-    const progress = playground.dares.map((dare, index) =>
+    const progress = dares.map((dare, index) =>
       last
         ? judge(dare, last.progress[index]!, {
             ...now,
@@ -77,6 +85,7 @@ export function playSetup(preset: string, steps: readonly Step[], seconds: numbe
     const second = tick / TICKS_PER_SECOND;
     run.runUntil(Math.round((base.opensAtMs! + second * 1_000 * base.speed) * 1_000));
     if (tick % TICKS_PER_SAMPLE === 0) samples.push(takeSample(samples.at(-1)));
+    if (endsWhenSolved && pending.length === 0 && samples.at(-1)!.progress.every(isSolved)) break;
     pending = pending.filter((step) => {
       const waited = second - (step[0] * pace + shift);
       const wait = waits ? playground.buttons.find(({ id }) => id === step[1])?.wait : undefined;

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
-
 import { askWhatHelps, readScore, readTwin } from '../forks/support.ts';
+import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
 import { getPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { readCases } from './cases.ts';
 import { playSetup, type Sample, type Step, type Variant } from './playSetup.ts';
 
 /** Each has its own moment, because some worlds draw no random numbers. */
 const VARIANTS: readonly Variant[] = [{}, { seed: 23, shift: 1.11 }, { seed: 24, shift: 5.18 }];
+const SAMPLED_VARIANTS = IS_FULL_SWEEP ? VARIANTS : VARIANTS.slice(0, 2);
 const GAIN_WITHIN_SECONDS = 20;
 
 function measure(samples: readonly Sample[], key: string, fromSecond: number): readonly [string, number] {
@@ -20,7 +21,7 @@ describe.each(SETUP_IDS)('%s', (preset) => {
   const { dares, fixes } = getPlayground(preset);
   const cases = readCases(preset);
   const open = (steps: readonly Step[], seconds: number) => {
-    const { scenario, endMicros } = playSetup(preset, steps, seconds);
+    const { scenario, endMicros } = playSetup(preset, steps, seconds, { dares: [] });
     return new PlaygroundDriver(scenario, endMicros);
   };
 
@@ -34,14 +35,16 @@ describe.each(SETUP_IDS)('%s', (preset) => {
     'check: %s',
     (_, { steps, arms, from, to, figures, holds, share = 1 }) => {
       const isTrue = new Function(...Object.keys(arms), `return ${holds}`);
-      const results = VARIANTS.map((variant) =>
+      const variants = share < 1 ? VARIANTS : SAMPLED_VARIANTS;
+      const results = variants.map((variant) =>
         Object.entries(arms).map(([name, arm]) => {
-          const { samples } = playSetup(preset, [...steps, ...arm], to, { ...variant, waits: name !== 'atOnce' });
+          const options = { ...variant, waits: name !== 'atOnce', dares: [] };
+          const { samples } = playSetup(preset, [...steps, ...arm], to, options);
           return Object.fromEntries(figures.map((key) => measure(samples, key, from + (variant.shift ?? 0))));
         }),
       );
       expect(results.filter((result) => isTrue(...result)).length, JSON.stringify(results)).toBeGreaterThanOrEqual(
-        Math.floor(share * VARIANTS.length),
+        Math.floor(share * variants.length),
       );
     },
   );
@@ -77,7 +80,8 @@ describe.each(SETUP_IDS)('%s', (preset) => {
   describe.each(dares.map((dare) => [dare.id, dare] as const))('dare %s', (id, dare) => {
     const { seconds, solution, otherSolutions, cheats } = cases.dares[id]!;
     function countStages(steps: readonly Step[], variant: Variant): number {
-      const { metCount, lesson = '' } = playSetup(preset, steps, seconds, variant).progress[dares.indexOf(dare)]!;
+      const { progress } = playSetup(preset, steps, seconds, { ...variant, dares: [dare], endsWhenSolved: true });
+      const { metCount, lesson = '' } = progress[0]!;
       expect(lesson.length, lesson).toBeLessThanOrEqual(110);
       return metCount;
     }
@@ -94,7 +98,7 @@ describe.each(SETUP_IDS)('%s', (preset) => {
     });
 
     it.each(Object.entries(cheats))('is not met by the cheat “%s”', (_, steps) => {
-      for (const variant of VARIANTS)
+      for (const variant of SAMPLED_VARIANTS)
         expect(countStages(steps, variant), JSON.stringify(variant)).toBeLessThan(dare.stages.length);
     });
   });

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { selectEffect } from '../../src/forks/effect.ts';
+import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
 import { askWhatHelps, openLink, readTwin } from './support.ts';
 
 const open = (preset: string, seed: number, fault: string, atMs: number) =>
@@ -21,12 +22,14 @@ const IRRELEVANT = [
   ['database', 'set:arrivalRatePerSecond=1', ['claim-timeout', 'idempotent']],
 ] as const;
 
+const LAST_SEED = IS_FULL_SWEEP ? 106 : 103;
+
 it('credits or blames an irrelevant switch in at most 1% of runs', () => {
   const claims: string[] = [];
   let runs = 0;
   for (const [preset, fault, switchIds] of IRRELEVANT)
     for (const id of switchIds)
-      for (let seed = 101; seed <= 106; seed++, runs++) {
+      for (let seed = 101; seed <= LAST_SEED; seed++, runs++) {
         const [rowId, optionId = 'on'] = id.split(':');
         const player = open(preset, seed, fault, preset === 'raft' ? 900 : 9_000)
           .wait(1 + 0.37 * (seed % 12))

@@ -6,14 +6,16 @@ import type { TwinResult } from '../../src/forks/twin/twin.ts';
 import { getEntryMicros } from '../../src/playback/editableScenario.ts';
 import { canBePlayground, toPlayground } from '../../src/playback/playground.ts';
 import { readFigure, takeSample } from '../../src/playback/scoreboard.ts';
-
 import { readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { freshUncheckedRun } from '../support/freshRun.ts';
+import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
 import { openPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { actAtRandom, createRandom } from '../support/playground/randomAction.ts';
 import { askWhatHelps, readScore, readTwin } from './support.ts';
+
+const TWIN_COUNT = IS_FULL_SWEEP ? 20 : 10;
 
 function* playAtRandom(preset: string, subject: string, actions: number) {
   const random = createRandom(`${subject} ${preset}`);
@@ -27,7 +29,8 @@ function* playAtRandom(preset: string, subject: string, actions: number) {
 
 /** Returns how many offers it has checked, and leaves the run as it was. */
 function checkOffers(player: PlaygroundDriver, checksTwin = false): number {
-  if (!player.read().asked && !player.read().condition) return 0;
+  const reading = player.read();
+  if (!reading.asked && !reading.condition) return 0;
   const { world, viewMicros, scenario } = player.state;
   const { offers, help, question } = askWhatHelps(player);
   const link = `${writeLink(scenario, {}, catalogue)}&t=${viewMicros / 1_000}`;
@@ -88,7 +91,7 @@ describe.each(SETUP_IDS)('under random play in %s', (preset) => {
       if (!link.ok) throw new Error(link.problem.sentence);
       const result = readTwin(player);
       expect(toData(result)).toEqual(toData(readTwin(new PlaygroundDriver(link.value.scenario, viewMicros))));
-      if (result !== undefined && ++checked === 20) break;
+      if (result !== undefined && ++checked === TWIN_COUNT) break;
     }
     expect(checked).toBeGreaterThan(0);
   });
@@ -121,7 +124,7 @@ describe.each(SETUP_IDS)('under random play in %s', (preset) => {
       expect(
         takeSample(world, player.playground.outcomes, player.session.history().peek(last.atMicros)).values,
       ).toEqual(result.samples.at(-1)!.values);
-      if (++checked === 20) break;
+      if (++checked === TWIN_COUNT) break;
     }
     expect(checked).toBeGreaterThan(0);
   });

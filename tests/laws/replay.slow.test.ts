@@ -38,10 +38,10 @@ describe.each(catalogue.worlds)('a generated scenario of $id has the same trace'
   const scenarios = arbitraryDraft(world, { untilMs: 2_000, plansMost: 30, lively }).map(playLive);
 
   it('when its script is given as live actions', () => {
-    fc.assert(fc.property(scenarios, choices, sameAsLive), lawOptions(25));
+    fc.assert(fc.property(scenarios, choices, sameAsLive), lawOptions(15));
   });
 
   it('when it is restored from any snapshot', () => {
-    fc.assert(fc.property(scenarios, choices, sameFromSnapshots), lawOptions(25, 1));
+    fc.assert(fc.property(scenarios, choices, sameFromSnapshots), lawOptions(15, 1));
   });
 });

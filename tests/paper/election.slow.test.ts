@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
 import {
   acceptsStaleWrite,
   countGrantsInLockDelay,
@@ -30,13 +31,15 @@ describe('Kubernetes defaults (client-go, leaderelection.go: 15 s, 10 s, 2 s × 
 
   it('the old leader steps down 10 to 12 s after its last renewal', () => {
     for (const seed of seedsTo(40)) {
-      expect(measureStepDown(seed)).toBeGreaterThanOrEqual(10);
-      expect(measureStepDown(seed)).toBeLessThanOrEqual(12);
+      const seconds = measureStepDown(seed);
+      expect(seconds).toBeGreaterThanOrEqual(10);
+      expect(seconds).toBeLessThanOrEqual(12);
     }
   });
 
   it('there are never two leaders while clock rates differ by less than lease / renew deadline, for any offsets', () => {
-    for (const seed of seedsTo(60)) expect(hasTwoLeaders(seed, 1, 1.499), `seed ${seed}`).toBe(false);
+    for (const seed of seedsTo(IS_FULL_SWEEP ? 60 : 30))
+      expect(hasTwoLeaders(seed, 1, 1.499), `seed ${seed}`).toBe(false);
   });
 
   it('two leaders are possible beyond that ratio', () => {
@@ -66,7 +69,8 @@ describe('Consul’s sessions', () => {
 
 describe.each(Object.keys(ELECTION_VARIANTS))('%s, with message loss', (strategy) => {
   it.each([0.02, 0.1])('at a loss rate of %d, leaderless periods stay within the bound', (loss) => {
-    for (const seed of seedsTo(20)) expect(leadsInTime(strategy, loss, seed), `seed ${seed}`).toBe(true);
+    for (const seed of seedsTo(IS_FULL_SWEEP ? 20 : 8))
+      expect(leadsInTime(strategy, loss, seed), `seed ${seed}`).toBe(true);
   });
 });
 

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { SceneObject } from '../../src/scene/scene.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
+import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
 import { PLAYGROUND_SCREENS } from './playgroundCases.ts';
 import { getPreset, getTexts, runTo } from './support.ts';
 
@@ -35,19 +36,24 @@ describe.each(LISTS)('in the playground of %s, %s', (id, key, parameters, hasPho
     const preset = key === 'result-store' ? (ALBUM_PRESETS[id] ?? id) : id;
     const { run, drawPlaygroundFrame } = runTo(
       { ...base, preset, untilMs: UNTIL_MS, parameters: { ...base.parameters, ...parameters } },
-      0,
+      FROM_MS,
     );
-    const look = (atMs: number): SceneObject => {
-      run.runUntil(msToMicros(atMs));
+    const look = (): SceneObject => {
       const { nodes, staticObjects } = drawPlaygroundFrame(viewport).scene;
       return [...nodes, ...staticObjects].find((object) => object.key === key)!;
     };
-    const first = look(FROM_MS);
+    const first = look();
     const seen = new Set(first.cards.map(({ jobId }) => jobId));
     let before = first;
     let clearings = 0;
-    for (let atMs = FROM_MS; atMs <= UNTIL_MS; atMs += STEP_MS) {
-      const now = look(atMs);
+    // The floor goes on to the end, to pass the tracker's limit.
+    const maxClearings = IS_FULL_SWEEP || key === 'floor' ? Number.POSITIVE_INFINITY : 3;
+    for (let atMs = FROM_MS; atMs <= UNTIL_MS && clearings < maxClearings; atMs += STEP_MS) {
+      const { eventCount } = run;
+      run.runUntil(msToMicros(atMs));
+      // The page, too, draws a new scene only after an event.
+      if (run.eventCount === eventCount) continue;
+      const now = look();
       const stayed = now.cards.filter(({ jobId }) => before.cards.some((card) => card.jobId === jobId));
       if (stayed.length === 0) clearings++;
       else expect(stayed).toEqual(before.cards);

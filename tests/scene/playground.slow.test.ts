@@ -3,6 +3,7 @@ import type { SimulationSnapshot } from '../../src/simulation/kernel/simulation.
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { getLoaders } from '../../src/worlds/registry/loaders.ts';
+import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
 import { findCutOffText, findHiddenCuts, findLayoutProblems } from './layoutProblems.ts';
 import { getPlaygroundCases, PLAYGROUND_SCREENS, PLAYGROUNDS } from './playgroundCases.ts';
 import { getPreset, getTexts, runTo } from './support.ts';
@@ -11,6 +12,17 @@ const CASES = await Promise.all(PLAYGROUNDS.map(async (id) => [id, await getPlay
 
 /** A known fault: on a phone, eight lanes leave no room for the album's fault tag, nor for a mark on each of its links. */
 const CROWDED_ALBUM = /^phone at \d+ ms: (\d+ on (paused|crashed)|the cut between worker-\d and results is hidden)$/;
+
+/**
+ * The phone has the least room, so it gets every moment. The other screens take turns, shifted by one in each case, so
+ * that each screen meets every case and every fault. All get the moments of the fullest picture.
+ */
+function selectScreens(caseName: string, turn: number) {
+  if (IS_FULL_SWEEP || caseName === 'all controls, minute 29') return Object.entries(PLAYGROUND_SCREENS);
+  const { phone, ...larger } = PLAYGROUND_SCREENS;
+  const others = Object.entries(larger);
+  return [others[turn % others.length]!, ['phone', phone] as const];
+}
 
 describe.each(CASES)('%s', (_, cases) => {
   const snapshots = new Map<string, SimulationSnapshot>();
@@ -25,11 +37,12 @@ describe.each(CASES)('%s', (_, cases) => {
     return { run, drawPlaygroundFrame };
   }
 
-  it.each(cases)('cuts nothing off: $name', ({ scenario, warmUpMs, momentsMs }) => {
+  it.each(cases)('cuts nothing off: $name', (testCase) => {
+    const { scenario, warmUpMs, momentsMs } = testCase;
     const { run, drawPlaygroundFrame } = warmUp(scenario, warmUpMs);
-    const problems = momentsMs.flatMap((atMs) => {
+    const problems = momentsMs.flatMap((atMs, index) => {
       run.runUntil(msToMicros(atMs));
-      return Object.entries(PLAYGROUND_SCREENS).flatMap(([name, screen]) => {
+      return selectScreens(testCase.name, cases.indexOf(testCase) + index).flatMap(([name, screen]) => {
         const { scene, layout } = drawPlaygroundFrame(screen);
         const found = [
           ...findLayoutProblems(scene, layout, run.view, screen),

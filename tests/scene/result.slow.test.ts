@@ -9,8 +9,9 @@ import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
 import { worldLoaders } from '../../src/worlds/registry/loaders.ts';
 import { GOAL_ATTEMPTS } from '../curriculum/support/goalAttempts.ts';
-import { playGoal } from '../curriculum/support/playGoal.ts';
+import { pressControls } from '../curriculum/support/playGoal.ts';
 import { workshops } from '../curriculum/support/workshops.ts';
+import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
 import { drawLegibly, getTexts, getWords, STAGES } from '../support/legibleResult.ts';
 import '../support/propertySeed.ts';
 import { addPresses, getStill, loadStillSources, readRuns, type Still, tuneByPresses } from '../support/stills.ts';
@@ -86,14 +87,14 @@ for (const worldId of Object.keys(worldLoaders)) {
         fc.property(presses, (some) =>
           checkRun(goal.isTuned ? tuneByPresses(start, goal, some) : addPresses(start, some)),
         ),
-        { numRuns: 7 },
+        { numRuns: IS_FULL_SWEEP ? 7 : 3 },
       );
       // Random presses need not win, so the goal's recorded solution is played too.
       const lessonId = workshops.find(({ steps }) =>
         steps.some((step) => step.kind === 'run' && step.goal === source.goal),
       )!.lesson.id;
       const [solution] = Object.values(GOAL_ATTEMPTS[`${lessonId}/${source.name}`]!.solutions);
-      checkRun(playGoal(source.scenario.preset!, source.goal, solution!).scenario);
+      checkRun(pressControls(source.scenario.preset!, source.goal, solution!).scenario);
       expect(wins).toBeGreaterThan(0);
     });
   });

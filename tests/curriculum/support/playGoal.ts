@@ -10,7 +10,7 @@ import type { Press } from './goalAttempts.ts';
 import { getPreset, getPresetWorld } from './library.ts';
 
 /** Tries a goal with its own stage actions, as the page performs them. */
-export function playGoal(preset: string, goal: Goal, presses: readonly Press[]) {
+export function pressControls(preset: string, goal: Goal, presses: readonly Press[]) {
   const world = getPresetWorld(preset);
   const start = getGoalScenario(getPreset(preset), goal);
   const session = createSession({ world, scenario: start, now: () => 0 });
@@ -33,11 +33,18 @@ export function playGoal(preset: string, goal: Goal, presses: readonly Press[]) 
   session.getState().seek(session.getState().untilMicros);
   const { scenario, marks } = session.getState();
   return {
-    ...playToVerdict(world, scenario, getGoalRule(world, goal)),
+    scenario,
     disabled,
     /** The commands that had no effect. */
     missed: marks.filter(({ missed }) => missed).map(({ command }) => command),
   };
+}
+
+/** An attempt with its verdict, which takes a second replay. */
+export function playGoal(preset: string, goal: Goal, presses: readonly Press[]) {
+  const world = getPresetWorld(preset);
+  const attempt = pressControls(preset, goal, presses);
+  return { ...attempt, ...playToVerdict(world, attempt.scenario, getGoalRule(world, goal)) };
 }
 
 const SAMPLE_MS = 250;

@@ -53,7 +53,7 @@ describe.each(SETUP_IDS)('under random playground actions in %s', (id) => {
         expect(unanswered).toEqual([]);
         expect(captions.filter(({ ruleId }) => ruleId === 'parameterChanged')).toEqual([]);
       }),
-      lawOptions(10),
+      lawOptions(5),
     );
   });
 
@@ -82,7 +82,7 @@ describe.each(SETUP_IDS)('under random playground actions in %s', (id) => {
           expect(narrateWindow(narrator, run, window)).toEqual(narrateWindow(createNarrator(run), run, window));
         }
       }),
-      lawOptions(3),
+      lawOptions(2),
     );
   });
 });

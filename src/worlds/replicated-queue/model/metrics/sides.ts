@@ -14,7 +14,8 @@ export function getClientSides(
   sides: readonly (readonly Address[])[],
   unavailableMicros: (client: Address) => Micros,
 ): ClientSides {
-  const main = findMainSide(sides);
+  // These metrics are released, and in them the first of equal sides is `big`.
+  const main = findMainSide(sides.toReversed());
   const found = new Map<Address, { readonly side: PartitionSide; readonly beforeMicros: Micros }>();
   for (const side of sides) {
     for (const address of side) {

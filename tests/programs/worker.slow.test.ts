@@ -109,3 +109,10 @@ describe('the driver', () => {
     expect((await run('failures', inLoop(`${WORK} ${exit}`), calm)).list('effectApplied')).toHaveLength(count);
   });
 });
+
+test('a worker that waits for an extension is not shown as sleeping', async () => {
+  const { scenario } = await run('failures', inLoop(`await queue.extend(job); ${WORK}`));
+  const trace = JSON.stringify(recordRun(scenario, getProgramWorld(program)).entries);
+  expect(trace.includes('working.extending')).toBe(true);
+  expect(trace.includes('working.sleeping')).toBe(false);
+});

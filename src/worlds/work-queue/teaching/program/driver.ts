@@ -288,7 +288,8 @@ function settle(turn: WorkerTurn): string {
   const holding = active === undefined ? sleepsWith : findJob(turn.data, active);
   update(turn, { holding, fetched: held.filter((job) => job !== holding) });
   if (active !== undefined) return STATES[active.name]!;
-  if (holding !== undefined) return 'working.sleeping';
+  if (holding !== undefined)
+    return pending.some(({ name }) => name === 'queue.extend') ? 'working.extending' : 'working.sleeping';
   return receive === undefined ? 'sleeping' : 'asking';
 }
 

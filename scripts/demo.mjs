@@ -15,7 +15,7 @@ const LINK = '#/play?s=sandbox-uneven';
 const PROGRAM_LINK = '#/build/worker';
 /** @type {import('playwright').BrowserContextOptions} */
 const PAGE_OPTIONS = { viewport: { width: 1280, height: 650 }, colorScheme: 'light', serviceWorkers: 'block' };
-const STEPS = ['Break it', 'Ask why', 'Fix it', 'See the gain and the price'];
+const STEPS = ['Break it', 'Ask why', 'Fix it', 'See what it did'];
 const POINTER_FRAMES = 5;
 const SPEED_UP_KEY = '.';
 const TIMEOUT_MS = 120_000;
@@ -24,10 +24,10 @@ const TIMEOUT_MS = 120_000;
 const overlay = { step: 0, pointer: { x: 900, y: 400 } };
 
 /**
- * Moves the pointer to the target, and clicks.
+ * Moves the pointer to the target.
  * @param {import('playwright').Locator} target
  */
-async function click(target) {
+async function pointAt(target) {
   const box = await target.boundingBox();
   if (box === null) throw new Error(`The page doesn't show ${target}.`);
   const to = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
@@ -36,6 +36,12 @@ async function click(target) {
     overlay.pointer = { x: x + (to.x - x) / remaining, y: y + (to.y - y) / remaining };
     await delay(FRAME_MS);
   }
+  await target.hover();
+}
+
+/** @param {import('playwright').Locator} target */
+async function click(target) {
+  await pointAt(target);
   await delay(3 * FRAME_MS);
   await target.click();
 }
@@ -59,6 +65,7 @@ async function playLoop(page) {
   overlay.step++;
   await click(tryIt);
   await page.keyboard.press(SPEED_UP_KEY);
+  await pointAt(page.getByRole('switch', { checked: true }).first());
   await readout.locator('[data-line="gap"]').first().waitFor();
 
   overlay.step++;

@@ -172,12 +172,13 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
       case 'diskWiped':
         return isOwn ? `You wiped the disk of ${name} ${when}.` : `The disk of ${name} was wiped ${when}.`;
       case 'partitioned': {
-        const named = getCutOffSides(entry.data.sides).flatMap((side) =>
+        const named = getCutOffSides(entry.data.sides).map((side) =>
           side.every(isClientAddress) ? side : side.filter((member) => !isClientAddress(member)),
         );
         const split = `${isOwn ? 'You split the network' : 'The network split'} ${when}`;
         if (named.length === 0) return `${split}.`;
-        return `${split}: ${formatProcesses(named, this.name)} could no longer reach the others.`;
+        const [first, ...more] = named.map((side) => formatProcesses(side, this.name));
+        return `${split}: ${first} could no longer reach the others${more.map((who) => `, nor could ${who}`).join('')}.`;
       }
       case 'linkCut': {
         const [from, to] = [this.name(entry.data.from), this.name(entry.data.to)];

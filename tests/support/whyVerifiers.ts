@@ -101,8 +101,8 @@ const COMMON_VERIFIERS: readonly SentenceVerifier[] = [
   regexVerifier(`network (?:split )?${AT}`, ({ entries }, at) =>
     entries.some(({ kind, atMicros }) => kind === 'partitioned' && atMicros === Number(at)),
   ),
-  regexVerifier(`network split ${AT}: (.*?) could no longer reach the others`, (run, at, who) => {
-    const away = parseAddresses(who!, run);
+  regexVerifier(`network split ${AT}: (.*?) could no longer reach the others([^.]*)`, (run, at, who, more) => {
+    const away = `${who}${more}`.split(', nor could ').flatMap((side) => parseAddresses(side, run));
     const splits = run.entries.filter(({ kind, atMicros }) => kind === 'partitioned' && atMicros === Number(at));
     const isWhole = (side: readonly Address[]) => side.every((one) => away.includes(one) || /^(client|prod)/.test(one));
     return splits.some(({ data }) => {

@@ -23,6 +23,16 @@ test.each<[title: string, id: string, about: WhySubject, atMs?: number]>([
   ['a Pending pod', 'pending-pod', RUN],
   ['a timeout', `${PLAYGROUND}&set=dispatchPolicy:random,clientTimeoutMs:2500`, job(31)],
   ['one of two crashes', `${PLAYGROUND}&do=crash:worker-2@7000,crash:worker-1@7001`, RUN],
+  [
+    'a short crash before a long one',
+    `${PLAYGROUND}&do=crash:worker-3@4000,restart:worker-3@6000,crash:worker-1@10000`,
+    RUN,
+  ],
+  [
+    'a lost result before a crash',
+    's=sandbox-uneven&r=16&until=40000&do=partition:worker-4/rest@3000,heal@9000,crash:worker-2@20000',
+    RUN,
+  ],
   ['the second kill of a deploy', `${PLAYGROUND}&set=gracePeriodMs:300&do=deploy@7000`, job(33)],
 ])('the steps and the cause name the same job and worker for %s', (_, id, about, atMs) => {
   const scenario = loadCase(id);

@@ -84,6 +84,10 @@ function findVictims(about: WhySubject, run: DistributionHistory): Victims | und
   }
   const entry = about.kind === 'entry' ? run.get(about.id) : violation && run.get(violation.entryId);
   if (entry === undefined) return undefined;
+  if (entry.kind === 'messageDropped') {
+    const { message } = entry.data;
+    if ('itemId' in message) return findVictims({ kind: 'job', id: message.itemId }, run);
+  }
   const { data, address } = entry;
   const worker = 'worker' in data ? data.worker : undefined;
   if ('itemId' in data) return { jobIds: [data.itemId], address: worker ?? findHolder(data.itemId) };

@@ -1,0 +1,1 @@
+export { markJob } from './picture/jobMarks.ts';

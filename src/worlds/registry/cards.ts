@@ -1,0 +1,15 @@
+import type { JobTracing } from '../../scene/jobTrace.ts';
+import type { ByWorld } from './ids.ts';
+
+/** What a world's `cards.ts` exports. */
+export type WorldCards = JobTracing;
+
+/** Separate from `loaders.ts`, so that the first load doesn't pay for this list. */
+export const cardLoaders: ByWorld<() => Promise<WorldCards>> = {
+  'work-queue': () => import('../work-queue/cards.ts'),
+  distribution: () => import('../distribution/cards.ts'),
+  'leader-election': () => import('../leader-election/cards.ts'),
+  'replicated-queue': () => import('../replicated-queue/cards.ts'),
+  streams: () => import('../streams/cards.ts'),
+  'shared-state': () => import('../shared-state/cards.ts'),
+};

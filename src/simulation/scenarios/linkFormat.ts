@@ -1,5 +1,6 @@
 import { formatDuration } from '../../format/duration.ts';
 import { isAddress } from './addresses.ts';
+import { type CardSubject, parseCardSubject } from './cardSubject.ts';
 import { type Catalogue, findPreset, findWorld, getPresetIds } from './catalogue.ts';
 import { SIDES, withSeed } from './compare.ts';
 import { ENGINE_VERSION, isCorrected } from './engine.ts';
@@ -25,9 +26,12 @@ const THEMES = ['light', 'dark', 'projector'] as const;
 /** When *Try it* acted, and up to when the later actions are older than it, as they are after hindsight. */
 export type TriedMove = { readonly atMs: number; readonly keptUntilMs: number };
 
-/** A link's view state: playhead, selection, stage view, sides of a comparison, open panel and theme. */
+/** A link's view state: playhead, card, selection, stage view, sides of a comparison, open panel and theme. */
 export type LinkView = {
   readonly viewMs?: number;
+  /** How many events have happened. It tells apart the steps that share `viewMs`. */
+  readonly event?: number | undefined;
+  readonly card?: CardSubject | undefined;
   readonly selection?:
     | { readonly kind: 'address'; readonly id: string }
     | { readonly kind: 'item'; readonly id: number };
@@ -70,7 +74,7 @@ export function linkClass(characters: number): LinkClass {
 }
 
 const RUN_KEYS = ['s', 'vs', 'r', 'until', 'set', 'do'] as const;
-const NEWER_KEYS = ['side', 'both', 'tried', 'dare'] as const;
+const NEWER_KEYS = ['side', 'both', 'tried', 'dare', 'card', 'event'] as const;
 const VIEW_KEYS = ['t', 'sel', 'view', ...NEWER_KEYS, 'p', 'theme', 'ui'] as const;
 const KEYS: readonly string[] = [...RUN_KEYS, ...VIEW_KEYS, 'e', 'd'];
 
@@ -149,6 +153,10 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
     const equals = part.indexOf('=');
     const key = equals < 0 ? part : part.slice(0, equals);
     if (isTracker(key)) continue;
+    if (keys.has('e') && isForeignCardKey(part, key, keys)) {
+      ignored.push(part);
+      continue;
+    }
     if (!known.includes(key)) {
       const suggestion = key.length > 1 ? didYouMean(key, known) : '';
       // Our links end with `e` or `d`, so later keys were added by others. A shorter key may be a damaged `d`.
@@ -177,6 +185,10 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
 }
 
 const MIN_FOREIGN_KEY_LENGTH = 3;
+
+/** Sites append `card` and `event` too, and such links opened before those keys were ours. */
+const isForeignCardKey = (part: string, key: string, before: ReadonlyMap<string, string>): boolean =>
+  key === 'card' ? parseCardSubject(part.slice('card='.length)) === undefined : key === 'event' && !before.has('card');
 
 /** Sites append keys such as `sid`, `site` and `trid`, so a resemblance to the newer keys doesn't count. */
 function isMisspelt(key: string, known: readonly string[]): boolean {
@@ -290,6 +302,14 @@ export function readView(
       }
       case 'dare':
         view.dare = text;
+        break;
+      case 'card':
+        view.card = parseCardSubject(text);
+        if (view.card === undefined) return refused('step, or a name such as job-13, message-250 or entry-7-2');
+        break;
+      case 'event':
+        if (!/^[0-9]{1,10}$/.test(text)) return refused('a whole number');
+        view.event = Number(text);
         break;
       case 'p':
         if (!ID_PATTERN.test(text)) return refused('the name of a panel');

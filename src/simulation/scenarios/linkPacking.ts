@@ -1,6 +1,7 @@
 import { getAddedEntries, writeActions, writeParameters } from './actionWriting.ts';
 import { decodeBlob, encodeBlob } from './blob.ts';
 import { canonicalScenario } from './canonical.ts';
+import { formatCardSubject } from './cardSubject.ts';
 import { type Catalogue, findWorld, getBasePreset } from './catalogue.ts';
 import { ENGINE_VERSION } from './engine.ts';
 import { type JsonObject, sortedJson } from './json.ts';
@@ -118,6 +119,8 @@ function viewParts(view: LinkView): readonly Part[] {
     ['both', view.showsBoth === undefined ? undefined : view.showsBoth ? 'on' : 'off'],
     ['tried', view.tried && [...new Set([view.tried.atMs, view.tried.keptUntilMs])].join('~')],
     ['dare', view.dare],
+    ['card', view.card && formatCardSubject(view.card)],
+    ['event', view.event?.toString()],
     ['p', view.panel],
     ['theme', view.theme],
     ['ui', view.ui],

@@ -1,0 +1,19 @@
+import type { ReactNode } from 'react';
+import { CloseIcon, IconButton } from '../../../ui/index.ts';
+import styles from './Cards.module.css';
+import { closeCard } from './cardStore.ts';
+
+type CardHeadProps = { readonly title: string; readonly note: string; readonly children?: ReactNode };
+
+/** The card's title, with any buttons of its own. Play and Step aren't among them: `Card` adds those on a phone. */
+export function CardHead({ title, note, children }: CardHeadProps) {
+  return (
+    <header className={styles.head}>
+      <h2>
+        <span>{title}</span> <small>{note}</small>
+      </h2>
+      {children}
+      <IconButton label="Close" icon={<CloseIcon />} onClick={closeCard} />
+    </header>
+  );
+}

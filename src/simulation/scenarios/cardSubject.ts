@@ -1,0 +1,22 @@
+/** What a card shows. It holds only ids, so that a link or a live room can carry it. */
+export type CardSubject =
+  | { readonly kind: 'job'; readonly id: number }
+  /** The id is that of the message's `messageSent` entry. */
+  | { readonly kind: 'message'; readonly id: number }
+  | { readonly kind: 'logEntry'; readonly index: number; readonly term: number }
+  | { readonly kind: 'step' };
+
+/** The value of a link's `card` key. */
+export function formatCardSubject(subject: CardSubject): string {
+  if (subject.kind === 'step') return 'step';
+  if (subject.kind === 'logEntry') return `entry-${subject.index}-${subject.term}`;
+  return `${subject.kind}-${subject.id}`;
+}
+
+export function parseCardSubject(text: string): CardSubject | undefined {
+  if (text === 'step') return { kind: 'step' };
+  const [, kind, first, second] = /^([a-z]+)-(\d{1,10})(?:-(\d{1,10}))?$/.exec(text) ?? [];
+  if (kind === 'entry' && second !== undefined) return { kind: 'logEntry', index: Number(first), term: Number(second) };
+  if ((kind === 'job' || kind === 'message') && second === undefined) return { kind, id: Number(first) };
+  return undefined;
+}

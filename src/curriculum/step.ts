@@ -1,5 +1,6 @@
 import type { PageId } from '../failures/failureTexts.ts';
 import type { RecipeRef } from '../recipes/index.ts';
+import type { CardSubject } from '../simulation/scenarios/cardSubject.ts';
 import type { JsonObject } from '../simulation/scenarios/json.ts';
 import type { StageView } from '../simulation/scenarios/stageView.ts';
 import type { ProgramId } from '../worlds/registry/programIds.ts';
@@ -129,7 +130,18 @@ export type ProgramStep<Id extends string = string> = StepBase<Id> & {
   readonly say?: string;
 };
 
+/** A link in a verdict, which opens a card on the step's run. Its texts are plain. */
+export type CloserLook = {
+  readonly label: string;
+  readonly card: CardSubject;
+  /** What to do, shown above the card. */
+  readonly task: string;
+  /** First goes back to the run's first command of this kind. */
+  readonly rewindsTo?: 'crash';
+};
+
 type PlayedStep<Id extends string> = StepBase<Id> & {
+  readonly closerLook?: CloserLook;
   /** For a run that the learner has already bet on, and sees again in another view. */
   readonly skipsBet?: true;
   /** Replaces the text of the preset's verdict. */

@@ -75,6 +75,8 @@ const view = v.strictObject({
   selectedSide: v.optional(v.picklist(SIDES)),
   showsBoth: v.optional(v.boolean()),
   dareIndex: v.optional(v.picklist<number[]>([0, 1, 2])),
+  /** The open card, as in a link. */
+  card: v.optional(name),
   selected: v.optional(v.pipe(v.string(), v.maxLength(100))),
 });
 

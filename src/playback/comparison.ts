@@ -70,6 +70,7 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
       ...(Object.fromEntries(delegated) as Partial<SessionActions>),
       ...getSharedState(first.getState()),
     });
+    second.isRemoteControlled = first.isRemoteControlled;
     second.follow(first, ACTION_BUDGET_MS, 0);
     store.setState({ second });
   }

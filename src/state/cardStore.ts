@@ -1,5 +1,6 @@
 import { create } from 'zustand';
 import type { Session } from '../playback/session.ts';
+import type { SessionState } from '../playback/types.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
 import type { CardSubject } from '../simulation/scenarios/cardSubject.ts';
 import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
@@ -7,16 +8,17 @@ import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
 type CardState = {
   /** The page's one open card. A comparison has a session for each side. */
   readonly card?: (CardSubject & { readonly session: Session }) | undefined;
-  /** Without a side panel, the card floats over the picture. */
-  readonly hasPanel?: boolean;
+  /** What a workshop asks the learner to do. It stays above the cards until they close. */
+  readonly task?: string | undefined;
 };
 
 export const useCardStore = create<CardState>(() => ({}));
 
 /** The link keys that reopen the card. They include the moment while the run is paused, because the card depends on it. */
-export function getCardKeys(): Pick<LinkView, 'card' | 'event' | 'viewMs'> {
+export function getCardKeys({ scenario }: Pick<SessionState, 'scenario'>): Pick<LinkView, 'card' | 'event' | 'viewMs'> {
   const { card } = useCardStore.getState();
-  if (card === undefined) return {};
+  // In a workshop, the card may belong to the run of the learner's program instead.
+  if (card?.session.getState().scenario !== scenario) return {};
   const { session, ...subject } = card;
   const { playing, viewMicros } = session.getState();
   if (playing) return { card: subject };

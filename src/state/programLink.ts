@@ -1,8 +1,9 @@
 import { toProgramRule } from '../simulation/programs/protocol.ts';
 import { decodeBlob, encodeBlob, MAX_BLOB_BYTES } from '../simulation/scenarios/blob.ts';
+import { formatCardSubject } from '../simulation/scenarios/cardSubject.ts';
 import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
 import { type JsonObject, sortedJson } from '../simulation/scenarios/json.ts';
-import { MAX_LINK_LENGTH, MS_PATTERN } from '../simulation/scenarios/linkFormat.ts';
+import { type LinkView, MAX_LINK_LENGTH, MS_PATTERN, readView } from '../simulation/scenarios/linkFormat.ts';
 import { checkScenario } from '../simulation/scenarios/schema.ts';
 import type { Checked, RecordedRule, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
@@ -12,7 +13,7 @@ import { checkTape } from '../worlds/shared/programs/tapeSchema.ts';
 import { splitFragment, to } from './route.ts';
 
 /*
- * `#/build/<program>?level=<id>&r=<seed>&t=<ms>&e=<engine>&d=<blob>&tape=<blob>`
+ * `#/build/<program>?level=<id>&r=<seed>&t=<ms>&card=<card>&event=<count>&e=<engine>&d=<blob>&tape=<blob>`
  *
  * `d` has the code, and what the user changed in the level's run. The tape comes last and has its own checksum, so a
  * link that a chat app cuts off still has its code.
@@ -21,7 +22,7 @@ import { splitFragment, to } from './route.ts';
 const MAX_UNTIL_MS = 3_600_000;
 
 /** `scenario.rule` is the tape, if there is one. Nothing proves that a link's tape came from its code. */
-export type LinkedRun = {
+export type LinkedRun = Pick<LinkView, 'card' | 'event'> & {
   readonly level: Level;
   readonly scenario: Scenario;
   readonly code: string;
@@ -36,9 +37,11 @@ export type ProgramLinks = { readonly full: string; readonly short: string };
 
 /** The links to a run. Each is returned only if it opens. */
 export function createProgramLinks(world: World, program: Program, run: LinkedRun): Checked<ProgramLinks> {
-  const { level, scenario, code, viewMs } = run;
+  const { level, scenario, code, viewMs, card, event } = run;
   const query = new URLSearchParams({ level: level.id, r: String(scenario.seed) });
   if (viewMs !== undefined) query.set('t', String(viewMs));
+  if (card !== undefined) query.set('card', formatCardSubject(card));
+  if (event !== undefined) query.set('event', String(event));
   query.set('e', String(ENGINE_VERSION));
   const changes = getChanges(scenario, createLevelScenario(world, program, level, scenario.seed));
   query.set('d', encodeBlob({ code, ...changes }, getRunKeys(program, query)));
@@ -125,7 +128,10 @@ function readRun(
   if (!scenario.ok) return refuse('d', `in the link, ${scenario.problem.sentence}`);
   if (scenario.value.untilMs > MAX_UNTIL_MS)
     return refuse('d', `the link’s run lasts ${untilMs} ms: expected at most ${MAX_UNTIL_MS}`);
-  return accept({ level, scenario: scenario.value, viewMs: time === null ? undefined : Number(time) });
+  // Like any key that a site has appended, an unreadable card is ignored.
+  const cardKeys = readView(new Map([...query].filter(([key]) => key === 'card' || key === 'event')));
+  const viewMs = time === null ? undefined : Number(time);
+  return accept({ level, scenario: scenario.value, viewMs, ...(cardKeys.ok && cardKeys.value) });
 }
 
 function readTape(program: Program, query: URLSearchParams): Checked<RecordedRule> {

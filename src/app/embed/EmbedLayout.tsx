@@ -1,6 +1,7 @@
 import { type CSSProperties, useCallback, useState } from 'react';
 import { BreakControls } from '../../features/controls/Controls.tsx';
 import { CanRevealAnswersContext } from '../../features/panels/answerReveal.ts';
+import { FloatingCard } from '../../features/panels/Cards/FloatingCard.tsx';
 import { useFontScale } from '../../features/panels/layout/useFontScale.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import type { SceneController } from '../../features/panels/Stage/index.ts';
@@ -89,6 +90,7 @@ export function EmbedLayout({ session, link }: PlayerProps) {
         <div className={styles.stage}>
           <RunView view={stageView} isSmall={isSmall} onController={setSceneController} />
           <SelectedPane className={styles.pane} />
+          <FloatingCard className={styles.card} isTransportShown />
           <StageOverlay link={link} />
           {whyQuery && (
             <Why

@@ -1,6 +1,7 @@
 import type { MouseEvent } from 'react';
 import { useSession, useSessionStore } from '../../features/panels/useSession.ts';
 import { microsToMs } from '../../simulation/kernel/time.ts';
+import { getCardKeys } from '../../state/cardStore.ts';
 import { createLink } from '../../state/links.ts';
 import { getViewKeys } from '../../state/viewLink.ts';
 import styles from './EmbedLayout.module.css';
@@ -15,6 +16,7 @@ export function OpenInPlaygroundLink() {
     const viewMs = microsToMs(viewMicros);
     const href = createLink(scenario, {
       ...getViewKeys(state),
+      ...getCardKeys(state),
       ...(viewMs !== (scenario.opensAtMs ?? 0) && { viewMs }),
     });
     if (href !== undefined) event.currentTarget.href = href;

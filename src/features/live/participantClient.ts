@@ -27,6 +27,7 @@ import { toPlaygroundState } from '../../playback/playground.ts';
 import type { RemoteControl } from '../../playback/remoteControl.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
+import { parseCardSubject } from '../../simulation/scenarios/cardSubject.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
 import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
@@ -51,6 +52,8 @@ import { reloadPage } from '../../ui/reloadPage.ts';
 import { retryWithBackoff } from '../../ui/retryWithBackoff.ts';
 import { sleep } from '../../ui/sleep.ts';
 import { isObject } from '../../utils/values.ts';
+import { discardCard, openCard } from '../panels/Cards/cardStore.ts';
+import { getSelectedSession } from '../panels/sides.ts';
 import { getOtherActors } from './actors.ts';
 import { createArmRequest, unpackArmed } from './armedButtons.ts';
 import { browserStorage } from './browserStorage.ts';
@@ -254,6 +257,9 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     selectSide(view.selectedSide ?? 'first');
     setShowsBoth(view.showsBoth);
     session.setState({ dareIndex: view.dareIndex });
+    const card = parseCardSubject(view.card ?? '');
+    if (card === undefined) discardCard();
+    else openCard(getSelectedSession(session), card);
   }
 
   /** Everyone plays a workshop's playground by themselves. A run that is already open there, as after a reload, stays. */

@@ -16,7 +16,9 @@ import type { Session } from '../../playback/session.ts';
 import { getSpeedFactor } from '../../playback/slowMotion.ts';
 import { isHolding } from '../../playback/stops.ts';
 import type { SessionState } from '../../playback/types.ts';
+import { formatCardSubject } from '../../simulation/scenarios/cardSubject.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { getCardKeys, useCardStore } from '../../state/cardStore.ts';
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
 import { createLink } from '../../state/links.ts';
 import { openLink } from '../../state/openLink.ts';
@@ -256,7 +258,8 @@ export function createPresenterClient(
   function sendView(state: SessionState): void {
     const { stageView, selection, dareIndex } = state;
     const selected = selection?.kind === 'address' ? selection.id : undefined;
-    const view = { stageView, selected, dareIndex, ...getSideKeys(state) };
+    const { card } = getCardKeys(state);
+    const view = { stageView, selected, dareIndex, card: card && formatCardSubject(card), ...getSideKeys(state) };
     if (shallow(sentView, view)) return;
     sentView = view;
     pending = { ...pending, view: sentView };
@@ -421,7 +424,13 @@ export function createPresenterClient(
       session = next;
       next.setState({ otherActors: inheritedActors });
       const frameLoop = startFrameLoop(getComparison(next).playable);
-      const cleanups = [next.subscribe(sync), exposeRunDigest(next), arbiter.guardPresenter(next), frameLoop.destroy];
+      const cleanups = [
+        next.subscribe(sync),
+        useCardStore.subscribe(sync),
+        exposeRunDigest(next),
+        arbiter.guardPresenter(next),
+        frameLoop.destroy,
+      ];
       sync();
       return () => {
         // Stop the participants' playback when the presenter leaves the run.

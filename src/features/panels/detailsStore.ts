@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { discardCard } from './Cards/cardStore.ts';
 
 export type DetailsTabId = 'what-if' | 'promises' | 'story' | 'charts' | 'jobs' | 'editor';
 
@@ -17,5 +18,7 @@ export const getOpenDetails = (): OpenDetails | undefined => useDetailsStore.get
 
 /** Opens *Details*. `undefined` closes it, which on a phone uncovers the stage. */
 export function setOpenDetails(open: OpenDetails | undefined): void {
+  // A card would cover it.
+  if (open !== undefined) discardCard();
   useDetailsStore.setState({ open });
 }

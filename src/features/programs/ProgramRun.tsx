@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { startFrameLoop } from '../../playback/frameLoop.ts';
 import { FollowingContext, NOT_FOLLOWING } from '../../state/liveSession.ts';
 import { lazyExport, lazyModule, useIsPhone } from '../../ui/index.ts';
+import { FloatingCard } from '../panels/Cards/FloatingCard.tsx';
 import { PanelBoundary } from '../panels/PanelBoundary.tsx';
 import { Stage } from '../panels/Stage/index.ts';
 import { Transport } from '../panels/Transport/index.ts';
@@ -62,7 +63,12 @@ export function ProgramRun({ store, children }: Props & { readonly children: (pa
         {store.kind === 'starter' && isPhone && <ProgramEditor store={store} onChange={undefined} />}
       </Evidence>
     ),
-    time: session && <Transport />,
+    time: session && (
+      <>
+        <Transport />
+        <FloatingCard className={styles.card} />
+      </>
+    ),
   };
   // In a live room, everyone controls the run of their own code.
   return (

@@ -38,9 +38,11 @@ export function createBrowserStore(
   });
   const { getState: get, setState: set } = store;
 
-  function showLinkedRun({ scenario, viewMs }: LinkedRun): void {
+  function showLinkedRun({ scenario, viewMs, card, event }: LinkedRun): void {
     const linkedMicros = viewMs === undefined ? undefined : msToMicros(viewMs);
-    store.showScenario(scenario, get().session?.getState().viewMicros ?? linkedMicros);
+    const { session } = get();
+    if (session === undefined) store.showScenario(scenario, linkedMicros, { card, event });
+    else store.showScenario(scenario, session.getState().viewMicros);
   }
 
   /** Shows the level's first run at once, and its first failing run as soon as that is known. */

@@ -6,11 +6,14 @@ import { createSession, type Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
+import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { getCardKeys } from '../../state/cardStore.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { createProgramLinks, type LinkedRun, type OpenedProgramLink } from '../../state/programLink.ts';
 import { createLevelScenario } from '../../worlds/shared/programs/levelScenario.ts';
 import { type Harm, type Level, type Program, withProgram } from '../../worlds/shared/programs/program.ts';
+import { showLinkedCard } from '../panels/Cards/linkedCard.ts';
 import { getFurthestVisit, type LevelVisit } from './levelVisits.ts';
 import { getOwnEdits, type OwnRun, withAftermath } from './ownEdits.ts';
 import type { CodeVersion } from './savedCode.ts';
@@ -152,8 +155,11 @@ export function createProgramStore(program: Program, record: Recorder, initial: 
     });
   }
 
-  function showScenario(scenario: Scenario, viewMicros: Micros | undefined): void {
-    requestRun(get().level, scenario, (run) => open(run, viewMicros ?? getHarm(run)?.atMicros ?? 0, false));
+  function showScenario(scenario: Scenario, viewMicros: Micros | undefined, view: LinkView = {}): void {
+    requestRun(get().level, scenario, (run) => {
+      open(run, viewMicros ?? getHarm(run)?.atMicros ?? 0, false);
+      showLinkedCard(get().session!, view);
+    });
   }
 
   /** Continues a run with the user's own faults, in its level. */
@@ -220,7 +226,8 @@ export function createProgramStore(program: Program, record: Recorder, initial: 
     if (level.direct && scenario.code !== code)
       return { level, code, scenario: createLevelScenario(world, program, level, scenario.seed) };
     const isRecorded = scenario.code === code && pendingClick === undefined;
-    return { level, code, scenario: isRecorded ? scenario : withoutTape(scenario), viewMs: microsToMs(viewMicros) };
+    const run = isRecorded ? { scenario, ...getCardKeys({ scenario }) } : { scenario: withoutTape(scenario) };
+    return { level, code, ...run, viewMs: microsToMs(viewMicros) };
   }
 
   return Object.assign(store, {

@@ -7,6 +7,7 @@ import { msToMicros } from '../../simulation/kernel/time.ts';
 import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
 import { withRemovedFields } from '../../simulation/scenarios/scenario.ts';
 import { areLinksTemporary, getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
+import { getCardKeys } from '../../state/cardStore.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { isTooLongForLink } from '../../state/links.ts';
@@ -79,10 +80,11 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
   const live = useLiveSession();
   const id = useId();
   const { scenario, viewMicros, speed } = snapshot;
+  const [cardKeys] = useState(() => getCardKeys(snapshot));
   // Include the current time by default, except for a game round (watched from the start) or a custom question
   // (recipients should bet first).
   const [withMoment, setWithMoment] = useState(
-    viewMicros !== msToMicros(scenario.opensAtMs ?? 0) &&
+    (cardKeys.card !== undefined || viewMicros !== msToMicros(scenario.opensAtMs ?? 0)) &&
       !isRound(scenario) &&
       !(
         scenario.question !== undefined &&
@@ -96,9 +98,12 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
   // Like the snapshot, the step stays as it was, even if a presenter moves on.
   const [place] = useState(() => usePositionStore.getState().shown);
   const shared = useMemo(() => {
-    const view = { ...getViewKeys(snapshot), ...(withMoment && { viewMs: Math.round(viewMicros) / 1000 }) };
+    const view = {
+      ...getViewKeys(snapshot),
+      ...(withMoment && { ...cardKeys, viewMs: Math.round(viewMicros) / 1000 }),
+    };
     return createSharedLink(snapshot, view, place);
-  }, [snapshot, viewMicros, withMoment, place]);
+  }, [snapshot, viewMicros, withMoment, place, cardKeys]);
   if (shared === undefined) return <ErrorMessage title="There is no link to this run." />;
   const { link, runLink, previewPath } = shared;
   // The QR code links directly to the run, skipping the preview page that only link unfurling needs.

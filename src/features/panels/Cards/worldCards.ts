@@ -1,13 +1,11 @@
+import { type LazyModule, lazyModule } from '../../../ui/index.ts';
 import { cardLoaders, type WorldCards } from '../../../worlds/registry/cards.ts';
-import { getForWorld } from '../../../worlds/registry/ids.ts';
 
-const loaded = new Map<string, WorldCards>();
+const modules = new Map(Object.entries(cardLoaders).map(([id, load]) => [id, lazyModule<WorldCards>(load)]));
 
-export async function loadWorldCards(worldId: string): Promise<WorldCards> {
-  const cards = await getForWorld(cardLoaders, worldId)();
-  loaded.set(worldId, cards);
-  return cards;
-}
+export const getWorldCardsModule = (worldId: string): LazyModule<WorldCards> => modules.get(worldId)!;
+
+export const loadWorldCards = (worldId: string): Promise<WorldCards> => getWorldCardsModule(worldId).load();
 
 /** Undefined until `loadWorldCards` has finished. */
-export const getWorldCards = (worldId: string): WorldCards | undefined => loaded.get(worldId);
+export const getWorldCards = (worldId: string): WorldCards | undefined => getWorldCardsModule(worldId).get();

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { Session } from '../../../playback/session.ts';
 import { getPermanentUrl, type LiveHost } from '../../../state/absoluteUrl.ts';
+import { getCardKeys } from '../../../state/cardStore.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { createLink } from '../../../state/links.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
@@ -136,6 +137,10 @@ function Items({ menu, open, view, commands, round, hasShare, hasBuild, hasScena
 /** A link to the current run and playback time. Falls back to the page's URL if the run can't be encoded. */
 function getCurrentRunUrl(session: Session, live: LiveHost): string {
   const state = session.getState();
-  const link = createLink(state.scenario, { ...getViewKeys(state), viewMs: Math.round(state.viewMicros) / 1000 });
+  const link = createLink(state.scenario, {
+    ...getViewKeys(state),
+    ...getCardKeys(state),
+    viewMs: Math.round(state.viewMicros) / 1000,
+  });
   return link === undefined ? location.href : getPermanentUrl(link, live);
 }

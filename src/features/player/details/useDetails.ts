@@ -2,6 +2,7 @@ import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
 import type { SessionState } from '../../../playback/types.ts';
 import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { useCardStore } from '../../../state/cardStore.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
@@ -50,7 +51,8 @@ export function useDetails(link: OpenedLink, isInLesson: boolean): OpenDetails |
   }, [session, isFollowing, presented]);
 
   // On a phone, the sheet would cover an answer that was asked for in it.
-  const hasAnswer = [useRunAnalysisQuery(), useWhyQuery()].some((query) => query !== undefined) && isPhone;
+  const card = useCardStore((state) => state.card);
+  const hasAnswer = [useRunAnalysisQuery(), useWhyQuery(), card].some((query) => query !== undefined) && isPhone;
   useEffect(() => {
     if (hasAnswer) setOpenDetails(undefined);
   }, [hasAnswer]);

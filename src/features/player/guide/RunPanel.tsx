@@ -35,6 +35,8 @@ export type RunPanelProps = {
   readonly betting: 'required' | 'optional' | 'none';
   /** Replaces the verdict's text. */
   readonly after?: ReactNode;
+  /** Shown below the verdict's text, if the run is unchanged. */
+  readonly closerLook?: ReactNode;
   /** Shown in the verdict. */
   readonly links?: ReactNode;
   /** The way on from the verdict, and the way to its fix if that is another. */
@@ -221,6 +223,7 @@ export function RunPanel(props: RunPanelProps) {
             scenario={finished.scenario}
             moment={moment}
             bet={wasAsked && !isOnCall(opened) ? { scenario: opened, bet: judgedBet } : undefined}
+            closerLook={props.closerLook}
             hidesFix={props.hidesFix}
             isFixNext={props.isFixNext}
             onTryFix={isFollowing ? undefined : exits.onTryFix}

@@ -41,6 +41,8 @@ type WrittenVerdictProps = {
   readonly bet?: BetResultProps | undefined;
   /** A lesson's text, which replaces the verdict's. */
   readonly after?: ReactNode;
+  /** A link below the text. In a short verdict, it takes the place of the line about a real system. */
+  readonly closerLook?: ReactNode;
   /** What the fix costs, if the run is a choice's right option. */
   readonly price?: ReactNode;
   /** Below the text, in the full verdict. */
@@ -68,7 +70,7 @@ export function WrittenVerdict(props: WrittenVerdictProps) {
 
 /** The concept, the answer, the explanation, and then either the fix or one line about a real system. */
 function Essentials(props: WrittenVerdictProps) {
-  const { verdict, scenario, badge, bet, isFixNext } = props;
+  const { verdict, scenario, badge, bet, isFixNext, closerLook } = props;
   const values = usePlaceholderValues(props);
   // The wall has no bet of its own.
   const ownBet = useIsProjected() ? undefined : bet?.bet;
@@ -92,7 +94,7 @@ function Essentials(props: WrittenVerdictProps) {
       {isFixNext && verdict.fix ? (
         <FixLine fix={verdict.fix} values={values} />
       ) : (
-        <RealSystemLine verdict={verdict} scenario={scenario} values={values} />
+        !closerLook && <RealSystemLine verdict={verdict} scenario={scenario} values={values} />
       )}
     </>
   );
@@ -159,7 +161,7 @@ function usePlaceholderValues({ scenario, moment }: WrittenVerdictProps) {
 type WithValues<Props> = Readonly<Props & { values: ReturnType<typeof usePlaceholderValues> }>;
 
 function Explanation(props: WrittenVerdictProps) {
-  const { verdict, moment, after, price } = props;
+  const { verdict, moment, after, price, closerLook } = props;
   const values = usePlaceholderValues(props);
   return (
     <>
@@ -170,6 +172,7 @@ function Explanation(props: WrittenVerdictProps) {
           <strong>The cost:</strong> {price}
         </p>
       )}
+      {closerLook}
     </>
   );
 }

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { useCardStore } from '../../../state/cardStore.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import type { VerdictRule } from '../../../state/runProgress.ts';
@@ -64,8 +65,9 @@ export function useVerdictStage({ phase, finished }: RunPhase, options: VerdictS
   const alignPlayback = useEffectEvent(() => finished?.arrival === 'played' && seekToMoment());
   useLayoutEffect(() => void (moment && alignPlayback()), [moment]);
 
-  // *Why?* points at the picture.
-  const isAsking = useWhyQuery() !== undefined;
+  // *Why?* and the cards point at the picture.
+  const hasCard = useCardStore(({ card }) => card !== undefined);
+  const isAsking = useWhyQuery() !== undefined || hasCard;
   const isPictureHeld = useIsPictureHeld(finished, pictureMs);
   useResultView(isOnVerdict && hasEvidence && !isPictureHeld && !isAsking && !isFollowing);
 

@@ -29,6 +29,7 @@ import { useVerdictStage } from '../guide/useVerdictStage.ts';
 import { useVerdicts } from '../guide/useVerdicts.ts';
 import { Badge, VerdictTitle } from '../guide/verdictParts.tsx';
 import { ChoiceOptions } from './ChoiceOptions.tsx';
+import { CloserLookLink } from './CloserLookLink.tsx';
 import { OtherRun } from './OtherRun.tsx';
 import { PlayedStep } from './PlayedStep.tsx';
 import { getPlainRun, getRunAtVerdict } from './stepOpening.ts';
@@ -249,6 +250,7 @@ function Option(props: PartProps & { readonly open: number }) {
         verdicts={loaded.verdicts}
         scenario={run.finished?.scenario ?? scenario}
         after={step.after && <StepText step={step} scenario={scenario} text={step.after} />}
+        closerLook={step.closerLook && <CloserLookLink look={step.closerLook} />}
         hidesFix={moves.isChoiceNext}
         isFixNext={moves.isFixNext}
         onTryFix={isFollowing ? undefined : moves.tryFix}

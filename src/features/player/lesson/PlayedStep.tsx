@@ -8,6 +8,7 @@ import { useDiffersFromStep } from '../../lessons/stepVersion.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { RunPanel } from '../guide/RunPanel.tsx';
 import { useRunKey } from '../guide/useRunKey.ts';
+import { CloserLookLink } from './CloserLookLink.tsx';
 import { OtherRun } from './OtherRun.tsx';
 import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
 
@@ -45,6 +46,7 @@ export function PlayedStep({ step, placed, scenario, moves, links, onPhase }: Pl
       title={step.title}
       reading={step.kind === 'run' ? text(step.say) : undefined}
       betting={step.skipsBet ? 'none' : 'required'}
+      closerLook={step.closerLook && <CloserLookLink look={step.closerLook} />}
       after={text(step.after)}
       links={
         <>

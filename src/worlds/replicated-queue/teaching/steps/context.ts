@@ -125,8 +125,14 @@ export const context: readonly Step<ReplicatedQueuePresetId>[] = [
     minutes: 4,
     say: 'Client 1 keeps submitting jobs. Choose a moment and kill the leader.\n\nEach election starts a new, numbered **term**. Watch the rings and each server’s term.',
     notes:
-      'Everyone bets; press “Show the bets”. The room calls out the moment. Pause before the vote, and ask who will win, and why. Two things decide it: whose timeout ends first, and whether its log is up to date. A server refuses a candidate if its own last entry has a newer term, or the same term and a higher index ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)).\n\nAfter the verdict, say that the timeouts are random, which makes a tie, or *split vote*, rare. Press *Tools*, right-click the old leader and restart it: it follows the new one and copies what it has missed. No acknowledged job is lost. With two minutes to spare, open “Server states and timeouts” and kill the leader again in the State machine view.',
+      'Everyone bets; press “Show the bets”. The room calls out the moment. Pause before the vote, and ask who will win, and why. Two things decide it: whose timeout ends first, and whether its log is up to date. A server refuses a candidate if its own last entry has a newer term, or the same term and a higher index ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)).\n\nAfter the verdict, say that the timeouts are random, which makes a tie, or *split vote*, rare. Press *Tools* and “Step through this election, and drop a vote”; the phones follow your steps. A candidate needs three votes, including its own. Then restart the old leader: it follows the new one and copies what it has missed. With two minutes to spare, open “Server states and timeouts” and kill the leader again in the State machine view.',
     ifRunningLate: 'Leave out the State machine view.',
+    closerLook: {
+      label: 'Step through this election, and drop a vote',
+      card: { kind: 'step' },
+      rewindsTo: 'crash',
+      task: 'Press Step until a server votes for another. Open its reply, drop it, and step on. Who wins now?',
+    },
     more: [{ label: 'Server states and timeouts', steps: [serverStates, tuneElections] }],
     sections: ['kill-the-leader'],
   },

@@ -50,9 +50,14 @@ export const observe: readonly Step<WorkQueuePresetId>[] = [
     preset: 'exponential',
     minutes: 4.5,
     notes:
-      'Ask what the right policy does better. Somebody will say “more attempts”. In fact it has the same number, but they’re spread over a longer time than the outage. The cost is time: a job that would have worked half a second later still waits out its delay.',
+      'Ask what the right policy does better. Somebody will say “more attempts”. In fact it has the same number, but they’re spread over a longer time than the outage. The cost is time: a job that would have worked half a second later still waits out its delay. After the verdict, press *Tools* and “Open a job that was retried”, and read its delays aloud.',
     sections: ['exponential'],
     choice: outlastAnOutage,
+    closerLook: {
+      label: 'Open a job that was retried',
+      card: { kind: 'job', id: 4 },
+      task: 'How do the delays between this job’s attempts grow? Then open another job in the picture.',
+    },
     more: [
       {
         label: 'Another worker, or more time?',

@@ -1,0 +1,20 @@
+import { useEffect } from 'react';
+import { useCardStore } from '../../../state/cardStore.ts';
+import { useWhyQuery } from '../whyStore.ts';
+import { discardCard } from './cardStore.ts';
+import { Card } from './lazyCard.ts';
+
+type FloatingCardProps = { readonly className: string | undefined; readonly isTransportShown?: boolean };
+
+/** The open card, on a page that has no side panel. `className` places it. */
+export function FloatingCard({ className, isTransportShown }: FloatingCardProps) {
+  const isOpen = useCardStore(({ card }) => card !== undefined);
+  const isAskingWhy = useWhyQuery() !== undefined;
+  useEffect(() => discardCard, []);
+  if (!isOpen || isAskingWhy) return null;
+  return (
+    <div className={className}>
+      <Card isTransportShown={isTransportShown} />
+    </div>
+  );
+}

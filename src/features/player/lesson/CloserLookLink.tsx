@@ -1,0 +1,31 @@
+import type { CloserLook } from '../../../curriculum/step.ts';
+import { afterSeek } from '../../../playback/session.ts';
+import { useCardStore } from '../../../state/cardStore.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
+import { openCard } from '../../panels/Cards/cardStore.ts';
+import { useSessionStore } from '../../panels/useSession.ts';
+import { PanelLink } from '../guide/PanelLink.tsx';
+import styles from '../guide/text.module.css';
+
+/** Opens a card on the run that has just played. A participant who follows gets the trainer's card instead. */
+export function CloserLookLink({ look: { label, task, card, rewindsTo } }: { readonly look: CloserLook }) {
+  const session = useSessionStore();
+  const { isFollowing } = useFollowing();
+  if (isFollowing) return null;
+
+  function open(): void {
+    const { marks, pause, seek } = session.getState();
+    const fault = marks.find(({ command }) => command.do === rewindsTo);
+    pause();
+    if (fault !== undefined) seek(fault.atMicros);
+    afterSeek(session, () => {
+      openCard(session, card);
+      useCardStore.setState({ task });
+    });
+  }
+  return (
+    <div className={styles.links}>
+      <PanelLink onPress={open}>{label}</PanelLink>
+    </div>
+  );
+}

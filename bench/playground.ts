@@ -4,6 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { shallow } from 'zustand/shallow';
 import { WindowNarrator } from '../src/analysis/windowNarrator.ts';
 import { getBands } from '../src/features/panels/bands.ts';
+import { loadWorldCards } from '../src/features/panels/Cards/worldCards.ts';
 import { createSceneController } from '../src/features/panels/Stage/sceneController.ts';
 import { findRaisedAlarm } from '../src/features/player/readout/alarmReading.ts';
 import { createScoreReader } from '../src/features/player/readout/scoreReading.ts';
@@ -19,6 +20,7 @@ import { saveUndoHistory } from '../src/state/undoStorage.ts';
 import { WORLD_IDS } from '../src/worlds/registry/ids.ts';
 import { getLoaders } from '../src/worlds/registry/loaders.ts';
 import { getHeapBytes } from './kernel.ts';
+import { measureStepsAndCards } from './playgroundDebugger.ts';
 import { createTwinUpdater, measureOffersMs } from './playgroundForks.ts';
 import { chooseOther, createRoutine, type Gesture, listSliderFaults } from './playgroundUser.ts';
 
@@ -29,6 +31,7 @@ const MEASURED_MINUTES = [1, 10, 30];
 const LATER_MINUTES = [60, 90, 120];
 /** *What would help* and the twin are measured after this many minutes of play. */
 const FORK_MINUTES = [0, 10];
+const DEBUGGER_MINUTES = [1, 30];
 const FAULT_SECONDS = 10;
 const TWIN_FRAMES = 1_200;
 const WARM_UP_MINUTES = 3;
@@ -56,6 +59,7 @@ function measureCpuMs(work: () => void): number {
 /** A running playground, with what the page and its worker compute for it. */
 async function openPlayground(worldId: string) {
   const { catalogue, stage, playgrounds } = await getLoaders(worldId).play();
+  const cards = await loadWorldCards(worldId);
   const base = catalogue.presets.find(isPlaygroundPreset)!;
   const playground = selectPlayground(playgrounds, base);
   const session = createSession({ world: catalogue.worlds[0]!, scenario: base, getPreset: () => base });
@@ -156,7 +160,19 @@ async function openPlayground(worldId: string) {
     return { waitsMs, frameMs: measureCpuMs(play) / TWIN_FRAMES };
   }
 
-  return { id: base.preset!, session, playMinute, measureForks };
+  /** The slowest of some steps in each direction, and of some cards. */
+  function measureDebugger() {
+    return measureStepsAndCards(session, cards, (look) =>
+      measureCpuMs(() => {
+        look();
+        finishSeek();
+        updateStage();
+        updatePanels();
+      }),
+    );
+  }
+
+  return { id: base.preset!, session, playMinute, measureDebugger, measureForks };
 }
 
 async function warmUp(worldId: string): Promise<void> {
@@ -193,9 +209,20 @@ async function benchForks(worldId: string, minutes: number): Promise<void> {
   console.log(`| ${id} | ${minutes} | ${waitsMs.map(Math.round).join(', ')} | ${frameMs.toFixed(2)} |`);
 }
 
+async function benchDebugger(worldId: string, minutes: number): Promise<void> {
+  const { id, playMinute, measureDebugger } = await openPlayground(worldId);
+  for (let minute = 0; minute < minutes; minute++) playMinute(false);
+  console.log(`| ${[id, minutes, ...measureDebugger().map(Math.round)].join(' | ')} |`);
+}
+
+async function benchDebuggers(worldIds: readonly string[]): Promise<void> {
+  console.log('\n| Playground | Minutes played | Slowest step, CPU ms | Step back | Message card | Job card |');
+  for (const worldId of worldIds) for (const played of DEBUGGER_MINUTES) await benchDebugger(worldId, played);
+}
+
 /**
- * Arguments: the ids of some worlds (all by default), `--no-restarts` to stop after 30 minutes, and `--forks` for only
- * *What would help* and the twin.
+ * Arguments: the ids of some worlds (all by default), `--no-restarts` to stop after 30 minutes, `--forks` for only
+ * *What would help* and the twin, and `--steps` for only steps and cards.
  */
 export async function main(argv: readonly string[]): Promise<void> {
   // Node has no storage. Serialising is measured, and the browser's write is not.
@@ -204,6 +231,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   const worldIds = chosen.length > 0 ? chosen : WORLD_IDS;
   const minutes = [...MEASURED_MINUTES, ...(argv.includes('--no-restarts') ? [] : LATER_MINUTES)];
   console.log(`${cpus()[0]?.model ?? 'unknown processor'} · ${cpus().length} cores · Node ${process.version}`);
+  if (argv.includes('--steps')) return benchDebuggers(worldIds);
   // This comes before any warm-up, as a visitor's first question does.
   console.log(
     '| Playground | Minutes played | Wait for the offers, ms for each fault | Frame with a comparison run, CPU ms |',
@@ -213,4 +241,5 @@ export async function main(argv: readonly string[]): Promise<void> {
   console.log(`\nCPU ms in minutes ${MEASURED_MINUTES.join(', ')}; MB after minutes ${minutes.join(', ')}\n`);
   console.log('| Playground | Script entries | Action | Saving | Captions | Frame | Memory |');
   for (const worldId of worldIds) await benchWorld(worldId, minutes.at(-1)!);
+  await benchDebuggers(worldIds);
 }

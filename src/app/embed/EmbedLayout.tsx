@@ -2,6 +2,7 @@ import { type CSSProperties, useCallback, useState } from 'react';
 import { BreakControls } from '../../features/controls/Controls.tsx';
 import { CanRevealAnswersContext } from '../../features/panels/answerReveal.ts';
 import { FloatingCard } from '../../features/panels/Cards/FloatingCard.tsx';
+import { StepAnnouncer } from '../../features/panels/Cards/StepAnnouncer.tsx';
 import { useFontScale } from '../../features/panels/layout/useFontScale.ts';
 import { PanelBoundary } from '../../features/panels/PanelBoundary.tsx';
 import type { SceneController } from '../../features/panels/Stage/index.ts';
@@ -104,6 +105,7 @@ export function EmbedLayout({ session, link }: PlayerProps) {
         <div className={styles.transport}>
           <PanelBoundary name="the playback controls">
             <Transport isPrimary />
+            <StepAnnouncer />
           </PanelBoundary>
         </div>
         <OpenInPlaygroundLink />

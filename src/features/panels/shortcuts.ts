@@ -59,8 +59,8 @@ export const shortcuts: readonly Shortcut[] = [
     keys: ['Alt', 'K'],
     description: 'Play or pause, even while you type',
   },
-  { id: 'stepForward', codes: ['ArrowRight'], keys: ['→'], description: 'Next event' },
-  { id: 'stepBack', codes: ['ArrowLeft'], keys: ['←'], description: 'Previous event' },
+  { id: 'stepForward', codes: ['ArrowRight'], keys: ['→'], description: 'Step' },
+  { id: 'stepBack', codes: ['ArrowLeft'], keys: ['←'], description: 'Step back' },
   { id: 'nudgeForward', codes: ['ArrowRight'], shift: true, keys: ['Shift', '→'], description: '100 ms forward' },
   { id: 'nudgeBack', codes: ['ArrowLeft'], shift: true, keys: ['Shift', '←'], description: '100 ms back' },
   {

@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { SessionState } from '../../playback/types.ts';
 import { formatDuration, VisuallyHidden } from '../../ui/index.ts';
+import { StepAnnouncer } from '../panels/Cards/StepAnnouncer.tsx';
+import { useStepStore } from '../panels/Cards/stepping.ts';
 import { scrubbing } from '../panels/scrubbing.ts';
 import { isMoving, subscribeThrottled } from '../panels/sessionThrottle.ts';
 import { useSelectedSession } from '../panels/useSecondSession.ts';
@@ -13,7 +15,7 @@ const DEBOUNCE_MS = 300;
 
 /**
  * Live region for screen readers: at most one sentence every two seconds, and none while the user scrubs the timeline.
- * In a comparison, it follows the selected side.
+ * Every step is announced immediately. In a comparison, it follows the selected side.
  */
 export function Announcer() {
   const session = useSelectedSession(useSessionStore());
@@ -54,6 +56,7 @@ export function Announcer() {
   return (
     <VisuallyHidden>
       <span aria-live="polite">{text}</span>
+      <StepAnnouncer />
     </VisuallyHidden>
   );
 }
@@ -64,7 +67,7 @@ const getViolatedTitles = ({ frame }: SessionState): readonly string[] =>
 
 /** Summarizes the paused run. */
 function summarize(state: SessionState): string | undefined {
-  if (isMoving(state)) return undefined;
+  if (isMoving(state) || useStepStore.getState().shown) return undefined;
   const headline = state.world.headline(state.scenario.headline ?? '', state.frame.metrics);
   const broken = getViolatedTitles(state);
   const ends = state.viewMicros >= state.untilMicros && !state.isPlayground ? ' The run ends here.' : '';

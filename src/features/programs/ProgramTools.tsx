@@ -5,6 +5,7 @@ import { PAST_CHANGED } from '../../playback/editActions.ts';
 import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
 import { Button, IconButton, MessagesIcon, useIsPhone } from '../../ui/index.ts';
 import { isFreePlay } from '../../worlds/shared/programs/program.ts';
+import { useStepStore } from '../panels/Cards/stepping.ts';
 import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 import { useElementSize } from '../panels/parts/useElementSize.ts';
 import { ToolPicker } from '../panels/ToolPicker/ToolPicker.tsx';
@@ -61,6 +62,7 @@ function Caption({ store, isPhone }: Props & { readonly isPhone: boolean }) {
   const { calls, scenario } = useStore(store, ({ run }) => run!);
   const world = useSession((state) => state.world);
   const step = useSelectedStep();
+  const stepText = useStepStore(({ shown }) => shown?.text);
   // Above a verdict, a director's kill would read as its cause. The steps show the kills that matter.
   const isDirected = useStore(store, ({ stagedLevel }) => stagedLevel?.direct !== undefined);
   const fault = useSession((state) =>
@@ -76,6 +78,7 @@ function Caption({ store, isPhone }: Props & { readonly isPhone: boolean }) {
   function getCaption(): { readonly text?: string; readonly line?: number | undefined } {
     // While the code runs again, the session reports that its old tape has ended.
     if (refusal && !isActionPending) return { text: refusal };
+    if (stepText !== undefined) return { text: stepText };
     const isAtFault = step?.process === fault?.process && step?.line === fault?.lines[0];
     if (step?.line !== undefined && !isAtFault)
       return {

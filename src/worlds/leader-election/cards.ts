@@ -1,1 +1,2 @@
-export { markJob } from './picture/jobMarks.ts';
+export { stepRules } from './explanations/stepRules.ts';
+export { jobTracing } from './picture/jobTracing.ts';

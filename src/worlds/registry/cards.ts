@@ -1,8 +1,9 @@
-import type { JobTracing } from '../../scene/jobTrace.ts';
+import type { StepRules } from '../../narration/stepRules.ts';
+import type { JobTracing } from '../../scene/jobTracer.ts';
 import type { ByWorld } from './ids.ts';
 
 /** What a world's `cards.ts` exports. */
-export type WorldCards = JobTracing;
+export type WorldCards = { readonly stepRules: StepRules; readonly jobTracing: JobTracing };
 
 /** Separate from `loaders.ts`, so that the first load doesn't pay for this list. */
 export const cardLoaders: ByWorld<() => Promise<WorldCards>> = {

@@ -2,6 +2,8 @@ import { type CSSProperties, useEffect, useId, useLayoutEffect, useRef, useState
 import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { cx, Lazy, VisuallyHidden } from '../../../ui/index.ts';
+import { useCardStore } from '../Cards/cardStore.ts';
+import { useStepStore } from '../Cards/stepping.ts';
 import type { SceneController } from '../Stage/index.ts';
 import { createStyleResolver, onThemeOrFontChange } from '../Stage/styleResolver.ts';
 import { useViewport } from '../Stage/useViewport.ts';
@@ -71,6 +73,10 @@ function WorldMessages({ world, onController }: MessagesProps & { readonly world
   }, [diagram, viewport, onController]);
 
   useEffect(() => diagram?.setAnswer(steps, queriedId), [diagram, steps, queriedId]);
+
+  const openId = useCardStore(({ card }) => (card?.kind === 'message' ? card.id : undefined));
+  const stepIds = useStepStore(({ shown }) => shown?.messageIds);
+  useEffect(() => diagram?.markMessages(openId === undefined ? (stepIds ?? []) : [openId]), [diagram, openId, stepIds]);
 
   // If opened by a click, take the focus so that the keys work at once. If opened by keyboard, leave the focus alone.
   // An embed never steals the focus from its host page.

@@ -104,6 +104,7 @@ export function createDiagramController(
   /** The answer has been scrolled into view once, so updates to it don't scroll again. */
   let isRevealed = false;
   let hovered: DiagramTarget | undefined;
+  let markedIds: readonly number[] = [];
   let cursor: LaneStop | undefined;
   let isFollowing = session.getState().playing;
   let isReplayed = false;
@@ -325,7 +326,7 @@ export function createDiagramController(
       paintAll();
       if (paintCount++ < WARMUP_PAINTS) return requestDraw();
     }
-    const inputs = [lanes, window, viewMicros, frontierMicros, hovered, cursor];
+    const inputs = [lanes, window, viewMicros, frontierMicros, hovered, cursor, markedIds, messageLines];
     const overlayContext = inputs.some((input, k) => input !== playheadInputs[k]) ? resetCanvas(canvases.now) : null;
     playheadInputs = inputs;
     if (overlayContext !== null)
@@ -336,6 +337,8 @@ export function createDiagramController(
         segments: getSegments(),
         hovered,
         cursor,
+        markedIds,
+        inFlight: session.getState().frame.view.inFlight(),
       });
     if (playing || animation !== undefined || !isReplayed) requestDraw();
   }
@@ -366,8 +369,10 @@ export function createDiagramController(
   const unsubscribe = session.subscribe((state, before) => {
     if (state.playing && !before.playing) isFollowing = true;
     const isNear = before.frontierMicros <= window.toMicros + OVERSCAN * getWindowWidth(window);
-    if (state.scenario !== before.scenario || (isNear && state.frontierMicros !== before.frontierMicros))
-      isReplayed = false;
+    // A step can execute an event without moving the clock.
+    const hasAdvanced =
+      state.frontierMicros !== before.frontierMicros || state.frontier.eventCount !== before.frontier.eventCount;
+    if (state.scenario !== before.scenario || (isNear && hasAdvanced)) isReplayed = false;
     if (state.pendingSeekMicros !== before.pendingSeekMicros) isStale = true;
     if (state.viewMicros !== before.viewMicros && !state.playing) isFollowing = true;
     requestDraw();
@@ -462,6 +467,10 @@ export function createDiagramController(
     setHovered(next: DiagramTarget | undefined) {
       if (JSON.stringify(next) === JSON.stringify(hovered)) return;
       hovered = next;
+      requestDraw();
+    },
+    markMessages(ids: readonly number[]) {
+      markedIds = ids;
       requestDraw();
     },
     setCursor(next: LaneStop | undefined) {

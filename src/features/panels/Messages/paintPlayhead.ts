@@ -4,7 +4,7 @@ import { createTimeScale, toDiagramPoint } from '../../../scene/spaceTime/lanes.
 import type { DiagramTarget, LaneStop } from '../../../scene/spaceTime/navigation.ts';
 import type { TimeWindow } from '../../../scene/spaceTime/timeWindow.ts';
 import type { TraceSegment } from '../../../scene/spaceTime/traceSegment.ts';
-import type { Micros } from '../../../simulation/kernel/types.ts';
+import type { InFlight, Micros } from '../../../simulation/kernel/types.ts';
 import { formatTime } from '../../../ui/index.ts';
 import { getAxisTicks, type LanePainter } from './paintDiagram.ts';
 
@@ -14,13 +14,16 @@ export type PlayheadState = {
   readonly frontierMicros: Micros;
   readonly segments: readonly TraceSegment[];
   readonly hovered: DiagramTarget | undefined;
+  /** The open message, or those of the step in view. */
+  readonly markedIds: readonly number[];
+  readonly inFlight: readonly InFlight[];
   readonly cursor: LaneStop | undefined;
 };
 
 /** The opacity of the overlay that fades everything after the playhead. */
 const FUTURE_OVERLAY_OPACITY = 0.62;
 
-/** Paints the playhead, the hovered message and the keyboard cursor. */
+/** Paints the playhead, the marked and hovered messages, and the keyboard cursor. */
 export function paintPlayhead(painter: LanePainter, state: PlayheadState): void {
   const { ctx, lanes, unit } = painter;
   const { at } = createTimeScale(lanes, state.window);
@@ -35,12 +38,12 @@ export function paintPlayhead(painter: LanePainter, state: PlayheadState): void 
     ctx.globalAlpha = 1;
   }
   painter.clipped(() => {
-    const link =
-      state.hovered?.kind === 'entry' && state.hovered.isMessage
-        ? findChainMessage(state.segments, state.hovered.id)
-        : undefined;
-    const [fromLane, toLane] = [link && lanes.positions.get(link.from), link && lanes.positions.get(link.to)];
-    if (link !== undefined && fromLane !== undefined && toLane !== undefined) {
+    const hoveredIds = state.hovered?.kind === 'entry' && state.hovered.isMessage ? [state.hovered.id] : [];
+    for (const id of [...state.markedIds, ...hoveredIds]) {
+      const flight = state.inFlight.find((other) => other.id === id);
+      const link = findChainMessage(state.segments, id) ?? (flight && { ...flight, endMicros: flight.dueMicros });
+      const [fromLane, toLane] = [link && lanes.positions.get(link.from), link && lanes.positions.get(link.to)];
+      if (link === undefined || fromLane === undefined || toLane === undefined) continue;
       painter.stroke('var(--surface)', 6 * unit);
       painter.line(at(link.sentMicros), fromLane, at(link.endMicros), toLane);
       painter.stroke('var(--accent)', 3 * unit);

@@ -5,6 +5,8 @@ import { findOtherEnd, type LaneStop, nearestStop, nextStop } from '../../../sce
 import { zoomWindow } from '../../../scene/spaceTime/timeWindow.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { clamp } from '../../../utils/math.ts';
+import { useCardStore } from '../Cards/cardStore.ts';
+import { takeStep } from '../Cards/stepping.ts';
 import { askWhy } from '../whyStore.ts';
 import { describeDiagramEntry } from './describeDiagramEntry.ts';
 import type { DiagramController } from './diagramController.ts';
@@ -48,7 +50,7 @@ export function useDiagramKeyboard(session: Session, diagram: DiagramController 
     );
   }
 
-  /** Steps from the frontier to the next event, like the arrow key in the Picture view. */
+  /** Steps from the frontier to the next event. */
   function stepPastFrontier(): void {
     const { seek, frontierMicros, stepEvent } = session.getState();
     seek(frontierMicros);
@@ -58,6 +60,11 @@ export function useDiagramKeyboard(session: Session, diagram: DiagramController 
   function handleKey(event: KeyboardEvent): boolean {
     const lanes = diagram?.lanes();
     if (diagram === undefined || lanes === undefined || event.ctrlKey || event.metaKey || event.altKey) return false;
+    // With a card open, these keys step, as they do in the other views.
+    if (useCardStore.getState().card && !event.shiftKey && ['ArrowRight', 'ArrowLeft'].includes(event.key)) {
+      void takeStep(session, event.key === 'ArrowRight' ? 1 : -1);
+      return true;
+    }
     const { viewMicros, untilMicros, frontierMicros } = session.getState();
     const segments = diagram.getSegments();
     // A process that has long been down has a lane, but nothing on it to stop at.

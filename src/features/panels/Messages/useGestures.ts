@@ -4,6 +4,7 @@ import type { Point } from '../../../scene/parts/box.ts';
 import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import type { DiagramTarget } from '../../../scene/spaceTime/navigation.ts';
 import { createTimeWindow, getWindowWidth, type TimeWindow, zoomWindow } from '../../../scene/spaceTime/timeWindow.ts';
+import { openCard } from '../Cards/cardStore.ts';
 import { askWhy, closeWhy } from '../whyStore.ts';
 import { describeDiagramEntry } from './describeDiagramEntry.ts';
 import type { DiagramController } from './diagramController.ts';
@@ -20,8 +21,8 @@ export type TooltipState = { readonly text: string; readonly at: Point };
 type PointerPosition = { x: number; y: number };
 
 /**
- * Pointer input for the diagram: drag to pan, wheel or pinch to zoom, click to ask "Why?". Dragging on the axis moves
- * the playhead.
+ * Pointer input for the diagram: drag to pan, wheel or pinch to zoom, click to open a message or ask "Why?".
+ * Dragging on the axis moves the playhead.
  */
 export function useGestures(
   session: Session,
@@ -131,6 +132,7 @@ export function useGestures(
       if (hit === undefined) closeWhy();
       else if (hit.kind === 'address') askWhy(session, { kind: 'address', id: hit.address });
       else if (hit.kind === 'noLeader') askWhy(session, { kind: 'noLeader' }, hit.atMicros);
+      else if (hit.isMessage) openCard(session, { kind: 'message', id: hit.id });
       else askWhy(session, { kind: 'entry', id: hit.id });
     },
     onPointerCancel: releasePointer,

@@ -33,7 +33,7 @@ function describeCount(count: number, isCurrent: boolean): string {
 
 /** The states, the arrows with their causes and counts, and the processes as tokens. */
 export function Chart({ model, layout, scale, selectedArrowId, selectedArrowRef, onArrowClick }: ChartProps) {
-  const { chart, log, isCurrent, focused, lastStep } = model;
+  const { chart, log, isCurrent, focused, markedTransitions } = model;
   const { direction, width, height } = layout;
   const [openedAtEntry] = useState(model.entryCount);
 
@@ -49,7 +49,7 @@ export function Chart({ model, layout, scale, selectedArrowId, selectedArrowRef,
     const text = formatCauses(causes, route.label, direction, isBadgeBelow ? '' : badge);
     const className = cx(
       count === 0 && isCurrent && styles.untaken,
-      lastStep?.transitions.some((transition) => getArrowId(transition) === arrow.id) && styles.last,
+      markedTransitions?.some((transition) => getArrowId(transition) === arrow.id) && styles.last,
       arrow.id === selectedArrowId && styles.selected,
     );
     return { arrow, route, count, badge, causes, isBadgeBelow, text, className };

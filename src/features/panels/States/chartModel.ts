@@ -17,6 +17,7 @@ import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import type { World } from '../../../simulation/scenarios/types.ts';
 import { capitalize } from '../../../utils/text.ts';
+import { useStepStore } from '../Cards/stepping.ts';
 import { useFrame, useSession, useSessionStore } from '../useSession.ts';
 import { getInitials, getStateId, isCutOff } from './processState.ts';
 import { TransitionLog, TransitionRecorder } from './transitionLog.ts';
@@ -62,8 +63,11 @@ export function useChartKinds(): { readonly kinds: readonly ChartKind[]; readonl
   };
 }
 
-const useSelectedAddress = () =>
-  useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
+/** The process that took the step in view, or else the one that the user has selected. */
+function useSelectedAddress(): Address | undefined {
+  const selected = useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
+  return useStepStore(({ shown }) => shown?.address) ?? selected;
+}
 
 /** The process that is furthest along the chart. While nobody leads, that is the most advanced candidate. */
 function findFurthest(processes: readonly ProcessView[], states: readonly ChartState[]): ProcessView {
@@ -109,6 +113,8 @@ export function useChartModel({ kind, label, isMain, machine, processes }: Chart
     (hasLeader
       ? (find(world.kernel.resolveRole('leader', view, () => 0)) ?? findFurthest(processes, states))
       : processes[0]!);
+  const lastStep = isCurrent && getStateId(focused) !== OFF ? log.getLastStepOf(focused.address) : undefined;
+  const isStepping = useStepStore(({ shown }) => shown !== undefined);
   const getState = (id: string) => states.find((state) => state.id === id)!;
 
   return {
@@ -124,7 +130,9 @@ export function useChartModel({ kind, label, isMain, machine, processes }: Chart
     selected,
     /** The process whose details are shown: the selected one, or else a default. */
     focused,
-    lastStep: isCurrent && getStateId(focused) !== OFF ? log.getLastStepOf(focused.address) : undefined,
+    lastStep,
+    /** While the user steps, only the transitions of the step in view are marked. */
+    markedTransitions: isStepping && lastStep?.entry.atMicros !== nowMicros ? undefined : lastStep?.transitions,
     getState,
     getStateName: (id: string) => capitalize(getState(id).label),
     getArrowName: ({ from, to }: ChartArrow) =>
@@ -141,8 +149,10 @@ export function useChartModel({ kind, label, isMain, machine, processes }: Chart
         ...(process.termination !== undefined ? ['stopping'] : []),
         ...(isCutOff(process.address, view.rules()) ? ['behind a network partition'] : []),
       ].join(', '),
-    select: (address: Address | undefined) =>
-      session.getState().select(address === undefined ? undefined : { kind: 'address', id: address }),
+    select: (address: Address | undefined) => {
+      useStepStore.setState({ shown: undefined });
+      session.getState().select(address === undefined ? undefined : { kind: 'address', id: address });
+    },
   };
 }
 

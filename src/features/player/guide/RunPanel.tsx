@@ -12,6 +12,7 @@ import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';
 import { useIsPlainWall } from '../../lessons/wallContext.ts';
 import { LogFindings } from '../../log-import/lazyLogImport.ts';
+import { useStepStore } from '../../panels/Cards/stepping.ts';
 import { useIsProjected } from '../../panels/layout/useIsProjected.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { useIsSharedRun, useSession } from '../../panels/useSession.ts';
@@ -100,6 +101,11 @@ export function RunPanel(props: RunPanelProps) {
   // A participant who follows sees only a bet that the room has counted, and never one from an earlier visit.
   const bet = betting === 'none' ? undefined : isFollowing ? getRoomBet?.(opened) : (ownBet ?? getRoomBet?.(opened));
   const chosen = bet === undefined ? undefined : opened.answers?.[bet];
+  const isBetUnanswered = isBeforeRun && isBetValid && chosen === undefined && !isProjected;
+  useEffect(() => {
+    useStepStore.setState({ isBetUnanswered });
+    return () => useStepStore.setState({ isBetUnanswered: false });
+  }, [isBetUnanswered]);
 
   // A participant's page may not have reached the wall's moment yet.
   const finished = run.finished ?? { scenario, isRevealed: true };

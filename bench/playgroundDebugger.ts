@@ -1,0 +1,35 @@
+import { readJobTrace } from '../src/features/panels/Cards/jobTraces.ts';
+import { findMessage } from '../src/playback/messageHistory.ts';
+import type { Session } from '../src/playback/session.ts';
+import { seekStep } from '../src/playback/stepSearch.ts';
+import { readStep } from '../src/playback/steps.ts';
+import type { WorldCards } from '../src/worlds/registry/cards.ts';
+
+const STEP_COUNT = 20;
+
+/** The slowest step, step back, message card and job card, in the unit of `measure`. */
+export function measureStepsAndCards(
+  session: Session,
+  { stepRules: rules }: WorldCards,
+  measure: (look: () => void) => number,
+): readonly number[] {
+  const messageIds = new Set<number>();
+  function readCard(): void {
+    const event = session.getViewEventCount();
+    const entries = event ? readStep(session, rules, event).entries : [];
+    for (const { kind, causeId } of entries) if (kind === 'messageDelivered') messageIds.add(causeId);
+  }
+  const measureSteps = (direction: 1 | -1) =>
+    Array.from({ length: STEP_COUNT }, () =>
+      measure(() => seekStep(session, { direction, rules, matches: ({ isNotable }) => isNotable }, readCard)),
+    );
+  const forward = measureSteps(1);
+  // These messages have arrived, so their cards need a replay.
+  const messages = [...messageIds].map((id) => measure(() => findMessage(session, id)));
+  const jobIds = session
+    .getState()
+    .queryEventLog({})
+    .flatMap(({ sentence }) => sentence.itemId ?? []);
+  const jobs = [...jobIds.slice(0, 1), ...jobIds.slice(-1)].map((id) => measure(() => readJobTrace(session, id)));
+  return [forward, measureSteps(-1), messages, jobs].map((costs) => Math.max(...costs));
+}

@@ -1,4 +1,6 @@
+import { isKernelEntry } from '../simulation/kernel/trace.ts';
 import type { TraceEntry } from '../simulation/kernel/types.ts';
+import type { World } from '../simulation/scenarios/types.ts';
 import type { EventLogRow, SessionActions } from './types.ts';
 
 /**
@@ -10,15 +12,31 @@ export class EventLog {
   /** Index by job, because the stage queries the selected job's rows on every frame. */
   private readonly rowsByItem = new Map<number | undefined, EventLogRow[]>();
 
-  add(row: EventLogRow): void {
-    const { itemId } = row.sentence;
+  /** What jobs' traces are read from, without a replay: the described entries, all facts, and some messages. */
+  readonly entries: TraceEntry[] = [];
+
+  constructor(private readonly tracedMessages: NonNullable<World['tracedMessages']> = {}) {}
+
+  add(entry: TraceEntry, sentence: EventLogRow['sentence'] | undefined): void {
+    if (sentence !== undefined || this.isTraced(entry)) this.entries.push(entry);
+    if (sentence === undefined) return;
+    const row = { entry, sentence };
+    const { itemId } = sentence;
     const itemRows = this.rowsByItem.get(itemId) ?? [];
     this.rowsByItem.set(itemId, itemRows);
     itemRows.push(row);
     this.allRows.push(row);
   }
 
+  private isTraced(entry: TraceEntry): boolean {
+    if (!isKernelEntry(entry)) return true;
+    const { kind, data } = entry;
+    if (kind === 'messageSent' || kind === 'messageDelivered') return this.tracedMessages[data.message.kind] === kind;
+    return kind === 'messageDropped' || kind === 'started';
+  }
+
   truncateAfter(lastId: number): void {
+    while ((this.entries.at(-1)?.id ?? 0) > lastId) this.entries.pop();
     while ((this.allRows.at(-1)?.entry.id ?? 0) > lastId)
       this.rowsByItem.get(this.allRows.pop()!.sentence.itemId)!.pop();
   }

@@ -110,6 +110,7 @@ export class Recording {
       decider: getRecordedDecider(scenario, isTapeStale),
       folds,
       describeEntry: world.describeEntry,
+      tracedMessages: world.tracedMessages,
       now: this.now,
       hash: this.options.hash,
     });

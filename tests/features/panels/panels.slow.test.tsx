@@ -13,6 +13,7 @@ import { PanelBoundary } from '../../../src/features/panels/PanelBoundary.tsx';
 import { Transport } from '../../../src/features/panels/Transport/index.ts';
 import { useWhyQuery } from '../../../src/features/panels/whyStore.ts';
 import { Why } from '../../../src/features/player/why/Why.tsx';
+import { useCardStore } from '../../../src/state/cardStore.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getWorld } from '../../../src/worlds/registry/worlds.ts';
 import { createTestSession, renderWithSession } from './testSession.tsx';
@@ -176,16 +177,13 @@ describe('Inspector', () => {
     expect(screen.getByText(/^Its clock was set/)).toHaveTextContent(sentence);
   });
 
-  it('lists a job’s history, and each row seeks to its time', async () => {
+  it('leads from a selected job to its trace', async () => {
     const session = createTestSession('naive');
     renderWithSession(session, <Inspector />);
     act(() => session.getState().seek(20 * SECOND));
     act(() => session.getState().select({ kind: 'item', id: 3 }));
-    const narrated = session.getState().queryEventLog({ itemId: 3 });
-    const rows = screen.getAllByRole('listitem');
-    expect(rows).toHaveLength(narrated.length);
-    await userEvent.click(within(rows.at(-1)!).getByRole('button'));
-    expect(session.getState().viewMicros).toBe(narrated.at(-1)?.entry.atMicros);
+    await userEvent.click(button('Open job 3’s trace'));
+    expect(useCardStore.getState().card).toMatchObject({ kind: 'job', id: 3 });
   });
 });
 

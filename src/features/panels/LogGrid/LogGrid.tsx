@@ -10,8 +10,9 @@ import {
   planLogGrid,
 } from '../../../worlds/replicated-queue/picture/logGrid.ts';
 import { getRaftView } from '../../../worlds/replicated-queue/picture/raftView.ts';
+import { openCard } from '../Cards/cardStore.ts';
 import { useElementSize } from '../parts/useElementSize.ts';
-import { useFrame, useSession } from '../useSession.ts';
+import { useFrame, useSession, useSessionStore } from '../useSession.ts';
 import { COLUMN_REM, getColumnOffsetRem, getVisibleColumns } from './columns.ts';
 import { describeLogCell, describeReplicationProgress } from './descriptions.ts';
 import { LogLegend } from './Legend.tsx';
@@ -70,6 +71,7 @@ function Rows({
   readonly gridOf: (columns: LogColumnRange) => Grid;
 }) {
   const world = useSession((state) => state.world);
+  const session = useSessionStore();
   const scroller = useRef<HTMLDivElement>(null);
   const isAtEnd = useRef(true);
   const [scrollPx, setScrollPx] = useState(0);
@@ -119,9 +121,19 @@ function Rows({
     setPendingFocus(position);
   };
 
+  const openEntry = (event: SyntheticEvent) => {
+    const position = getEventCell(event);
+    const row = position && rows[position.row];
+    const cell = row && [...row.cells, ...row.struck].find(({ index }) => index === position.index);
+    if (cell?.term === undefined) return;
+    event.preventDefault();
+    openCard(session, { kind: 'logEntry', index: cell.index, term: cell.term });
+  };
+
   const onKeyDown = (event: KeyboardEvent) => {
     const current = getEventCell(event);
     if (current === undefined) return;
+    if (event.key === 'Enter') return openEntry(event);
     const page = Math.max(1, columns.to - columns.from - 2);
     const to = { ...current, ...KEY_MOVES[event.key]?.(current, page, firstIndex, lastIndex) };
     if (KEY_MOVES[event.key] === undefined) return;
@@ -151,6 +163,7 @@ function Rows({
           className={styles.grid}
           style={{ width: `${widthRem}rem` }}
           onKeyDown={onKeyDown}
+          onClick={openEntry}
           onPointerOver={(event) => setHovered(getEventCell(event))}
           onPointerLeave={() => setHovered(undefined)}
           onFocus={(event) => {
@@ -178,7 +191,7 @@ function Rows({
       </div>
       <p className={styles.readout}>
         {active === undefined || activeRow === undefined
-          ? 'For details, point at an entry or move to it with the arrow keys.'
+          ? 'Press an entry to open it, or move to it with the arrow keys and press Enter.'
           : [
               describeLogCell(activeRow, active.index, withDisplayNamesCapitalised(world, activeRow.address)),
               describeReplicationProgress(activeRow) &&

@@ -1,0 +1,42 @@
+import type { History } from '../../../playback/history.ts';
+import type { Session } from '../../../playback/session.ts';
+import { getTraceAt, type JobTrace } from '../../../scene/jobTrace.ts';
+import { JobTracer } from '../../../scene/jobTracer.ts';
+import type { TraceEntry } from '../../../simulation/kernel/types.ts';
+import { getWorldCards } from './worldCards.ts';
+
+/* These functions need the world's cards to be loaded. */
+
+type CachedTracer = { readonly job: number; readonly truncations: number; readonly tracer: JobTracer; read: number };
+
+/** Each run's latest traced job, so that playing and stepping read only the new entries. */
+const cache = new WeakMap<History, CachedTracer>();
+
+/** Traces a job up to the run's frontier. It reads the event log, and replays nothing. */
+function getTracer(session: Session, job: number): JobTracer {
+  const history = session.history();
+  const truncations = history.truncations.length;
+  let cached = cache.get(history);
+  if (cached?.job !== job || cached.truncations !== truncations) {
+    const { world, frame } = session.getState();
+    const tracer = new JobTracer(getWorldCards(world.id)!.jobTracing, job, frame.view.parameters);
+    cached = { job, truncations, tracer, read: 0 };
+    cache.set(history, cached);
+  }
+  const { entries } = history.eventLog;
+  for (; cached.read < entries.length; cached.read++) cached.tracer.addEntry(entries[cached.read]!);
+  return cached.tracer;
+}
+
+/** A job's trace up to the playhead. */
+export function readJobTrace(session: Session, job: number): JobTrace {
+  const { world, frame, viewMicros } = session.getState();
+  const ending = getWorldCards(world.id)!.jobTracing.findEnding(job, (id) => frame.fold(id));
+  return getTraceAt(getTracer(session, job).spans, { id: frame.entryCount, atMicros: viewMicros }, ending);
+}
+
+/** Whether an event with these entries changes a job's trace. *Step* stops at those while the job's card is open. */
+export function isJobStep(session: Session, job: number, entries: readonly TraceEntry[]): boolean {
+  const { entryIds } = getTracer(session, job);
+  return entries.some(({ id }) => entryIds.has(id));
+}

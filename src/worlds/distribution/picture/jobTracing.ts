@@ -1,0 +1,120 @@
+import type { Span } from '../../../scene/jobTrace.ts';
+import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
+import type { Address, TraceEntry } from '../../../simulation/kernel/types.ts';
+import {
+  attemptSpan,
+  requestSpan,
+  toLostEnding,
+  traceDrop,
+  traceSharedFact,
+  waitSpan,
+} from '../../shared/picture/jobSpans.ts';
+import { type DistributionTotals, distributionTotals } from '../model/metrics/totals.ts';
+import { getCarriedJobs } from '../model/protocol/messages.ts';
+import type { Distribution, Entry } from '../model/types.ts';
+
+export const jobTracing: JobTracing<Distribution> = {
+  createReader,
+  findEnding: (job, fold) => toLostEnding(fold<DistributionTotals>(distributionTotals.id).tracker.lost.get(job)),
+};
+
+const CLIENT_TRACK = 'client';
+const CLIENT_FAILURES = {
+  clientGaveUp: { outcome: 'timed out', ending: 'timedOut' },
+  clientRefused: { outcome: 'rejected', ending: 'rejected' },
+  clientAnswered: { outcome: 'failed', ending: 'failed' },
+} as const;
+
+/** A retry cancels nothing, and a learner's load balancer may send one request to several workers. */
+const getTrack = (holder: Address, attempt = 1) => `request ${attempt} at ${holder}`;
+
+function createReader(job: number, tracer: JobTracer) {
+  const requests = new Map<number, Span>();
+
+  function read(entry: TraceEntry<Distribution>): void {
+    const { kind, data, address } = entry;
+    if (kind === 'messageDropped') readDrop(entry);
+    else if (kind === 'messageDelivered' && data.message.kind === 'upload' && data.message.job.id === job)
+      beginWait(`Waits at ${address}`, address, data.message.job.attempt);
+    else if (kind === 'crashed' && address === 'clients') tracer.end(CLIENT_TRACK, 'its client crashed', 'failed');
+    else if ('itemId' in data && data.itemId === job) readFact(entry, ('attempt' in data && data.attempt) || 1);
+  }
+
+  function beginWait(label: string, heldBy: Address, attempt = 1): void {
+    tracer.begin(getTrack(heldBy, attempt), { ...waitSpan(label), heldBy, parent: requests.get(attempt) });
+  }
+
+  function readDrop(entry: Entry<'messageDropped'>): void {
+    const { message, from } = entry.data;
+    if ('itemId' in message && message.itemId === job) traceDrop(tracer, entry);
+    for (const { id, attempt } of getCarriedJobs(message)) {
+      const holder = message.kind === 'take' ? from : entry.address;
+      if (id === job && !tracer.end(getTrack(holder, attempt), 'never arrived', 'failed')) traceDrop(tracer, entry);
+    }
+  }
+
+  function readFact(entry: TraceEntry<Distribution>, attempt: number): void {
+    const { kind, data, address } = entry;
+    const track = getTrack(address, attempt);
+    const workTrack = `work on ${track}`;
+    const parent = requests.get(attempt);
+    switch (kind) {
+      case 'itemCreated':
+      case 'jobRetried':
+        requests.set(attempt, tracer.begin(CLIENT_TRACK, requestSpan(`Request ${attempt}`)));
+        break;
+      case 'retryPlanned':
+        tracer.end(CLIENT_TRACK, CLIENT_FAILURES[data.after].outcome, 'failed');
+        tracer.begin(CLIENT_TRACK, { ...waitSpan('Backoff'), tone: 'delayed' });
+        break;
+      case 'clientAnswered':
+      case 'clientRefused':
+      case 'clientGaveUp': {
+        if (data.isDone) {
+          tracer.end(CLIENT_TRACK, 'answered');
+          tracer.setIdle('Result on its way to the album');
+          break;
+        }
+        const { outcome, ending } = CLIENT_FAILURES[kind];
+        tracer.end(CLIENT_TRACK, outcome, 'failed');
+        tracer.addInstant(`The client gave up${data.isOverBudget ? ': no retry budget left' : ''}`, 'failed', {
+          ending,
+        });
+        break;
+      }
+      case 'jobRefused':
+        tracer.end(track);
+        tracer.addInstant(`Rejected by ${address}`, 'failed', { parent });
+        break;
+      case 'podPending':
+        beginWait('Pending', address, attempt);
+        break;
+      case 'jobDispatched':
+        tracer.end(track);
+        beginWait(`Waits for ${data.to}`, data.to, attempt);
+        break;
+      case 'jobStolen':
+        tracer.end(getTrack(data.from, attempt), `stolen by ${address}`);
+        beginWait(`Waits for ${address}`, address, attempt);
+        break;
+      case 'workStarted':
+        tracer.end(track);
+        tracer.begin(workTrack, { ...attemptSpan(attempt, address), parent });
+        break;
+      case 'workFinished':
+        tracer.end(workTrack, 'done');
+        break;
+      case 'workFailed':
+        tracer.end(workTrack, 'failed', 'failed');
+        break;
+      case 'connectionFailed':
+        tracer.end(getTrack(data.worker, attempt));
+        tracer.addInstant(`Connection to ${data.worker} failed`, 'failed', { parent });
+        break;
+      default:
+        traceSharedFact(tracer, entry);
+    }
+  }
+
+  return { read };
+}

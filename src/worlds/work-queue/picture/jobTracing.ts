@@ -1,0 +1,173 @@
+import type { Span } from '../../../scene/jobTrace.ts';
+import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
+import type { Address, TraceEntry } from '../../../simulation/kernel/types.ts';
+import { BROKER, DEPENDENCY } from '../../shared/model/addresses.ts';
+import {
+  attemptSpan,
+  requestSpan,
+  SAVE_SPAN,
+  toLostEnding,
+  traceDrop,
+  traceSharedFact,
+  waitSpan,
+} from '../../shared/picture/jobSpans.ts';
+import { type WorkQueueTotals, workQueueTotals } from '../model/metrics/totals.ts';
+import { REPEATED_REASON } from '../model/protocol/asRecorded.ts';
+import { formatReason } from '../model/protocol/formatReason.ts';
+import { getCarriedItem, getOtherDeliveries } from '../model/protocol/messages.ts';
+import type { Entry, WorkQueue } from '../model/types.ts';
+
+export const jobTracing: JobTracing<WorkQueue> = {
+  createReader,
+  findEnding(job, fold) {
+    const { losses } = fold<WorkQueueTotals>(workQueueTotals.id).tracker;
+    return toLostEnding(losses.toArray().find(({ itemId }) => itemId === job));
+  },
+};
+
+const QUEUED = { ...waitSpan('Queued'), dependsOn: BROKER };
+const BACKOFF = { ...QUEUED, label: 'Backoff', tone: 'delayed' } as const;
+const PROCESSING = { kind: 'phase', label: 'Processing', tone: 'working' } as const;
+const CALL = { kind: 'phase', label: `Call to ${DEPENDENCY}`, tone: 'active', dependsOn: DEPENDENCY } as const;
+const DELETE_OUTCOMES = { done: 'acknowledged', beforeWork: 'acknowledged before the work', givenUp: 'given up' };
+
+const getPhaseTrack = (worker: Address) => `phase on ${worker}`;
+const getBufferTrack = (worker: Address) => `buffer of ${worker}`;
+
+/** Each queue message and each worker has a track, because a job can be in several places at the same time. */
+function createReader(job: number, tracer: JobTracer) {
+  /** By worker and receive count. An attempt can begin after its delivery has timed out. */
+  const deliveries = new Map<string, Span>();
+  const callKeys = new Map<Address, string>();
+  let deadLetteredMicros = 0;
+
+  function read(entry: TraceEntry<WorkQueue>): void {
+    const { kind, data, address } = entry;
+    if (kind === 'messageSent' || kind === 'messageDelivered' || kind === 'messageDropped') readMessage(entry);
+    else if (kind === 'diskWiped' && address === BROKER)
+      tracer.endAll((span) => span.kind === 'request' || span.dependsOn === BROKER, 'disk wiped', 'failed');
+    else if (kind === 'batchFailed' && data.unstartedIds.includes(job))
+      tracer.end(getBufferTrack(address), `job ${data.itemId} failed the batch`, 'failed');
+    else if (kind === 'batchFailed' && data.doneIds.includes(job))
+      tracer.annotate(`Job ${data.itemId} failed the batch`, 'failed');
+    else if (kind === 'jobsReleased' && data.itemIds.includes(job)) tracer.end(getBufferTrack(address));
+    else if ('itemId' in data && data.itemId === job) {
+      if ('messageId' in data) readQueueFact(entry, `message ${data.messageId}`);
+      else readJobFact(entry);
+    }
+  }
+
+  function readMessage(entry: Entry<'messageSent' | 'messageDelivered' | 'messageDropped'>): void {
+    const { kind, address } = entry;
+    const { message } = entry.data;
+    if (message.kind === 'received') {
+      const delivery = [message, ...getOtherDeliveries(message)].find(({ item }) => item.id === job);
+      if (delivery === undefined || kind === 'messageSent') return;
+      const parent = deliveries.get(`${address} ${delivery.receiveCount}`);
+      if (kind === 'messageDropped') traceDrop(tracer, entry);
+      else tracer.begin(getBufferTrack(address), { ...waitSpan(`Waits at ${address}`), heldBy: address, parent });
+      return;
+    }
+    if (('itemId' in message ? message.itemId : getCarriedItem(message)?.id) !== job) return;
+    if (kind === 'messageDropped') traceDrop(tracer, entry);
+    const parent = tracer.findOpen(address);
+    if (parent === undefined || kind === 'messageDropped') return;
+    const track = getPhaseTrack(address);
+    if (message.kind === 'store') tracer.begin(track, { ...SAVE_SPAN, parent });
+    else if (message.kind === 'call') {
+      callKeys.set(address, message.key);
+      tracer.begin(track, { ...CALL, parent });
+    } else if (message.kind === 'callDone' && message.about === callKeys.get(address)) {
+      // A learner's program fetches the photo first, and processes it afterwards.
+      callKeys.delete(address);
+      tracer.begin(track, { ...PROCESSING, parent });
+    }
+  }
+
+  /** A learner's program may hand a job back without finishing its attempt. */
+  function settle(track: string, outcome: string): void {
+    const delivery = tracer.end(track, outcome);
+    if (delivery) tracer.endAll(({ parent, kind }) => parent === delivery && kind === 'attempt');
+  }
+
+  function readQueueFact({ kind, data, atMicros }: TraceEntry<WorkQueue>, track: string): void {
+    switch (kind) {
+      case 'itemEnqueued':
+        if (data.redriven) tracer.resume('Dead letter', deadLetteredMicros, 'redriven');
+        tracer.setIdle('Not in the queue');
+        tracer.begin(track, { ...QUEUED, ending: 'resumed' });
+        break;
+      case 'itemVisible':
+        tracer.begin(track, QUEUED);
+        break;
+      case 'itemDelivered': {
+        const delivery = { ...requestSpan(`Delivery ${data.receiveCount} to ${data.to}`), dependsOn: data.to };
+        deliveries.set(`${data.to} ${data.receiveCount}`, tracer.begin(track, delivery));
+        break;
+      }
+      case 'itemReleased':
+        tracer.end(getBufferTrack(data.by));
+        settle(track, 'released');
+        tracer.begin(track, data.delayMs > 0 ? BACKOFF : QUEUED);
+        break;
+      case 'visibilityExpired':
+        tracer.end(track, 'timed out', 'suspect');
+        tracer.begin(track, QUEUED);
+        break;
+      case 'staleReceiptRefused':
+        tracer.addInstant(`Expired receipt from ${data.from} refused`, 'suspect');
+        break;
+      case 'itemDeleted':
+        settle(track, DELETE_OUTCOMES[data.why]);
+        break;
+      case 'itemExpired':
+        tracer.end(track, 'expired', 'failed');
+        break;
+      case 'itemDeadLettered': {
+        deadLetteredMicros = atMicros;
+        const delivery = tracer.end(track);
+        if (delivery) tracer.endAll(({ parent }) => parent === delivery);
+        tracer.addInstant(`Dead-lettered: ${formatReason(data.reason)}`, 'failed', { ending: 'deadLettered' });
+        break;
+      }
+    }
+  }
+
+  function readJobFact(entry: TraceEntry<WorkQueue>): void {
+    const { kind, data, address } = entry;
+    switch (kind) {
+      case 'itemCreated':
+        tracer.setIdle(`Sent to ${BROKER}`);
+        break;
+      case 'itemRefused':
+        tracer.annotate('Refused: the queue is full', 'failed');
+        break;
+      case 'deliveryIgnored':
+      case 'deliveryAbandoned':
+        tracer.end(getBufferTrack(address), kind === 'deliveryIgnored' ? 'arrived too late' : 'abandoned', 'failed');
+        break;
+      case 'workStarted': {
+        tracer.end(getBufferTrack(address));
+        const delivery = deliveries.get(`${address} ${data.receiveCount}`);
+        const parent = tracer.begin(address, { ...attemptSpan(data.attempt, address), parent: delivery });
+        callKeys.delete(address);
+        tracer.begin(getPhaseTrack(address), { ...PROCESSING, parent });
+        break;
+      }
+      case 'workFinished':
+        tracer.end(address, 'done');
+        break;
+      case 'workFailed':
+        if (data.reason === REPEATED_REASON) tracer.end(address, data.reason);
+        else tracer.end(address, `failed: ${formatReason(data.reason)}`, 'failed');
+        break;
+      case 'workInterrupted':
+        tracer.end(address, 'interrupted', 'failed');
+        break;
+      default:
+        traceSharedFact(tracer, entry);
+    }
+  }
+
+  return { read };
+}

@@ -1,51 +1,51 @@
 import type { Address, Micros } from '../simulation/kernel/types.ts';
 import { CARD } from './painter.ts';
-import { type Box, centredBox, distanceToBox, getCentre, inflate, type Point } from './parts/box.ts';
-import type { Scene, SceneNode } from './scene.ts';
+import { centredBox, contains, distance, distanceToBox, getCentre, inflate, type Point } from './parts/box.ts';
+import type { DataArea, Scene, SceneNode, SceneObject, Sprite } from './scene.ts';
+import { findNearest } from './toolTargets.ts';
 import { getSpritePosition } from './traffic.ts';
-
-/** The target of a click or tap. */
-export type HitTarget =
-  | { readonly kind: 'item'; readonly id: number }
-  | { readonly kind: 'address'; readonly id: Address }
-  /** An in-flight message, by its trace id. */
-  | { readonly kind: 'message'; readonly id: number };
 
 /** The hit area of a message without a job, in layout units. */
 const MESSAGE_HIT_SIZE = { width: 14, height: 14 } as const;
+const MIN_HIT_OPACITY = 0.1;
+
+/** The message or falling job nearest to a point, within `reachPx`. Where sprites pass behind something, there is none. */
+export function findSprite(
+  { unit, sprites, masks }: Scene,
+  micros: Micros,
+  point: Point,
+  reachPx: number,
+): Sprite | undefined {
+  if (masks.some((mask) => distanceToBox(point, inflate(mask, -mask.radius)) <= mask.radius)) return undefined;
+  const reached = sprites.flatMap((sprite) => {
+    const { jobId, messageId, opacity } = sprite;
+    const at = opacity < MIN_HIT_OPACITY ? undefined : getSpritePosition(sprite, micros);
+    if (at === undefined || (jobId ?? messageId) === undefined) return [];
+    const { width, height } = jobId === undefined ? MESSAGE_HIT_SIZE : CARD;
+    return distanceToBox(point, centredBox(at, width * unit, height * unit)) <= reachPx ? [{ sprite, at }] : [];
+  });
+  return findNearest(reached, ({ at }) => distance(point, at))?.sprite;
+}
+
+/** An object's data: its cards, topmost first, and then the areas that its shape has declared. */
+export const getDataAreas = ({ cards, dataAreas = [] }: SceneObject): readonly DataArea[] => [
+  ...cards.map(({ jobId: id, ...card }): DataArea => ({ ...card, subject: { kind: 'job', id } })).reverse(),
+  ...dataAreas,
+];
 
 /**
- * Finds the target nearest to a point, within `reachPx`. Direct hits win, in this order: moving objects, cards, nodes.
- * The card inside a worker counts as the worker, whose menu names the job.
+ * The area nearest to a point, within `reachPx`. Areas nest, as a card does in a row, and the row in a table. So one
+ * gives way to any within reach that lies inside it.
  */
-export function hitTest(scene: Scene, micros: Micros, point: Point, reachPx: number): HitTarget | undefined {
-  const { unit, sprites, staticObjects, nodes, masks } = scene;
-  let best: HitTarget | undefined;
-  let nearest = Number.POSITIVE_INFINITY;
-  const consider = (target: HitTarget, box: Box): void => {
-    const distance = distanceToBox(point, box);
-    if (distance >= nearest || distance > reachPx) return;
-    best = target;
-    nearest = distance;
-  };
-  const isMasked = masks.some((mask) => distanceToBox(point, inflate(mask, -mask.radius)) <= mask.radius);
-  for (const sprite of isMasked ? [] : sprites) {
-    const { jobId, messageId, opacity, kind } = sprite;
-    const at = opacity < 0.1 ? undefined : getSpritePosition(sprite, micros);
-    if (at === undefined) continue;
-    const { width, height } = jobId === undefined ? MESSAGE_HIT_SIZE : CARD;
-    const box = centredBox(at, width * unit, height * unit);
-    if (messageId !== undefined && kind === 'message') consider({ kind: 'message', id: messageId }, box);
-    else if (jobId !== undefined) consider({ kind: 'item', id: jobId }, box);
-  }
-  if (nearest === 0) return best;
-  for (const { cards } of [...staticObjects, ...nodes.filter(({ jobId }) => jobId === undefined)])
-    for (const { jobId, box } of cards) consider({ kind: 'item', id: jobId }, box);
-  if (nearest === 0) return best;
-  // In a small picture, a node's box may reach over its neighbour with its labels.
-  for (const { address, body } of nodes) consider({ kind: 'address', id: address }, body);
-  for (const { address, box } of nodes) consider({ kind: 'address', id: address }, box);
-  return best;
+export function findDataArea<Area extends DataArea>(
+  areas: readonly Area[],
+  point: Point,
+  reachPx: number,
+): Area | undefined {
+  const nearest = findNearest(areas, ({ box }) => distanceToBox(point, box), reachPx);
+  if (nearest === undefined) return undefined;
+  const inside = areas.filter(({ box }) => contains(nearest.box, box) && !contains(box, nearest.box));
+  return findDataArea(inside, point, reachPx) ?? nearest;
 }
 
 /** The node nearest to a point, within `reachPx`, ignoring anything drawn on top of it. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { getTextBox } from '../../src/scene/faultMarks.ts';
-import { hitTest } from '../../src/scene/hitTest.ts';
+import { findSprite } from '../../src/scene/hitTest.ts';
 import { type Box, contains, distance, getCentre } from '../../src/scene/parts/box.ts';
 import { parseTransform } from '../../src/scene/parts/transform.ts';
 import type { Mark } from '../../src/scene/scene.ts';
@@ -38,12 +38,12 @@ it.each(catalogue.worlds.map(({ id }) => id))('masks the name and labels of ever
   expect([...exposed]).toEqual([]);
 });
 
-it('selects a server, not the message that passes behind it', () => {
+it('hits no message that passes behind a server', () => {
   const { run, draw } = runTo(getPreset('kill-the-leader'), 600);
   const { scene } = draw(SCREENS.laptop.single);
   const { body } = scene.nodes.find(({ address }) => address === 'server-5')!;
   const behind = scene.sprites
     .map((sprite) => getSpritePosition(sprite, run.view.nowMicros)!)
     .find((at) => distance(at, getCentre(body)) < body.width / 2);
-  expect(hitTest(scene, run.view.nowMicros, behind!, 0)).toEqual({ kind: 'address', id: 'server-5' });
+  expect(findSprite(scene, run.view.nowMicros, behind!, 0)).toBeUndefined();
 });

@@ -8,13 +8,14 @@ import {
   type SceneLayout,
   type SceneOptions,
 } from '../../src/scene/buildScene.ts';
-import { findNeighbour, hitTest } from '../../src/scene/hitTest.ts';
+import { findNeighbour } from '../../src/scene/hitTest.ts';
 import { getMainAxis } from '../../src/scene/layout.ts';
 import { Painter } from '../../src/scene/painter.ts';
 import { contains, distance, getCentre } from '../../src/scene/parts/box.ts';
 import { placeRing } from '../../src/scene/ring.ts';
 import type { Scene, Viewport } from '../../src/scene/scene.ts';
 import { disc } from '../../src/scene/shapes/disc.ts';
+import { findToolTarget } from '../../src/scene/toolTargets.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { stage as leaderElectionStage } from '../../src/worlds/leader-election/picture/stage.ts';
@@ -37,7 +38,7 @@ function setUpRun(preset: string, stage: SceneDescription, more: Scenario['scrip
 }
 
 describe('the work queue’s scene', () => {
-  const { run, to, planned, draw } = setUpRun('naive', workQueueStage);
+  const { to, planned, draw } = setUpRun('naive', workQueueStage);
   let scene: Scene;
   beforeAll(() => {
     to(9_000);
@@ -47,8 +48,11 @@ describe('the work queue’s scene', () => {
 
   it('gives a tap on a node to that node, even under another’s label', () => {
     const [first, second] = [nodeOf('worker-1'), nodeOf('worker-2')];
-    const crowded = { ...scene, sprites: [], nodes: [{ ...first, box: second.box }, second] };
-    expect(hitTest(crowded, 9_000_000, getCentre(second.body), 0)).toEqual({ kind: 'address', id: 'worker-2' });
+    const crowded = [{ ...first, box: second.box }, second];
+    expect(findToolTarget(crowded, [], getCentre(second.body), 'touch')).toEqual({
+      kind: 'process',
+      address: 'worker-2',
+    });
   });
 
   it('draws the same nodes with a reused layout as with a new one', () => {
@@ -72,15 +76,11 @@ describe('the work queue’s scene', () => {
     expect(distance(middle, points[(points.length - 1) / 2]!)).toBeLessThan(0.5);
   });
 
-  it('hits the nearest target, preferring a worker to the card inside it', () => {
-    const { nowMicros } = run.view;
-    const worker = nodeOf('worker-2');
-    expect(hitTest(scene, nowMicros, getCentre(worker.cards[0]!.box), 22)).toEqual({ kind: 'address', id: 'worker-2' });
-    const [done] = nodeOf('result-store').cards;
-    expect(hitTest(scene, nowMicros, getCentre(done!.box), 22)).toEqual({ kind: 'item', id: done!.jobId });
-    const beside = { x: worker.box.x + worker.box.width + 15, y: worker.box.y + 8 };
-    expect(hitTest(scene, nowMicros, beside, 22)).toEqual({ kind: 'address', id: 'worker-2' });
-    expect(hitTest(scene, nowMicros, beside, 5)).toBeUndefined();
+  it('lets a finger miss a worker by more than a mouse', () => {
+    const { box } = nodeOf('worker-2');
+    const beside = { x: box.x + box.width + 15, y: box.y + 8 };
+    expect(findToolTarget(scene.nodes, [], beside, 'touch')).toEqual({ kind: 'process', address: 'worker-2' });
+    expect(findToolTarget(scene.nodes, [], beside, 'mouse')).toBeUndefined();
   });
 
   it('moves between neighbours with the arrow keys', () => {

@@ -150,6 +150,13 @@ export const CRASHED_LABEL = /crashed/;
 export const node = (page: Page, address: string, state: string | RegExp = '') =>
   page.locator(`[data-address="${address}"]:not([data-preview] *)`, { has: page.locator('text', { hasText: state }) });
 
+/** Presses a box-shaped process at its corner, because the job in its middle may open instead. */
+export const pressProcess = (page: Page, address: string, input: 'click' | 'tap' = 'click'): Promise<void> =>
+  node(page, address)
+    .locator('> rect')
+    .first()
+    [input]({ position: { x: 10, y: 8 } });
+
 /** The first button whose name starts with `name`. */
 export const button = (page: Page, name: string) => page.getByRole('button', { name: new RegExp(`^${name}`) }).first();
 

@@ -117,7 +117,7 @@ function KillInstruction({ hasHandlers }: { readonly hasHandlers: boolean }) {
     <p className={styles.empty}>
       {hasHandlers
         ? `${verb} a server in the picture to kill it, and see what the others do.`
-        : `${verb} a process in the picture to kill it. If it runs your code, you’ll see where it stops.`}
+        : `${verb} a process’s name in the picture to kill it. If it runs your code, you’ll see where it stops.`}
     </p>
   );
 }

@@ -27,6 +27,7 @@ export const annotatedAlbum: Shape<AnnotatedAlbumProps> = {
     const { heading, row, inset, cardScale } = getPanelMetrics(size, painter);
     const y = box.y + heading / 2 + unit;
     drawPanel(box, painter);
+    painter.dataArea(box, jobs.at(-1)?.id);
     painter.text({ x: box.x + inset, y }, `album: ${count}`, { px: 16 * unit, isStrong: true });
     if (duplicates > 0) {
       const labels = [formatCounted(duplicates, 'duplicate'), `${duplicates} dup.`];

@@ -78,6 +78,7 @@ function drawLabel(
   const x = box.x + LABEL_INSET * painter.unit;
   const { y } = getCentre(track);
   const widthPx = track.x - x;
+  painter.handle({ ...box, width: track.x - box.x });
   const px = getFontPx(box, painter);
   const line = painter.findFitting(detail, widthPx - 3 * painter.unit);
   const isTall = box.height >= 2.6 * painter.fontSize(px);
@@ -160,6 +161,7 @@ export const pendingPods: Shape<PendingPodsProps> = {
       blocks.push({ pod, block });
       usedCpus += pod.cpus;
     }
+    if (count > 0) painter.dataArea(box, pods.at(-1)?.id);
     const more = count - blocks.length;
     drawLabel(
       { title: ['Pending', String(count)], detail: wait, tone: count > 0 ? 'suspect' : 'soft' },

@@ -127,7 +127,7 @@ export const consumer: Shape<ConsumerProps> = {
       const rest = { x: (left + body.x + body.width - 4 * unit) / 2, y };
       painter.text({ x: body.x + 8 * unit, y }, shortName, { ...nameStyle, px: 0 });
       if (job !== undefined && painter.fault === undefined)
-        painter.card(job, rest, { scale: size === 'low' ? 0.76 : 0.56 });
+        painter.card(job, rest, { scale: size === 'low' ? 0.76 : 0.56, isHeld: true });
       else
         painter.text(rest, labels, {
           ...labelStyle,
@@ -141,7 +141,7 @@ export const consumer: Shape<ConsumerProps> = {
 };
 
 function drawPhotoSlot(job: JobAppearance | undefined, at: Point, scale: number, painter: Painter): void {
-  if (job !== undefined) return painter.card(job, at, { scale });
+  if (job !== undefined) return painter.card(job, at, { scale, isHeld: true });
   const unit = painter.unit * scale;
   painter.box(centredBox(at, CARD.width * unit, CARD.height * unit), { fill: 'var(--surface-sunken)' }, 5);
   if (painter.fault === 'crashed') painter.cross(at, 9 * scale);

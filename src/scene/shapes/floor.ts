@@ -49,7 +49,9 @@ export const floor: Shape<FloorProps> = {
       x: box.x + (CARD.width / 2 + 8) * unit + i * step,
       y: y - (CARD.height / 2 + 2) * unit,
     });
-    if (hidden > 0) painter.overflowCount(hidden, getSlot(isCountFirst ? 0 : shown.length), { tone: 'failed' });
+    const jobId = jobs.at(-1)?.id;
+    if (jobId !== undefined) painter.dataArea(box, jobId);
+    if (hidden > 0) painter.overflowCount(hidden, getSlot(isCountFirst ? 0 : shown.length), { tone: 'failed', jobId });
     shown.forEach((job, i) => {
       const at = getSlot(isCountFirst ? i + 1 : i);
       painter.cardBounds.push({ jobId: job.id, box: centredBox(at, CARD.width * unit, CARD.height * unit) });

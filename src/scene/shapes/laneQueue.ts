@@ -65,6 +65,7 @@ export function drawQueue(
   const cardUnit = scale * painter.unit;
   const row = centredBox(getCentre(track), track.width, CARD.height * cardUnit);
   const lowestY = track.y + track.height - row.height - (WAIT_BAR.gap + WAIT_BAR.height) * cardUnit;
+  if (count > 0) painter.dataArea(track, jobs.at(-1)?.id);
   const earlierCount = painter.cardBounds.length;
   const cards = jobs.map((job) => limitWidth(job, maxWidth));
   painter.cards(cards, { ...row, y: Math.min(row.y, lowestY) }, { fromRight: true, gap: CARD_GAP, count, scale });

@@ -1,7 +1,8 @@
 import { sumBy } from '../../utils/math.ts';
-import { getCentre } from '../parts/box.ts';
+import { centredBox, getCentre } from '../parts/box.ts';
 import type { Tone } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
+import { declareTally } from './tally.ts';
 
 /** `lost` is absent where no job can be lost. */
 type OutcomeTallyProps = {
@@ -9,22 +10,35 @@ type OutcomeTallyProps = {
   readonly done: number;
   readonly duplicates: number;
   readonly lost: number | undefined;
+  readonly latestDoneId?: number | undefined;
+  readonly latestLostId?: number | undefined;
 };
 
-type Part = { readonly text: string; readonly tone?: Tone; readonly isStrong: boolean };
+type Part = {
+  readonly text: string;
+  readonly tone?: Tone;
+  readonly isStrong: boolean;
+  readonly jobId?: number | undefined;
+};
 
 /** An album and a floor without their cards: how many jobs are done, lost and duplicated. */
 export const outcomeTally: Shape<OutcomeTallyProps> = {
   sizes: [{ name: 'box', width: [72, 92], height: [66, 66] }],
-  draw({ title, done, duplicates, lost }, { box }, painter) {
+  draw({ title, done, duplicates, lost, latestDoneId, latestLostId }, { box }, painter) {
     const { unit } = painter;
     painter.box(
       box,
       painter.outline({ fill: 'var(--background)', stroke: 'var(--line-strong)', strokeWidth: 1.8 * unit }),
     );
+    declareTally(box, latestDoneId, painter);
     const counts: Part[] = [{ text: `${done} done`, isStrong: true }];
     if (lost !== undefined)
-      counts.push({ text: `${lost} lost`, tone: lost > 0 ? 'failed' : 'soft', isStrong: lost > 0 });
+      counts.push({
+        text: `${lost} lost`,
+        tone: lost > 0 ? 'failed' : 'soft',
+        isStrong: lost > 0,
+        jobId: latestLostId,
+      });
     if (duplicates > 0) counts.push({ text: `${duplicates} dup.`, tone: 'duplicate', isStrong: true });
     const named: Part[] = [{ text: title, tone: 'soft', isStrong: false }, ...counts];
     const centre = getCentre(box);
@@ -35,7 +49,8 @@ export const outcomeTally: Shape<OutcomeTallyProps> = {
       const parts = [named, counts].find(fits) ?? counts.slice(-2);
       const gap = (box.width - sumBy(parts, ({ text }) => painter.measureTightly(text))) / (parts.length + 1);
       let x = box.x + gap;
-      for (const { text, ...style } of parts) {
+      for (const { text, jobId, ...style } of parts) {
+        if (jobId !== undefined) painter.dataArea({ ...box, x, width: painter.measureTightly(text) }, jobId);
         painter.text({ x: x + painter.measureTightly(text) / 2, y: centre.y }, text, { ...style, anchor: 'middle' });
         x += painter.measureTightly(text) + gap;
       }
@@ -43,12 +58,11 @@ export const outcomeTally: Shape<OutcomeTallyProps> = {
     }
     const lineHeight = 1.3 * painter.fontSize();
     const parts = named.slice(-Math.floor(box.height / lineHeight));
-    parts.forEach(({ text, ...style }, i) => {
+    parts.forEach(({ text, jobId, ...style }, i) => {
+      const at = { x: centre.x, y: centre.y + (i - (parts.length - 1) / 2) * lineHeight };
+      if (jobId !== undefined) painter.dataArea(centredBox(at, box.width, lineHeight), jobId);
       const label = painter.findFitting([text], box.width - 4 * unit) ?? text.split(' ')[0]!;
-      painter.text({ x: centre.x, y: centre.y + (i - (parts.length - 1) / 2) * lineHeight }, label, {
-        ...style,
-        anchor: 'middle',
-      });
+      painter.text(at, label, { ...style, anchor: 'middle' });
     });
   },
 };

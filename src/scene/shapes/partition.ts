@@ -3,6 +3,7 @@ import { CARD, MIN_FONT_PX, type Painter } from '../painter.ts';
 import { type Box, centredBox, type Point } from '../parts/box.ts';
 import type { JobAppearance, Tone } from '../scene.ts';
 import { drawTornPhoto } from './floor.ts';
+import { trimTop } from './rowParts.ts';
 
 /** A text with its colour. `labels` are alternatives, from longest to shortest. */
 export type Note = { readonly labels: readonly string[]; readonly tone?: Tone; readonly hue?: number };
@@ -37,6 +38,8 @@ export type PartitionProps = {
   readonly end: number;
   /** The records within `MAX_COLUMNS` of the committed offset. */
   readonly records: readonly PartitionRecord[];
+  /** The job of the log's last record. */
+  readonly latestJobId?: number | undefined;
 };
 
 export const MAX_COLUMNS = 14;
@@ -85,6 +88,7 @@ const getPadding = (painter: Painter): number => (isPhoneSized(painter) ? 8 : 12
 export function drawPartition(partition: PartitionProps, box: Box, painter: Painter): void {
   const grid = getGrid(partition, box, painter);
   painter.namePart(partition.name, box, 10);
+  declareAreas(partition, grid, painter);
   if (partition.isAnnotated) drawHeadings(partition, grid, painter);
   drawLabels(partition, grid, painter);
   drawRecords(partition, grid, painter);
@@ -92,6 +96,19 @@ export function drawPartition(partition: PartitionProps, box: Box, painter: Pain
   drawKeys(partition, grid, painter);
   drawFlag(partition, grid, painter);
   drawLag(partition, grid, painter);
+}
+
+/** The partition's name stands for the broker. A record's column includes its offset and its key. */
+function declareAreas({ records, latestJobId }: PartitionProps, grid: Grid, painter: Painter): void {
+  const { box, lines, left, step } = grid;
+  const titleHeight = lines.title === undefined ? 0 : lines.title - box.y + painter.fontSize() / 2;
+  const log = trimTop(box, titleHeight);
+  painter.handle(
+    titleHeight > 0 ? { ...box, height: titleHeight } : { ...box, width: left - box.x - getPadding(painter) },
+  );
+  painter.dataArea(log, latestJobId);
+  for (const { offset, job } of records.filter((record) => isVisible(grid, record)))
+    painter.dataArea({ ...log, x: getBorder(grid, offset), width: step }, job.id);
 }
 
 /** Stacks the lines of the tallest form that fits. */
@@ -221,7 +238,7 @@ function drawNote(
 }
 
 function drawRecords(
-  { start, committed, end, records, isAnnotated }: PartitionProps,
+  { start, committed, end, records, isAnnotated, latestJobId }: PartitionProps,
   grid: Grid,
   painter: Painter,
 ): void {
@@ -247,7 +264,13 @@ function drawRecords(
       drawTornPhoto(record.job, at, painter, scale);
     } else painter.card(record.job, at, { scale });
   }
-  if (end > last) painter.overflowCount(end - last, getSlot(grid, last), { scale, px: 16 * unit, tone: undefined });
+  if (end > last)
+    painter.overflowCount(end - last, getSlot(grid, last), {
+      scale,
+      px: 16 * unit,
+      tone: undefined,
+      jobId: latestJobId,
+    });
 }
 
 function drawOffsets({ committed, records }: PartitionProps, grid: Grid, painter: Painter): void {

@@ -37,7 +37,7 @@ export const partitionGrid: Shape<Pick<TopicProps, 'partitions'>> = {
 };
 
 function drawTile(
-  { name, shortName, reader, committed, end, outlets }: TopicProps['partitions'][number],
+  { name, shortName, reader, committed, end, outlets, latestJobId }: TopicProps['partitions'][number],
   box: Box,
   painter: Painter,
 ): void {
@@ -57,6 +57,8 @@ function drawTile(
   const label = widthPx >= painter.measureText('partition 00 lag 000', 0, true) ? name : shortName;
   const lag = Math.max(0, end - committed);
   painter.text({ x, y }, label, { isStrong: true });
+  painter.dataArea(box, latestJobId);
+  painter.handle({ ...box, width: padding + painter.measureTightly(label) });
   const lagPx = widthPx - painter.measureTightly(label);
   painter.text({ x: x + widthPx, y }, [`lag ${lag}`, String(lag)], { anchor: 'end', widthPx: lagPx });
   if (hasReader) painter.text({ x, y: y + line }, reader.labels, { tone: reader.tone, hue: reader.hue, widthPx });

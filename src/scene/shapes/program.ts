@@ -62,7 +62,8 @@ export const program: Shape<ProgramProps> = {
     const headerHeight = clamp(inside.height - lines.length * 1.7 * px, 1.45 * px, 2.7 * px);
     const boxes = stackLines(trimTop(inside, headerHeight), lines.length, LINE_HEIGHT.min * px, LINE_HEIGHT.max * px);
     let header = trimBox({ ...inside, height: boxes.length > 0 ? headerHeight : inside.height }, 9 * unit, 4 * unit);
-    if (job !== undefined && header.height >= 1.6 * px) header = drawRowCard(job, header, painter, 'end');
+    if (job !== undefined && header.height >= 1.6 * px)
+      header = drawRowCard(job, header, painter, { anchor: 'end', isHeld: true });
     if (badge) header = drawBadge(badge, header, 0.7 * header.width, painter);
     const heading = { px: 15.5 * unit };
     drawLabel(status, drawLabel({ texts: [name], hue }, header, painter, heading), painter, heading);

@@ -52,6 +52,7 @@ export function drawRowDetail(row: RowDetail, box: Box, painter: Painter): void 
   const { unit } = painter;
   const px = painter.fontSize();
   painter.box(box, getRowStyle(row, unit), 6);
+  painter.dataArea(box, row.job?.id);
   painter.namePart(row.name, box, 6);
   const inside = inflate(box, -(box.height > 9 * px ? 5 : 2) * unit);
   const isBeside = inside.width >= (VALUE_WIDTH.min + MIN_ACCESS_WIDTH) * px && inside.width > 1.5 * inside.height;

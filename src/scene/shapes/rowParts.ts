@@ -79,14 +79,19 @@ export function withRoomForNumber(job: JobAppearance, scale: number, painter: Pa
 }
 
 /** Draws a job's card, scaled to the row's height. */
-export function drawRowCard(job: JobAppearance, box: Box, painter: Painter, anchor: 'start' | 'end' = 'start'): Box {
+export function drawRowCard(
+  job: JobAppearance,
+  box: Box,
+  painter: Painter,
+  { anchor = 'start', isHeld = false }: { readonly anchor?: 'start' | 'end'; readonly isHeld?: boolean } = {},
+): Box {
   const { unit } = painter;
   const scale = Math.min(1, (box.height / unit - 3) / CARD.height, (MAX_CARD_SHARE * box.width) / unit / CARD.width);
   const cardWidth = CARD.width * scale * unit;
   const wideJob = withRoomForNumber(job, scale, painter);
   const width = cardWidth * (wideJob.width ?? 1);
   const x = anchor === 'start' ? box.x : box.x + box.width - width;
-  painter.card(wideJob, { x: x + width / 2, y: getCentre(box).y }, { scale });
+  painter.card(wideJob, { x: x + width / 2, y: getCentre(box).y }, { scale, isHeld });
   return anchor === 'start' ? trimBox(box, width + ROW_GAP * unit) : trimBox(box, 0, width + ROW_GAP * unit);
 }
 

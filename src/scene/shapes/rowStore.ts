@@ -97,6 +97,7 @@ function drawTable({ name, rows, count, isPaged }: TableAppearance, box: Box, pa
   const shown = isPaged
     ? getLastPage(rows, count, slots.length)
     : selectShown(rows, slots.length, ({ job, rank }) => painter.getRank(job) + rank, true);
+  painter.dataArea(box, rows.at(-1)?.job.id);
   const hidden = count - shown.filter(({ isMissing }) => !isMissing).length;
   const more: Label = { texts: hidden > 0 ? [`+${hidden} more`, `+${hidden}`] : [], tone: 'soft' };
   if (name !== undefined) {
@@ -125,6 +126,7 @@ export function drawRow(row: RowAppearance, slot: Box, painter: Painter): Box {
   const { unit } = painter;
   const box = inflate(slot, -unit);
   painter.box(box, getRowStyle(row, unit, row.isUncommitted || row.isMissing), 5);
+  painter.dataArea(slot, row.job.id);
   const space = drawRowCard(row.job, trimBox(box, 3 * unit, 4 * unit), painter);
   if (row.badge === undefined) return drawLabel(row, space, painter);
   const labelWidth = row.badge.isProminent

@@ -5,7 +5,10 @@ import type { Shape } from '../sceneDescription.ts';
 import { drawTornPhoto } from './floor.ts';
 import { MAX_COLUMNS, type Note, type PartitionProps } from './partition.ts';
 
-export type ShardProps = Pick<PartitionProps, 'name' | 'shortName' | 'committed' | 'end' | 'records'> & {
+export type ShardProps = Pick<
+  PartitionProps,
+  'name' | 'shortName' | 'committed' | 'end' | 'records' | 'latestJobId'
+> & {
   /** Why it is not read as usual. It replaces the notes of the records. */
   readonly alarm: Note | undefined;
 };
@@ -42,6 +45,7 @@ export const shards: Shape<{ readonly shards: readonly ShardProps[] }> = {
   draw(props, { box }, painter) {
     const rows = getShardRows(box, props.shards.length, painter.unit);
     const [lineX] = props.shards.map((shard, i) => drawShard(shard, rows[i]!, painter));
+    painter.handle({ ...box, height: HEADING_HEIGHT * painter.unit });
     const half = painter.measureText('checkpoint', 0) / 2;
     // A fault's badge covers the corner.
     const x = clamp(lineX!, box.x + half + (painter.fault ? 12 * painter.unit : 0), box.x + box.width - half);
@@ -92,6 +96,7 @@ function drawShard(shard: ShardProps, row: Box, painter: Painter): number {
   const { log, first, last } = layout;
   painter.box(log, painter.outline({ fill: 'var(--background)', stroke: 'var(--line)', strokeWidth: 1.4 * unit }));
   painter.namePart(shard.name, log, 8);
+  painter.dataArea(log, shard.latestJobId);
   drawRecords(shard, layout, painter);
   const lineX = layout.getBorder(clamp(shard.committed, first, Math.max(first, last)));
   painter.path(`M${round1(lineX)} ${round1(log.y - unit)}V${round1(layout.lineBottom)}`, {
@@ -104,7 +109,11 @@ function drawShard(shard: ShardProps, row: Box, painter: Painter): number {
   return lineX;
 }
 
-function drawRecords({ committed, end, records }: ShardProps, layout: ShardLayout, painter: Painter): void {
+function drawRecords(
+  { committed, end, records, latestJobId }: ShardProps,
+  layout: ShardLayout,
+  painter: Painter,
+): void {
   const { scale, first, last, getBorder } = layout;
   const { unit } = painter;
   const getSlot = (offset: number) => ({ x: getBorder(offset + 0.5), y: layout.cardsY });
@@ -122,7 +131,7 @@ function drawRecords({ committed, end, records }: ShardProps, layout: ShardLayou
       drawTornPhoto(record.job, at, painter, scale);
     } else painter.card(record.job, at, { scale });
   }
-  if (end > last) painter.overflowCount(end - last, getSlot(last), { scale, px: 16 * unit });
+  if (end > last) painter.overflowCount(end - last, getSlot(last), { scale, px: 16 * unit, jobId: latestJobId });
 }
 
 /** The name, and one note below the records that it is about. */

@@ -3,10 +3,22 @@ import type { Painter } from '../painter.ts';
 import { type Box, inflate } from '../parts/box.ts';
 import { drawLabel, type Label, trimBox, trimTop } from './rowParts.ts';
 
-export type StoreHeading = Readonly<{ title: string; summary: Label }>;
+export type StoreHeading = Readonly<{
+  title: string;
+  summary: Label;
+  /** For a store that is a pile of jobs: the one that a click opens. */
+  latestJobId?: number | undefined;
+}>;
+
+/** A heading that is too low for a finger also takes the gap above it. */
+const MIN_HANDLE_PX = 25;
 
 /** Draws a store's titled box. Returns the space for its contents, unless only the heading fits. */
-export function drawStoreFrame({ title, summary }: StoreHeading, box: Box, painter: Painter): Box | undefined {
+export function drawStoreFrame(
+  { title, summary, latestJobId }: StoreHeading,
+  box: Box,
+  painter: Painter,
+): Box | undefined {
   const { unit } = painter;
   const px = painter.fontSize();
   painter.box(
@@ -15,6 +27,8 @@ export function drawStoreFrame({ title, summary }: StoreHeading, box: Box, paint
   );
   const hasRows = box.height >= 3.4 * px;
   const height = hasRows ? clamp(0.16 * box.height, 1.5 * px, 2.4 * px) : box.height;
+  painter.dataArea(box, latestJobId);
+  painter.handle(trimTop({ ...box, height }, -Math.max(0, MIN_HANDLE_PX - height)));
   const header = trimBox({ ...box, height }, 11 * unit, 7 * unit);
   const rest = drawLabel({ texts: [title] }, header, painter, { px: 15.5 * unit });
   drawLabel(summary, rest, painter, { anchor: 'end' });

@@ -64,7 +64,8 @@ export const tenantLane: Shape<TenantLaneProps> = {
         widthPx: width + 4 * unit,
       });
     }
-    if (slots.length < count) painter.overflowCount(count - slots.length, { x: overflowX, y }, { px: 0 });
+    if (slots.length < count)
+      painter.overflowCount(count - slots.length, { x: overflowX, y }, { px: 0, jobId: props.jobs.at(-1)?.id });
     drawImportLabel(slots, slots.length === count, labelY, painter);
   },
 };

@@ -22,8 +22,10 @@ export const workerChip: Shape<WorkerChipProps> = {
     drawProgressBorder(body, job && tone, work, painter);
     painter.text({ x: body.x + padding, y }, shortName, { tone: 'soft' });
     if (job === undefined) return painter.text({ x, y }, label, { tone, anchor: 'middle' });
-    painter.card(job, { x: x - 2 * painter.unit, y }, { scale: CARD_SCALE });
+    painter.card(job, { x: x - 2 * painter.unit, y }, { scale: CARD_SCALE, isHeld: true });
     if (queueLength === 0) return;
+    const countWidth = padding + painter.measureTightly(`+${MAX_QUEUE_LENGTH}`);
+    painter.dataArea({ ...body, x: body.x + body.width - countWidth, width: countWidth });
     const queue = queueLength > MAX_QUEUE_LENGTH ? `>${MAX_QUEUE_LENGTH}` : `+${queueLength}`;
     painter.text({ x: body.x + body.width - padding, y }, queue, { tone, isStrong: true, anchor: 'end' });
   },

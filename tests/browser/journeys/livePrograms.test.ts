@@ -7,10 +7,10 @@ import {
   expect,
   expectAbsent,
   LAPTOP,
-  node,
   PHONE,
   PROJECTOR,
   panel,
+  pressProcess,
   waitForIdle,
 } from '../../support/journey.ts';
 import { type LiveSessionFixture, liveTest as test } from '../../support/liveSession.ts';
@@ -141,7 +141,7 @@ test('a submitted program runs on the wall only after “Run this code”', asyn
   expect(await getRunCode()).toEqual([]);
 
   await button(wall, 'Run this code').click();
-  await node(wall, 'worker-2').click();
+  await pressProcess(wall, 'worker-2');
   await wall.getByText(/^Worker 2 was killed in line/).waitFor();
   await button(notes, 'Put on the screen').tap();
   await button(wall, 'Run this code').waitFor();

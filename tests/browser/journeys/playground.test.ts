@@ -18,6 +18,7 @@ import {
   type OpenPage,
   PHONE,
   pickTool,
+  pressProcess,
   scrubTo,
   tapView,
   test,
@@ -81,8 +82,8 @@ async function swipeByTouch(page: Page, from: Point, to: Point, holdMs = 0): Pro
 }
 
 const INPUTS = [
-  { input: 'mouse', device: LAPTOP, press: (page: Page, address: string) => node(page, address).click() },
-  { input: 'touch', device: PHONE, press: (page: Page, address: string) => node(page, address).tap() },
+  { input: 'mouse', device: LAPTOP, press: (page: Page, address: string) => pressProcess(page, address) },
+  { input: 'touch', device: PHONE, press: (page: Page, address: string) => pressProcess(page, address, 'tap') },
   { input: 'keyboard', device: LAPTOP, press: (page: Page, address: string) => node(page, address).press('Enter') },
 ];
 
@@ -100,7 +101,7 @@ describe.each(INPUTS)('by $input', ({ input, device, press }) => {
     for (let count = 0; count < 3; count++) await press(page, 'worker-2');
     await pickTool(page, 'Kill');
     await press(page, 'result-store');
-    if (input === 'keyboard') await page.keyboard.press('Escape');
+    await page.keyboard.press('Escape');
     await expectActions(page, [
       'crash:worker-1',
       'restart:worker-1',
@@ -150,7 +151,12 @@ test('a mouse is told what a click does, cuts and restores a link, and a swipe i
   await node(page, 'worker-2').hover();
   await page.getByText('Kill worker 2', { exact: true }).waitFor();
   const link = await getAlbumLink(page, 'worker-2');
+  // With Kill, this click does nothing.
   await page.mouse.click(link.x, link.y);
+  await pickTool(page, 'Cut');
+  await page.mouse.click(link.x, link.y);
+  await pickTool(page, 'Kill');
+  await page.mouse.move(link.x, link.y);
   await page.getByText('Restore this link').waitFor();
   await page.mouse.click(link.x, link.y);
   const toggled = [expect.stringMatching(/^cut:worker-2/), expect.stringMatching(/^mend:worker-2/)];

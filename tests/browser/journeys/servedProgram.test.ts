@@ -8,6 +8,7 @@ import {
   LAPTOP,
   newDevice,
   node,
+  pressProcess,
   test as visit,
   waitForIdle,
 } from '../../support/journey.ts';
@@ -34,7 +35,7 @@ test('a learner saves a file, kills its worker in the tab, and shares the run', 
   writeFileSync(file, starter);
   await page.getByRole('region', { name: 'What happened' }).locator('[data-status="failed"]').waitFor();
   expect(await findAccessibilityViolations(page)).toEqual([]);
-  await node(page, 'worker-3').click();
+  await pressProcess(page, 'worker-3');
   await page.getByText(/^Worker 3 was killed in line \d/).waitFor();
   expect(Object.keys(requests.at(-1)!)).toEqual(['version', 'level', 'seed', 'actions']);
   await Promise.all([page.waitForResponse(`**${RUN_PATH}`), button(page, 'Undo').click()]);

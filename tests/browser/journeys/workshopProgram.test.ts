@@ -7,6 +7,7 @@ import {
   LAPTOP,
   menuItem,
   node,
+  pressProcess,
   primaryButton,
   test,
   waitForIdle,
@@ -46,7 +47,7 @@ test('a workshop carries the learner’s code from step to step, but not to the 
   await goTo(page, 'break-it');
   await button(page, 'Start$').click();
   await button(page, 'Pause').click();
-  await node(page, 'worker-1').click();
+  await pressProcess(page, 'worker-1');
   await evidence(page).getByText('1 action').waitFor();
   await evidence(page).getByText('45 of 45 jobs').waitFor();
   await code(page).getByText('By Ada').waitFor();

@@ -8,13 +8,13 @@ import {
   CrownIcon,
   HelpIcon,
   InfoIcon,
-  LinkIcon,
   Menu,
   type MenuItem,
   MinusIcon,
   PauseProcessIcon,
   PlusIcon,
   RestartProcessIcon,
+  SearchIcon,
   SlowIcon,
   StatesIcon,
   TrashIcon,
@@ -40,7 +40,8 @@ export type NodeMenuProps = {
   readonly onInspect: () => void;
   /** Absent where the stage can't show its statechart. */
   readonly onShowStates?: (() => void) | undefined;
-  readonly onFollow: (itemId: number) => void;
+  readonly onOpenData: () => void;
+  readonly onOpenJob: (jobId: number) => void;
   readonly onClose: () => void;
 };
 
@@ -79,7 +80,8 @@ export function NodeMenu({
   onWhy,
   onInspect,
   onShowStates,
-  onFollow,
+  onOpenData,
+  onOpenJob,
   onClose,
 }: NodeMenuProps) {
   const canInjectFaults = useCanInjectFaults();
@@ -103,15 +105,10 @@ export function NodeMenu({
   }
   if (items.length > 0) items.push('line');
   if (!isProgramRun) items.push({ id: 'why', label: 'Explain what it does', icon: <HelpIcon />, onSelect: onWhy });
-  if (jobId !== undefined) {
-    items.push({
-      id: 'follow',
-      label: `Follow ${getJobNoun(world)} ${jobId}`,
-      sentence: 'Keeps it highlighted until it ends.',
-      icon: <LinkIcon />,
-      onSelect: () => onFollow(jobId),
-    });
-  }
+  const noun = getJobNoun(world);
+  if (jobId !== undefined)
+    items.push({ id: 'job', label: `Open ${noun} ${jobId}`, icon: <SearchIcon />, onSelect: () => onOpenJob(jobId) });
+  items.push({ id: 'data', label: `Open a ${noun} or message …`, icon: <SearchIcon />, onSelect: onOpenData });
   if (onShowStates !== undefined) {
     items.push({ id: 'states', label: 'Show its state machine', icon: <StatesIcon />, onSelect: onShowStates });
   }

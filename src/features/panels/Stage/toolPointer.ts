@@ -1,7 +1,8 @@
 import type { PointerEvent } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { distance, type Point } from '../../../scene/parts/box.ts';
-import type { PointerKind, StageTarget } from './stageTargets.ts';
+import type { StageTarget } from './clickEffects.ts';
+import type { PointerKind } from './stageTargets.ts';
 
 /** A press that moves further than this is a swipe. A finger needs more, so that a sloppy tap cuts nothing. */
 const SWIPE_THRESHOLD_PX = { mouse: 14, touch: 36 };

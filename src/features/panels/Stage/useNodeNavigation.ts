@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type RefObject, useCallback, useState } from 'react';
 import { type Direction, findNeighbour } from '../../../scene/hitTest.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
+import type { MenuTarget } from './menuStore.ts';
 import type { SceneController } from './sceneController.ts';
 
 const ARROWS: { readonly [key: string]: Direction } = {
@@ -10,12 +11,12 @@ const ARROWS: { readonly [key: string]: Direction } = {
   ArrowDown: 'down',
 };
 
-/** Roving tabindex for the stage: it is one tab stop, arrow keys move between nodes, Enter acts on one, and Shift+F10 opens its menu. */
+/** Roving tabindex for the stage: it is one tab stop, arrow keys move between nodes, Enter acts on one, Shift+Enter lists the data, and Shift+F10 opens its menu. */
 export function useNodeNavigation(
   controller: SceneController,
   svg: RefObject<SVGSVGElement | null>,
   activate: (address: Address) => void,
-  openMenu: (target: { readonly kind: 'process'; readonly address: Address }) => void,
+  openMenu: (target: MenuTarget) => void,
 ) {
   const [focused, setTabStop] = useState<Address>();
   const { nodes } = controller.store.getState();
@@ -28,7 +29,8 @@ export function useNodeNavigation(
       if (event.key === ' ' && event.currentTarget.matches('[data-by-mouse]')) return;
       const currentNodes = controller.store.getState().nodes;
       const direction = ARROWS[event.key];
-      if (event.key === 'Enter' || event.key === ' ') {
+      if (event.key === 'Enter' && event.shiftKey) openMenu({ kind: 'data', address });
+      else if (event.key === 'Enter' || event.key === ' ') {
         // A key that is held would kill and restart a process in turn.
         if (!event.repeat) activate(address);
       } else if (event.key === 'ContextMenu' || (event.key === 'F10' && event.shiftKey))

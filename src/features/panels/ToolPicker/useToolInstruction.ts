@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { SessionState } from '../../../playback/types.ts';
+import { getJobNoun } from '../../../simulation/scenarios/names.ts';
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { runOrDefer } from '../../../ui/deferredUpdates.ts';
@@ -13,11 +14,11 @@ import { useSession, useSessionStore } from '../useSession.ts';
 const INSTRUCTION_MS = 4_000;
 
 const PURPOSES: { readonly [tool in Tool]: string } = {
-  kill: 'to kill it, or a link to cut it',
-  freeze: 'to freeze it, or a link to cut it',
-  slow: 'to slow it down, or a link to cut it',
-  cut: 'to cut all of its links',
-  inspect: 'to see its state machine',
+  kill: 'to kill it',
+  freeze: 'to freeze it',
+  slow: 'to slow it down',
+  cut: 'to cut all of its links, or a single link to cut it',
+  inspect: 'to inspect it',
 };
 
 /** How many tools were picked since the instruction last went. */
@@ -49,8 +50,10 @@ export function useToolInstruction(): string | undefined {
     state.isPlayground ? state.scenario.script.length === 0 : tool !== 'inspect' && !hasBegun(state),
   );
   const killsMachine = useSession(({ world }) => world.kernel.pool?.router !== undefined);
-  const purpose = tool === 'kill' && killsMachine ? 'to kill its machine, or a link to cut it' : PURPOSES[tool];
-  const instruction = `${useClickVerb()} ${useSession(nameMainProcess)} ${purpose}.`;
+  const purpose = tool === 'kill' && killsMachine ? 'to kill its machine' : PURPOSES[tool];
+  const jobNoun = useSession(({ world }) => getJobNoun(world));
+  const alternative = tool === 'cut' ? '' : `, or a ${jobNoun} or message to open it`;
+  const instruction = `${useClickVerb()} ${useSession(nameMainProcess)} ${purpose}${alternative}.`;
   return isUntouched || pickCount > 0 ? instruction : undefined;
 }
 

@@ -59,12 +59,18 @@ export const describeAlbumGaps = (context: Context): readonly string[] =>
 export function getAlbumTally(context: Context): TallyProps {
   const { view } = context;
   const { inTime, missing } = getAlbumGaps(context);
-  const count = `album: ${ALBUM.getProps(context).count}`;
+  const album = ALBUM.getProps(context);
+  const count = `album: ${album.count}`;
   const totals = inTime === undefined ? [count] : [count + (context.isPlayground ? ' in time' : ', some late'), count];
   const faults = getFaults(view.process(RESULTS)!, view.nowMicros).map(({ labels }) => labels.at(-1)!);
   const notes = missing === undefined ? faults : [...faults, `${missing} missing`];
   const labels = notes.flatMap((_, dropped) =>
     totals.map((total) => `${total} (${notes.slice(0, notes.length - dropped).join(', ')})`),
   );
-  return { labels: [...labels, ...totals], tone: 'waiting', namesFault: faults.length > 0 };
+  return {
+    labels: [...labels, ...totals],
+    tone: 'waiting',
+    namesFault: faults.length > 0,
+    pile: { latestJobId: album.top?.id },
+  };
 }

@@ -8,6 +8,7 @@ import { clamp } from '../../../utils/math.ts';
 import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
 import { CLIENTS, DISPATCHER, RESULTS } from '../model/protocol/index.ts';
 import type { Distribution } from '../model/types.ts';
+import { ALBUM } from './albumGaps.ts';
 import { type Context, countCreatedPods, countDonePods, getNodeProps, getPendingProps } from './clusterProps.ts';
 
 /** In layout units. Below `twoLines`, a node has no room to say how many CPUs are free. */
@@ -30,7 +31,11 @@ const TALLIES: readonly TallyItem<Distribution>[] = [
   {
     address: RESULTS,
     minWidth: 110,
-    getTally: (context) => ({ labels: [`${countDonePods(context)} done`], tone: 'waiting' }),
+    getTally: (context) => ({
+      labels: [`${countDonePods(context)} done`],
+      tone: 'waiting',
+      pile: { latestJobId: ALBUM.getProps(context).top?.id },
+    }),
   },
 ];
 

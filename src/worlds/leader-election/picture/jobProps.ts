@@ -26,6 +26,7 @@ export function getBoardProps(view: View, hasCard = false): PileProps {
   return {
     title: 'to assign',
     count: waiting.length,
+    latestJobId: waiting.at(-1),
     top: id === undefined || !hasCard ? undefined : { id },
     tone: waiting.length >= MIN_BACKLOG ? 'suspect' : undefined,
   };
@@ -73,17 +74,20 @@ export function getBoardTally({ view }: Context): TallyProps {
     findFaultTally(BROKER, '', view) ?? {
       labels: [`${count} to assign`, formatCounted(count, 'job'), `${count}`],
       tone,
+      // It is too small to share between a job and the tools, so it opens the pane, which can kill it.
+      pile: {},
     }
   );
 }
 
 function getAlbumTally(context: Context): TallyProps {
-  const { title, count, duplicates = 0 } = getAlbumProps(context);
+  const { title, count, top, duplicates = 0 } = getAlbumProps(context);
+  const pile = { latestJobId: top?.id };
   const fault = findFaultTally(RESULT_STORE, title, context.view);
   if (fault !== undefined) return fault;
-  if (duplicates === 0) return { labels: [`${title}: ${count}`, title], tone: 'waiting' };
+  if (duplicates === 0) return { labels: [`${title}: ${count}`, title], tone: 'waiting', pile };
   const repeats = formatCounted(duplicates, 'duplicate');
-  return { labels: [`${title}: ${repeats}`, repeats, title], tone: 'duplicate' };
+  return { labels: [`${title}: ${repeats}`, repeats, title], tone: 'duplicate', pile };
 }
 
 function getWorkerTally(address: Address, context: Context): TallyProps {

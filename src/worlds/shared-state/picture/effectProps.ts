@@ -33,11 +33,17 @@ export function getMailboxProps(context: Context): MailboxProps {
     if (isRepeat) return { texts: [`from ${sender} again`, `${sender} again`, 'again'], hue, tone: 'duplicate' };
     return { texts: [`from ${sender}`, sender], hue };
   });
-  return { title: 'mailbox', summary: countEffects('email', context), emails };
+  return {
+    title: 'mailbox',
+    summary: countEffects('email', context),
+    emails,
+    latestJobId: getLatestEffects(context).at(-1)?.id,
+  };
 }
 
 export const getCollageProps = (context: Context): ResultStackProps => ({
   title: 'album',
   summary: countEffects('collage', context),
+  latestJobId: getLatestEffects(context).at(-1)?.id,
   results: getLatestEffects(context).map(({ id, isRepeat }) => ({ id, frame: isRepeat ? 'duplicate' : undefined })),
 });

@@ -5,7 +5,7 @@ import type { RowAppearance, RowStoreProps } from '../../../scene/shapes/rowStor
 import type { ShelfProps } from '../../../scene/shapes/shelf.ts';
 import * as sorted from '../../../simulation/kernel/sortedMap.ts';
 import { hasResult } from '../../shared/model/doneJobs.ts';
-import { getAlbumContents, MAX_SHOWN_JOBS } from '../../shared/picture/sceneHelpers.ts';
+import { getAlbumContents, getLatestResults, MAX_SHOWN_JOBS } from '../../shared/picture/sceneHelpers.ts';
 import { countArrivals } from '../model/jobTracker.ts';
 import { WEB_APP, WORKER } from '../model/protocol/constants.ts';
 import type { QueuedJob } from '../model/protocol/queue.ts';
@@ -55,6 +55,7 @@ export function getAlbumProps(context: Context): ShelfProps & { readonly label: 
     jobs: results.slice(-MAX_SHOWN_JOBS).map((job) => (job.deliveries ? { ...job, frame: 'duplicate' } : job)),
     count,
     expected,
+    latestJobId: getLatestResults(context.view).at(-1)?.id,
     keepsLatest: true,
     isPaged,
     note: duplicates > 0 ? { labels: [formatCounted(duplicates, 'duplicate')], tone: 'duplicate' } : ignored,
@@ -63,12 +64,17 @@ export function getAlbumProps(context: Context): ShelfProps & { readonly label: 
 
 /** The album as a list, where it has no room for a grid. */
 export function getAlbumListProps(context: Context): RowStoreProps {
-  const { title, label, count, jobs, isPaged } = getAlbumProps(context);
+  const { title, label, count, jobs, isPaged, latestJobId } = getAlbumProps(context);
   const rows = jobs.map(
     ({ id, deliveries }): RowAppearance =>
       deliveries
         ? { job: { id }, texts: [`done ${deliveries} times`, `×${deliveries}`], tone: 'duplicate', rank: 1 }
         : { job: { id }, texts: ['done'], tone: 'soft', rank: 0 },
   );
-  return { title, summary: { texts: [label, `${count}`], tone: 'soft' }, tables: [{ rows, count, isPaged }] };
+  return {
+    title,
+    latestJobId,
+    summary: { texts: [label, `${count}`], tone: 'soft' },
+    tables: [{ rows, count, isPaged }],
+  };
 }

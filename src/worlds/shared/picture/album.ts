@@ -37,5 +37,9 @@ export function toAlbumNote({ duplicates = 0, secondCount }: PileProps): ShelfPr
 export function toAlbumTally(props: PileProps): TallyProps {
   const { labels = [], tone = 'waiting' } = toAlbumNote(props) ?? {};
   const total = `${props.title}: ${props.count}`;
-  return { labels: [...labels.map((label) => `${total} · ${label}`), total], tone };
+  return {
+    labels: [...labels.map((label) => `${total} · ${label}`), total],
+    tone,
+    pile: { latestJobId: props.top?.id },
+  };
 }

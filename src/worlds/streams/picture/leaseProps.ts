@@ -49,6 +49,7 @@ export function getShardsProps(context: Context, partitions: readonly Partition[
       shortName,
       committed,
       end: log.endIndex,
+      latestJobId: log.slice(log.endIndex - 1, log.endIndex)[0]?.itemId,
       records: records.map((record) => simplify(toRecord(record, partition))),
       alarm: findAlarm(partition, context),
     };

@@ -52,8 +52,12 @@ const DEAD_LETTERS: Shelf = {
   minWidth: 110,
   placeIn: (box) => placeOne(tray, place(DEAD_LETTERS.address, box, 'tray'), getDeadLetterProps),
   getTally(context) {
-    const { count, tone } = getDeadLetterProps(context);
-    return { labels: [`dead letters: ${count}`, `dead letters ${count}`], tone };
+    const { count, tone, jobs } = getDeadLetterProps(context);
+    return {
+      labels: [`dead letters: ${count}`, `dead letters ${count}`],
+      tone,
+      pile: { latestJobId: jobs.at(-1)?.id },
+    };
   },
 };
 
@@ -62,8 +66,8 @@ const FLOOR: Shelf = {
   minWidth: 110,
   placeIn: (box) => placeOne(floor, place(FLOOR.address, box, 'low'), getFloorProps),
   getTally(context) {
-    const { label, count } = getFloorProps(context);
-    return { labels: [label], tone: count > 0 ? 'failed' : undefined };
+    const { label, count, jobs } = getFloorProps(context);
+    return { labels: [label], tone: count > 0 ? 'failed' : undefined, pile: { latestJobId: jobs.at(-1)?.id } };
   },
 };
 

@@ -47,6 +47,7 @@ export function getPartitionsProps(
       start: log.firstIndex,
       committed,
       end: log.endIndex,
+      latestJobId: log.slice(log.endIndex - 1, log.endIndex)[0]?.itemId,
       records: log.slice(committed - MAX_COLUMNS, committed + MAX_COLUMNS).map((record) => toRecord(record, partition)),
       isMinor: partition === RETRY_TOPIC,
       outlets: ties.map((tie): Outlet => {

@@ -100,12 +100,12 @@ describe('the stage, once measured', () => {
     expect(lastAction(session)).toMatchObject({ do: 'pause', target: 'worker-1' });
   });
 
-  it('follows a worker’s job from its menu', async () => {
+  it('opens a worker’s job from its menu', async () => {
     const user = userEvent.setup();
     const session = renderStage(createWorkQueueSession({ atMs: 4_000 }));
     node(/^Worker 2/).focus();
     await user.keyboard('{ContextMenu}');
-    await user.click(await screen.findByRole('menuitem', { name: /^Follow job/ }));
+    await user.click(await screen.findByRole('menuitem', { name: /^Open job/ }));
     expect(session.getState().selection?.kind).toBe('item');
   });
 

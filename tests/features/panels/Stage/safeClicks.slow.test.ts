@@ -1,0 +1,144 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { getClickEffect } from '../../../../src/features/panels/Stage/clickEffects.ts';
+import { createSceneController } from '../../../../src/features/panels/Stage/sceneController.ts';
+import { findStageTarget, type PointerKind } from '../../../../src/features/panels/Stage/stageTargets.ts';
+import { getTextBox } from '../../../../src/scene/faultMarks.ts';
+import { getDataAreas } from '../../../../src/scene/hitTest.ts';
+import { type Box, distanceToBox, getCentre, inflate, type Point } from '../../../../src/scene/parts/box.ts';
+import type { Viewport } from '../../../../src/scene/scene.ts';
+import { worldModules } from '../../../../src/state/worldModules.ts';
+import { PLAYGROUND_SCREENS } from '../../../scene/playgroundCases.ts';
+import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../../support/playground/driver.ts';
+import { stages } from '../../../support/stages.ts';
+
+type Device = {
+  readonly name: string;
+  readonly viewport: Viewport;
+  readonly pointer: PointerKind;
+  readonly missPx: number;
+};
+
+const DEVICES: readonly Device[] = [
+  { name: 'laptop', viewport: PLAYGROUND_SCREENS.laptop, pointer: 'mouse', missPx: 2 },
+  { name: 'phone', viewport: PLAYGROUND_SCREENS.phone, pointer: 'touch', missPx: 6 },
+];
+
+/** Half of the minimum target size of WCAG 2.5.8. */
+const FINGER_RADIUS_PX = 12;
+
+beforeAll(() => Promise.all([...worldModules.values()].map((module) => module.load())));
+
+function openStage({ session }: PlaygroundDriver, { viewport, pointer }: Device, playing: boolean) {
+  const state = { ...session.getState(), playing };
+  const controller = createSceneController(session, stages[state.world.id]!, viewport);
+  const context = { tool: 'kill', controller, canAct: true, canInjectFaults: true } as const;
+  const scene = controller.picture();
+  const findTarget = (point: Point) => findStageTarget(state, context, point, pointer);
+  const isKillable = (address: string) => getClickEffect(state, context, { kind: 'process', address })?.verb === 'Kill';
+  function findVictim(point: Point): string | undefined {
+    const target = findTarget(point);
+    return target?.kind === 'process' && isKillable(target.address) ? target.address : undefined;
+  }
+  return { scene, objects: [...scene.nodes, ...scene.staticObjects], findTarget, findVictim, isKillable };
+}
+
+/** The middle of a box, and of each of its edges. */
+function getProbes(box: Box): readonly Point[] {
+  const { x, y } = getCentre(box);
+  return [
+    { x, y },
+    { x: box.x, y },
+    { x: box.x + box.width, y },
+    { x, y: box.y },
+    { x, y: box.y + box.height },
+  ];
+}
+
+function getGrid(box: Box): readonly Point[] {
+  const points: Point[] = [];
+  for (let y = box.y; y <= box.y + box.height; y += 2)
+    for (let x = box.x; x <= box.x + box.width; x += 4) points.push({ x, y });
+  return points;
+}
+
+function findProblems(stage: ReturnType<typeof openStage>, { missPx }: Device, playing: boolean): readonly string[] {
+  const { scene, objects, findTarget, findVictim, isKillable } = stage;
+  const problems = new Set<string>();
+  const handles = scene.nodes.flatMap(({ handles = [] }) => handles);
+  const isOffHandles = (point: Point) => handles.every((box) => distanceToBox(point, box) > 0);
+  for (const object of objects) {
+    for (const { jobId, box, isHeld } of object.cards) {
+      const target = findTarget(getCentre(box));
+      const opens = target?.kind === 'message' || (target?.kind === 'job' && target.id === jobId);
+      if (!(isHeld && playing) && !opens) problems.add(`a card of ${object.key} doesn't open`);
+      if (isHeld && playing && isKillable(object.key) && findVictim(getCentre(box)) !== object.key)
+        problems.add(`the job that ${object.key} holds doesn't kill it`);
+    }
+    for (const { box, subject } of getDataAreas(object).filter(({ isHeld }) => !(isHeld && playing))) {
+      const centre = getCentre(box);
+      if (subject && isOffHandles(centre) && !['message', subject.kind].includes(findTarget(centre)?.kind ?? ''))
+        problems.add(`data of ${object.key} doesn't open`);
+      if (getProbes(inflate(box, missPx)).filter(isOffHandles).some(findVictim))
+        problems.add(`data of ${object.key} kills`);
+    }
+  }
+  const isOnStage = (point: Point) => distanceToBox(point, { x: 0, y: 0, ...scene.size }) === 0;
+  for (const { address, box } of scene.nodes.filter((node) => isKillable(node.address))) {
+    const fitsFinger = (centre: Point) =>
+      getProbes(inflate({ ...centre, width: 0, height: 0 }, FINGER_RADIUS_PX)).every(
+        (point) => isOnStage(point) && findVictim(point) === address,
+      );
+    if (!getGrid(box).some(fitsFinger)) problems.add(`${address} has no place to kill it`);
+  }
+  return [...problems];
+}
+
+it.each(SETUP_IDS)('opens all data, and leaves each process a place to kill it: %s', (id) => {
+  const driver = openPlayground(id);
+  const problems = [3, 17].flatMap((seconds) => {
+    driver.wait(seconds);
+    return DEVICES.flatMap((device) =>
+      [true, false].flatMap((playing) =>
+        findProblems(openStage(driver, device, playing), device, playing).map(
+          (problem) => `${device.name}, ${playing ? 'playing' : 'paused'}: ${problem}`,
+        ),
+      ),
+    );
+  });
+  expect([...new Set(problems)]).toEqual([]);
+});
+
+// These start from what is drawn, so they notice a shape that declares nothing.
+describe.each(DEVICES)('on a $name', (device) => {
+  function clickTexts(driver: PlaygroundDriver, pattern: RegExp) {
+    const { objects, findTarget } = openStage(driver, device, true);
+    const texts = objects.flatMap(({ marks }) => marks).filter(({ text = '' }) => pattern.test(text));
+    return texts.map((mark) => findTarget(getCentre(getTextBox(mark))));
+  }
+
+  it('“timed out” opens the job that timed out last', () => {
+    const driver = openPlayground('sandbox-balancer').perform({ do: 'crash', target: 'worker-1' }).wait(20);
+    const rows = driver.state.queryEventLog({ untilMicros: driver.state.viewMicros });
+    const id = rows.findLast(({ entry }) => entry.kind === 'clientGaveUp')!.sentence.itemId;
+    expect(clickTexts(driver, /^timed out/)).toEqual([{ kind: 'job', id }]);
+  });
+
+  it.each(['queue', 'balancer', 'leader', 'stream', 'database'])('the album opens a job: %s', (name) => {
+    expect(clickTexts(openPlayground(`sandbox-${name}`, 10), /^album/)).toMatchObject([{ kind: 'job' }]);
+  });
+
+  it('only the database’s heading kills it', () => {
+    const { scene, findVictim } = openStage(openPlayground('sandbox-database', 10), device, true);
+    const texts = scene.nodes.find(({ address }) => address === 'database')!.marks.filter(({ text }) => text);
+    const heading = texts.filter(
+      ({ attributes }) => Math.abs(Number(attributes.y) - Number(texts[0]!.attributes.y)) < 3,
+    );
+    expect(texts.length).toBeGreaterThan(heading.length);
+    expect(texts.filter((mark) => findVictim(getCentre(getTextBox(mark))))).toEqual(heading);
+  });
+
+  it('a paused cluster has log entries that open', () => {
+    const { objects, findTarget } = openStage(openPlayground('sandbox-raft', 10), device, false);
+    expect(objects.flatMap(getDataAreas).map(({ box }) => findTarget(getCentre(box))?.kind)).toContain('logEntry');
+  });
+});

@@ -72,9 +72,9 @@ export class JobTracer {
     span.end = span.start;
   }
 
-  /** An instant within the latest top-level span that is open. */
-  annotate(label: string, tone: Tone): void {
-    this.addInstant(label, tone, { parent: [...this.open.values()].findLast(({ parent }) => !parent) });
+  /** An instant within the latest open span that involves one of the processes, or else within the job's wait. */
+  annotate(label: string, tone: Tone, ...processes: Address[]): void {
+    this.addInstant(label, tone, { parent: this.findInvolving(processes) ?? this.open.get(IDLE_TRACK) });
   }
 
   /** From now on, this is where the job waits whenever it has no open span. So a trace has no gaps. */
@@ -89,6 +89,10 @@ export class JobTracer {
   resume(label: string, sinceMicros: number, outcome: string): void {
     const span = this.add({ kind: 'wait', label, tone: 'waiting', ending: 'resumed' }, sinceMicros);
     span.end = { ...this.markEntry(), outcome };
+  }
+
+  private findInvolving(processes: readonly (Address | undefined)[]): Span | undefined {
+    return [...this.open.values()].findLast(({ heldBy, dependsOn }) => processes.includes(heldBy ?? dependsOn));
   }
 
   private add(description: SpanDescription, atMicros = this.now.atMicros): Span {
@@ -128,7 +132,7 @@ export class JobTracer {
     this.endAll(({ kind, parent }) => kind === 'outage' && parent?.end !== undefined);
     for (const [address, status] of this.outages) {
       const track = getOutageTrack(address);
-      const parent = [...this.open.values()].findLast(({ heldBy, dependsOn }) => [heldBy, dependsOn].includes(address));
+      const parent = this.findInvolving([address]);
       if (parent === undefined || this.open.has(track)) continue;
       const tone = status === 'frozen' ? 'delayed' : 'failed';
       this.begin(track, { kind: 'outage', label: `${address} ${status}`, tone, parent });

@@ -34,7 +34,7 @@ function createReader(job: number, tracer: JobTracer) {
   function read(entry: TraceEntry<Distribution>): void {
     const { kind, data, address } = entry;
     if (kind === 'messageDropped') readDrop(entry);
-    else if (kind === 'messageDelivered' && data.message.kind === 'upload' && data.message.job.id === job)
+    else if (kind === 'messageDelivered' && 'job' in data.message && data.message.job.id === job)
       beginWait(`Waits at ${address}`, address, data.message.job.attempt);
     else if (kind === 'crashed' && address === 'clients') tracer.end(CLIENT_TRACK, 'its client crashed', 'failed');
     else if ('itemId' in data && data.itemId === job) readFact(entry, ('attempt' in data && data.attempt) || 1);
@@ -72,14 +72,17 @@ function createReader(job: number, tracer: JobTracer) {
       case 'clientGaveUp': {
         if (data.isDone) {
           tracer.end(CLIENT_TRACK, 'answered');
-          tracer.setIdle('Result on its way to the album');
           break;
         }
         const { outcome, ending } = CLIENT_FAILURES[kind];
         tracer.end(CLIENT_TRACK, outcome, 'failed');
-        tracer.addInstant(`The client gave up${data.isOverBudget ? ': no retry budget left' : ''}`, 'failed', {
-          ending,
-        });
+        tracer.addInstant(
+          `The client stops trying${data.isOverBudget ? ': the retry budget is used up' : ''}`,
+          'failed',
+          {
+            ending,
+          },
+        );
         break;
       }
       case 'jobRefused':
@@ -91,11 +94,11 @@ function createReader(job: number, tracer: JobTracer) {
         break;
       case 'jobDispatched':
         tracer.end(track);
-        beginWait(`Waits for ${data.to}`, data.to, attempt);
+        tracer.begin(getTrack(data.to, attempt), { ...waitSpan(`Sent to ${data.to}`), dependsOn: data.to, parent });
         break;
       case 'jobStolen':
         tracer.end(getTrack(data.from, attempt), `stolen by ${address}`);
-        beginWait(`Waits for ${address}`, address, attempt);
+        beginWait(`Waits at ${address}`, address, attempt);
         break;
       case 'workStarted':
         tracer.end(track);
@@ -103,6 +106,7 @@ function createReader(job: number, tracer: JobTracer) {
         break;
       case 'workFinished':
         tracer.end(workTrack, 'done');
+        tracer.setIdle('Result sent to the album');
         break;
       case 'workFailed':
         tracer.end(workTrack, 'failed', 'failed');

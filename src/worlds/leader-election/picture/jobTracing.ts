@@ -2,10 +2,10 @@ import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
 import type { Address, TraceEntry } from '../../../simulation/kernel/types.ts';
 import { BROKER } from '../../shared/model/addresses.ts';
 import {
-  attemptSpan,
-  getSaveTrack,
+  beginAttempt,
+  beginSave,
+  endSavedAttempt,
   requestSpan,
-  SAVE_SPAN,
   toLostEnding,
   traceDrop,
   traceSharedFact,
@@ -82,14 +82,14 @@ function createReader(job: number, tracer: JobTracer) {
       case 'workStarted':
         attempts++;
         tracer.end(getWaitTrack(address));
-        tracer.begin(address, attemptSpan(attempts, address));
+        beginAttempt(tracer, attempts, address);
         break;
       case 'workSucceeded':
-        tracer.end(address, 'done');
-        tracer.begin(getSaveTrack(address), { ...SAVE_SPAN, heldBy: address });
+        beginSave(tracer, address);
         break;
       default:
         traceSharedFact(tracer, entry);
+        endSavedAttempt(tracer, entry);
     }
   }
 

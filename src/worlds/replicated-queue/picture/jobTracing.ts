@@ -73,7 +73,9 @@ function createReader(job: number, tracer: JobTracer, { workers }: ReplicatedQue
     else {
       tracer.end(track, 'acknowledged');
       tracer.setIdle('In the queue');
-      if (op === 'complete') tracer.addInstant('Done', 'working', { ending: 'done' });
+      const isRepeat = tracer.spans.some(({ ending }) => ending === 'done');
+      if (op === 'complete' && isRepeat) tracer.addInstant('Done again', 'duplicate', { ending: 'done' });
+      else if (op === 'complete') tracer.addInstant('Done', 'working', { ending: 'done' });
       else if (workers === 0) tracer.addInstant('In the queue', 'working', { ending: 'accepted' });
     }
   }

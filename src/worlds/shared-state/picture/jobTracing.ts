@@ -3,10 +3,10 @@ import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { BROKER } from '../../shared/model/addresses.ts';
 import {
-  attemptSpan,
-  getSaveTrack,
+  beginAttempt,
+  beginSave,
+  endSavedAttempt,
   requestSpan,
-  SAVE_SPAN,
   toLostEnding,
   traceDrop,
   traceSharedFact,
@@ -23,6 +23,7 @@ export const jobTracing: JobTracing<SharedState> = {
 };
 
 const UPLOAD_TRACK = 'upload';
+const IN_TABLE = 'Waits in the table';
 const SKIP_REASONS = { claimed: 'already claimed', rowMissing: 'its row is missing', inInbox: 'already in the inbox' };
 
 const getLockTrack = (app: Address) => `lock for ${app}`;
@@ -34,34 +35,36 @@ function createReader(job: number, tracer: JobTracer, parameters: Params) {
 
   function read(entry: AnyEntry): void {
     const { kind, data, address } = entry;
+    // The counter's only jobs are its emails. The ids in its statements are idempotency keys.
+    if (parameters.task === 'count' && (address === 'database' || kind === 'jobSkipped')) return;
     // A statement that has waited for this job's row may end up with another.
     if (kind === 'statementExecuted') tracer.end(getLockTrack(data.by));
     if (kind === 'sessionClosed') tracer.end(getLockTrack(data.app));
     if ('itemId' in data && data.itemId === job) readFact(entry);
     else if (kind === 'messageDropped' && 'itemId' in data.message && data.message.itemId === job)
       traceDrop(tracer, entry);
-    else if (kind === 'messageSent' && data.message.kind === 'store' && data.message.itemId === job) {
-      const attempt = tracer.end(address, 'done');
-      if (attempt) tracer.begin(getSaveTrack(address), { ...SAVE_SPAN, heldBy: address, parent: attempt.parent });
-    }
+    else if (kind === 'messageSent' && data.message.kind === 'store' && data.message.itemId === job)
+      beginSave(tracer, address);
   }
 
   function readStatement({ by, statement, result }: Entry<'statementExecuted'>['data']): void {
     const call = `${by}: ${formatCall(statement, parameters)[0]}`;
     if (result.status === 'blocked') {
       const label = `${by} waits for ${result.holder}’s lock`;
-      tracer.begin(getLockTrack(by), { ...waitSpan(label), tone: 'suspect', dependsOn: result.holder });
-    } else if (result.status === 'error') tracer.annotate(`${call} → error ${result.code}`, 'failed');
-    else if (result.row !== undefined) tracer.annotate(call, 'active');
-    else {
-      tracer.annotate(`${call} → no row`, 'suspect');
+      tracer.begin(getLockTrack(by), { ...waitSpan(label), tone: 'suspect' });
+    } else if (result.status === 'error') tracer.annotate(`${call} → error ${result.code}`, 'failed', by);
+    else if (result.row !== undefined) {
+      tracer.annotate(call, 'active', by);
+      if (statement.kind === 'select' && statement.lock) tracer.setIdle(`Locked by ${by}`, by);
+    } else {
+      tracer.annotate(`${call} → no row`, 'suspect', by);
       if (statement.kind === 'insert' && statement.table === 'photos') tracer.end(UPLOAD_TRACK, 'already saved');
     }
   }
 
   function readCommit({ by, table, row }: Entry<'rowCommitted'>['data']): void {
     if (table === 'runs' || row?.status === 'taken') tracer.setIdle(`Claimed by ${by}`, by);
-    else if (row?.status === 'new') tracer.setIdle('Waits in the table');
+    else if (row?.status === 'new') tracer.setIdle(IN_TABLE);
     else if (table === 'outbox' && row) tracer.setIdle('Waits in the outbox', 'relay');
     else if (table === 'photos' && parameters.task === 'upload') {
       if (!tracer.end(UPLOAD_TRACK, 'committed')) tracer.addInstant('Row committed', 'active');
@@ -89,12 +92,13 @@ function createReader(job: number, tracer: JobTracer, parameters: Params) {
         break;
       case 'sessionClosed':
         tracer.addInstant(`${data.app}’s transaction rolled back`, 'failed');
+        if (parameters.task === 'claim') tracer.setIdle(IN_TABLE);
         break;
       case 'claimExpired':
         tracer.addInstant('Claim expired', 'suspect');
         break;
       case 'replicaRead':
-        if (data.outcome !== 'fresh') tracer.annotate('The replica doesn’t have the row yet', 'suspect');
+        if (data.outcome !== 'fresh') tracer.annotate('The replica doesn’t have the row yet', 'suspect', data.by);
         break;
       case 'jobQueued':
         tracer.begin(`message ${data.messageId}`, { ...waitSpan('Queued'), dependsOn: BROKER });
@@ -110,14 +114,15 @@ function createReader(job: number, tracer: JobTracer, parameters: Params) {
         tracer.end(`message ${data.messageId}`, 'acknowledged');
         break;
       case 'jobSkipped':
-        tracer.annotate(`Skipped by ${address}: ${SKIP_REASONS[data.reason]}`, 'suspect');
+        tracer.annotate(`Skipped by ${address}: ${SKIP_REASONS[data.reason]}`, 'suspect', address);
         break;
       case 'workStarted':
         attempts++;
-        tracer.begin(address, { ...attemptSpan(attempts, address), parent: deliveries.get(address) });
+        beginAttempt(tracer, attempts, address, deliveries.get(address));
         break;
       default:
         traceSharedFact(tracer, entry);
+        endSavedAttempt(tracer, entry);
     }
   }
 

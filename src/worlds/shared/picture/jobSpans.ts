@@ -1,4 +1,4 @@
-import type { Loss, SpanDescription, TrackedEnding } from '../../../scene/jobTrace.ts';
+import type { Loss, Span, SpanDescription, TrackedEnding } from '../../../scene/jobTrace.ts';
 import type { JobTracer } from '../../../scene/jobTracer.ts';
 import type { Address, KernelEntry, TraceEntry } from '../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../utils/text.ts';
@@ -15,14 +15,41 @@ export const attemptSpan = (number: number, worker: Address): SpanDescription =>
   heldBy: worker,
 });
 
-export const SAVE_SPAN: SpanDescription = {
+const SAVE_SPAN: SpanDescription = {
   kind: 'phase',
   label: `Save to ${RESULT_STORE}`,
   tone: 'active',
   dependsOn: RESULT_STORE,
 };
 
-export const getSaveTrack = (worker: Address): string => `save by ${worker}`;
+export const PROCESSING_SPAN: SpanDescription = { kind: 'phase', label: 'Processing', tone: 'working' };
+
+const getPhaseTrack = (worker: Address): string => `phase on ${worker}`;
+
+/** The attempt's track is the worker's address. */
+export function beginAttempt(tracer: JobTracer, number: number, worker: Address, parent?: Span): void {
+  tracer.begin(worker, { ...attemptSpan(number, worker), parent });
+  beginPhase(tracer, worker, PROCESSING_SPAN);
+}
+
+export function beginPhase(tracer: JobTracer, worker: Address, phase: SpanDescription): void {
+  const parent = tracer.findOpen(worker);
+  if (parent) tracer.begin(getPhaseTrack(worker), { ...phase, parent });
+}
+
+const isSaving = (tracer: JobTracer, worker: Address) =>
+  tracer.findOpen(getPhaseTrack(worker))?.dependsOn === RESULT_STORE;
+
+/** A retransmission continues the same save. */
+export function beginSave(tracer: JobTracer, worker: Address): void {
+  if (!isSaving(tracer, worker)) beginPhase(tracer, worker, SAVE_SPAN);
+}
+
+/** For a world whose workers don't report the album's reply: the attempt ends when the album has the result. */
+export function endSavedAttempt(tracer: JobTracer, { address, data }: TraceEntry): void {
+  const worker = String(data.by);
+  if (address === RESULT_STORE && isSaving(tracer, worker)) tracer.end(worker, 'done');
+}
 
 /** Adds what the producer or the album says about the tracer's job. */
 export function traceSharedFact(tracer: JobTracer, { kind, data }: TraceEntry): void {
@@ -36,12 +63,10 @@ export function traceSharedFact(tracer: JobTracer, { kind, data }: TraceEntry): 
   else if (kind === 'effectApplied') tracer.addInstant(`Saved again by ${data.by}`, 'duplicate', { ending: 'done' });
   else if (kind === 'duplicateRecognised') tracer.addInstant(`Duplicate from ${data.by} ignored`, 'waiting');
   else if (kind === 'resultIgnored') tracer.addInstant(`Result from ${data.by} ignored`, 'failed');
-  else return;
-  tracer.end(getSaveTrack(String(data.by)));
 }
 
 export function traceDrop(tracer: JobTracer, { address, data }: KernelEntry<'messageDropped'>): void {
-  tracer.annotate(`“${capitalize(data.message.kind)}” message to ${address} lost`, 'failed');
+  tracer.annotate(`“${capitalize(data.message.kind)}” message to ${address} lost`, 'failed', data.from, address);
 }
 
 export const toLostEnding = (loss: Loss | undefined): TrackedEnding | undefined => loss && { kind: 'lost', loss };

@@ -2,9 +2,9 @@ import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { BROKER } from '../../shared/model/addresses.ts';
 import {
-  attemptSpan,
-  getSaveTrack,
-  SAVE_SPAN,
+  beginAttempt,
+  beginSave,
+  endSavedAttempt,
   toLostEnding,
   traceDrop,
   traceSharedFact,
@@ -82,11 +82,10 @@ function createReader(job: number, tracer: JobTracer) {
       case 'workStarted':
         attempts++;
         tracer.end(getBatchTrack(address));
-        tracer.begin(address, attemptSpan(attempts, address));
+        beginAttempt(tracer, attempts, address);
         break;
       case 'workFinished':
-        tracer.end(address, 'done');
-        tracer.begin(getSaveTrack(address), { ...SAVE_SPAN, heldBy: address });
+        beginSave(tracer, address);
         break;
       case 'workFailed':
         tracer.end(address, 'failed', 'failed');
@@ -100,6 +99,7 @@ function createReader(job: number, tracer: JobTracer) {
         break;
       default:
         traceSharedFact(tracer, entry);
+        endSavedAttempt(tracer, entry);
     }
   }
 

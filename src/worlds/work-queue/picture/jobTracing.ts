@@ -3,9 +3,11 @@ import type { JobTracer, JobTracing } from '../../../scene/jobTracer.ts';
 import type { Address, TraceEntry } from '../../../simulation/kernel/types.ts';
 import { BROKER, DEPENDENCY } from '../../shared/model/addresses.ts';
 import {
-  attemptSpan,
+  beginAttempt,
+  beginPhase,
+  beginSave,
+  PROCESSING_SPAN,
   requestSpan,
-  SAVE_SPAN,
   toLostEnding,
   traceDrop,
   traceSharedFact,
@@ -14,6 +16,7 @@ import {
 import { type WorkQueueTotals, workQueueTotals } from '../model/metrics/totals.ts';
 import { REPEATED_REASON } from '../model/protocol/asRecorded.ts';
 import { formatReason } from '../model/protocol/formatReason.ts';
+import { BATCH_FAILED_REASON } from '../model/protocol/handBack.ts';
 import { getCarriedItem, getOtherDeliveries } from '../model/protocol/messages.ts';
 import type { Entry, WorkQueue } from '../model/types.ts';
 
@@ -27,11 +30,11 @@ export const jobTracing: JobTracing<WorkQueue> = {
 
 const QUEUED = { ...waitSpan('Queued'), dependsOn: BROKER };
 const BACKOFF = { ...QUEUED, label: 'Backoff', tone: 'delayed' } as const;
-const PROCESSING = { kind: 'phase', label: 'Processing', tone: 'working' } as const;
+/** After a failed batch, its jobs sit out their visibility timeouts. */
+const HIDDEN = { ...BACKOFF, label: 'Still hidden in the queue' };
 const CALL = { kind: 'phase', label: `Call to ${DEPENDENCY}`, tone: 'active', dependsOn: DEPENDENCY } as const;
 const DELETE_OUTCOMES = { done: 'acknowledged', beforeWork: 'acknowledged before the work', givenUp: 'given up' };
 
-const getPhaseTrack = (worker: Address) => `phase on ${worker}`;
 const getBufferTrack = (worker: Address) => `buffer of ${worker}`;
 
 /** Each queue message and each worker has a track, because a job can be in several places at the same time. */
@@ -39,6 +42,7 @@ function createReader(job: number, tracer: JobTracer) {
   /** By worker and receive count. An attempt can begin after its delivery has timed out. */
   const deliveries = new Map<string, Span>();
   const callKeys = new Map<Address, string>();
+  let keepsTimeout = false;
   let deadLetteredMicros = 0;
 
   function read(entry: TraceEntry<WorkQueue>): void {
@@ -49,7 +53,7 @@ function createReader(job: number, tracer: JobTracer) {
     else if (kind === 'batchFailed' && data.unstartedIds.includes(job))
       tracer.end(getBufferTrack(address), `job ${data.itemId} failed the batch`, 'failed');
     else if (kind === 'batchFailed' && data.doneIds.includes(job))
-      tracer.annotate(`Job ${data.itemId} failed the batch`, 'failed');
+      tracer.annotate(`Job ${data.itemId} failed the batch`, 'failed', address);
     else if (kind === 'jobsReleased' && data.itemIds.includes(job)) tracer.end(getBufferTrack(address));
     else if ('itemId' in data && data.itemId === job) {
       if ('messageId' in data) readQueueFact(entry, `message ${data.messageId}`);
@@ -70,17 +74,14 @@ function createReader(job: number, tracer: JobTracer) {
     }
     if (('itemId' in message ? message.itemId : getCarriedItem(message)?.id) !== job) return;
     if (kind === 'messageDropped') traceDrop(tracer, entry);
-    const parent = tracer.findOpen(address);
-    if (parent === undefined || kind === 'messageDropped') return;
-    const track = getPhaseTrack(address);
-    if (message.kind === 'store') tracer.begin(track, { ...SAVE_SPAN, parent });
+    else if (message.kind === 'store') beginSave(tracer, address);
     else if (message.kind === 'call') {
       callKeys.set(address, message.key);
-      tracer.begin(track, { ...CALL, parent });
+      beginPhase(tracer, address, CALL);
     } else if (message.kind === 'callDone' && message.about === callKeys.get(address)) {
       // A learner's program fetches the photo first, and processes it afterwards.
       callKeys.delete(address);
-      tracer.begin(track, { ...PROCESSING, parent });
+      beginPhase(tracer, address, PROCESSING_SPAN);
     }
   }
 
@@ -108,7 +109,8 @@ function createReader(job: number, tracer: JobTracer) {
       case 'itemReleased':
         tracer.end(getBufferTrack(data.by));
         settle(track, 'released');
-        tracer.begin(track, data.delayMs > 0 ? BACKOFF : QUEUED);
+        if (data.delayMs === 0) tracer.begin(track, QUEUED);
+        else tracer.begin(track, keepsTimeout || data.reason === BATCH_FAILED_REASON ? HIDDEN : BACKOFF);
         break;
       case 'visibilityExpired':
         tracer.end(track, 'timed out', 'suspect');
@@ -149,15 +151,15 @@ function createReader(job: number, tracer: JobTracer) {
       case 'workStarted': {
         tracer.end(getBufferTrack(address));
         const delivery = deliveries.get(`${address} ${data.receiveCount}`);
-        const parent = tracer.begin(address, { ...attemptSpan(data.attempt, address), parent: delivery });
+        beginAttempt(tracer, data.attempt, address, delivery);
         callKeys.delete(address);
-        tracer.begin(getPhaseTrack(address), { ...PROCESSING, parent });
         break;
       }
       case 'workFinished':
         tracer.end(address, 'done');
         break;
       case 'workFailed':
+        keepsTimeout = data.keepsTimeout === true;
         if (data.reason === REPEATED_REASON) tracer.end(address, data.reason);
         else tracer.end(address, `failed: ${formatReason(data.reason)}`, 'failed');
         break;

@@ -65,7 +65,7 @@ export async function openWithFaults(preset: string, first: 'crash' | 'pause'): 
 }
 
 /** Reads the jobs and their attempts from a replay, and so independently of the event log. */
-export function countAttemptsByJob(session: Session): ReadonlyMap<number, number> {
+function countAttemptsByJob(session: Session): ReadonlyMap<number, number> {
   const counts = new Map<number, number>();
   session.history().replay(-1, session.getState().frame.eventCount, ({ kind, data }) => {
     const job = data.itemId ?? data.jobId ?? (data.operation as { jobId?: number } | undefined)?.jobId;
@@ -92,7 +92,7 @@ export function expectTracesToMatchMeters(session: Session): void {
     return trace;
   });
   for (const [id, count] of Object.entries(getForWorld(METERS, world.id))) {
-    const total = traces.reduce((sum, trace) => sum + count(trace), 0);
+    const total = traces.reduce((sum, trace) => sum + count!(trace), 0);
     expect(total, id).toBe(frame.metrics.get(id as MetricId)?.value);
   }
 }

@@ -1,0 +1,47 @@
+import { screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { expect, test } from 'vitest';
+import { JobCard } from '../../../../src/features/panels/Cards/JobCard.tsx';
+import LogEntryCard from '../../../../src/features/panels/LogGrid/LogEntryCard.tsx';
+import { LogGrid } from '../../../../src/features/panels/LogGrid/LogGrid.tsx';
+import { CanInjectFaultsContext } from '../../../../src/features/panels/toolStore.ts';
+import { useCardStore } from '../../../../src/state/cardStore.ts';
+import { renderWithSession } from '../testSession.tsx';
+import { openAt } from './traceLaws.ts';
+
+const findKillButton = () => screen.queryByRole('button', { name: /^Kill/ });
+
+test('a job’s card kills the worker that has the job', async () => {
+  const session = await openAt('worker-dies', 5_000, []);
+  renderWithSession(session, <JobCard id={1} />);
+  await userEvent.click(findKillButton()!);
+  expect(session.getState().scenario.script).toMatchObject([{ do: 'crash', target: 'worker-1' }]);
+  await expect.poll(findKillButton).toBeNull();
+});
+
+test('it offers no kill where faults aren’t allowed', async () => {
+  const session = await openAt('worker-dies', 5_000, []);
+  renderWithSession(
+    session,
+    <CanInjectFaultsContext value={false}>
+      <JobCard id={1} />
+    </CanInjectFaultsContext>,
+  );
+  expect(screen.getByRole('list', { name: 'Spans' })).toBeVisible();
+  expect(findKillButton()).toBeNull();
+});
+
+test('the log grid opens an entry by a click and by keyboard', async () => {
+  renderWithSession(await openAt('figure-7', 10), <LogGrid />);
+  await userEvent.click(document.querySelector('[data-row="6"][data-index="6"]')!);
+  expect(useCardStore.getState().card).toMatchObject({ kind: 'logEntry', index: 6, term: 2 });
+  await userEvent.keyboard('{ArrowRight}{Enter}');
+  expect(useCardStore.getState().card).toMatchObject({ kind: 'logEntry', index: 7, term: 3 });
+});
+
+test('an entry’s card leads to the next entry, and not before the first', async () => {
+  renderWithSession(await openAt('figure-7', 10), <LogEntryCard index={1} term={1} />);
+  expect(screen.getByRole('button', { name: 'Previous entry' })).toBeDisabled();
+  await userEvent.click(screen.getByRole('button', { name: 'Next entry' }));
+  expect(useCardStore.getState().card).toMatchObject({ kind: 'logEntry', index: 2, term: 1 });
+});

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import type { SessionState } from '../../playback/types.ts';
 import { formatDuration, VisuallyHidden } from '../../ui/index.ts';
 import { StepAnnouncer } from '../panels/Cards/StepAnnouncer.tsx';
-import { useStepStore } from '../panels/Cards/stepping.ts';
+import { useStepStore } from '../panels/Cards/stepStore.ts';
 import { scrubbing } from '../panels/scrubbing.ts';
 import { isMoving, subscribeThrottled } from '../panels/sessionThrottle.ts';
 import { useSelectedSession } from '../panels/useSecondSession.ts';

@@ -5,7 +5,7 @@ import { PAST_CHANGED } from '../../playback/editActions.ts';
 import { withDisplayNamesCapitalised } from '../../simulation/scenarios/names.ts';
 import { Button, IconButton, MessagesIcon, useIsPhone } from '../../ui/index.ts';
 import { isFreePlay } from '../../worlds/shared/programs/program.ts';
-import { useStepStore } from '../panels/Cards/stepping.ts';
+import { useStepStore } from '../panels/Cards/stepStore.ts';
 import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 import { useElementSize } from '../panels/parts/useElementSize.ts';
 import { ToolPicker } from '../panels/ToolPicker/ToolPicker.tsx';

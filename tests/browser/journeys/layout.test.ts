@@ -74,7 +74,7 @@ for (const [device, theme, options, minCoverage, discPx] of [
     for (const scenario of SCENARIOS) {
       await goToBet(page, `#/play?s=${scenario}&theme=${theme}`);
       expect(await findAccessibilityViolations(page), `the bet of ${scenario}`).toEqual([]);
-      await page.keyboard.press('ArrowRight');
+      await page.keyboard.press('Shift+ArrowRight');
       await page.locator('[data-answers]').waitFor({ state: 'detached' });
       await page.getByRole('region', { name: 'Transport' }).waitFor();
       const { width, height } = options.viewport;

@@ -38,7 +38,7 @@ test('each session on a shared host has its own participants, even after a serve
   await expectSeparateRuns();
 
   await room.killServer();
-  for (const presenter of presenters) await presenter.keyboard.press('ArrowRight');
+  for (const presenter of presenters) await presenter.keyboard.press('Shift+ArrowRight');
   await room.startServer();
   // After a reload, a presenter and a participant rejoin their session, although the restarted server doesn't know it.
   await phones[0]!.reload();

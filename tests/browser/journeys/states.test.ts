@@ -86,12 +86,12 @@ test('on a phone, the current state stays in view as it changes', async ({ open 
 });
 
 test('the arrows and Space drive the run after a click on the switch, and the switch after Tab', async ({ open }) => {
-  const { page } = await open('#/play?s=kill-the-leader&t=600', LAPTOP);
+  const { page } = await open('#/play?s=kill-the-leader&t=610', LAPTOP);
   await waitForPlayer(page);
   await clickView(page, 'State machine');
   await chart(page).waitFor();
   await page.keyboard.press('ArrowRight');
-  await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(600_000);
+  await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(610_000);
   expect(await page.getByRole('radio', { name: 'State machine' }).isChecked()).toBe(true);
   await page.keyboard.press('Space');
   await button(page, 'Pause').waitFor();

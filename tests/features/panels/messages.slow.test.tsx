@@ -1,11 +1,13 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { discardCard, useCardStore } from '../../../src/features/panels/Cards/cardStore.ts';
 import Messages from '../../../src/features/panels/Messages/Messages.tsx';
 import { SessionContext } from '../../../src/features/panels/useSession.ts';
 import { getVisibleRange } from '../../../src/features/panels/visibleRangeStore.ts';
 import { askWhy, useWhyQuery, type WhyQuery } from '../../../src/features/panels/whyStore.ts';
 import type { Answer } from '../../../src/narration/why.ts';
+import { findMessage } from '../../../src/playback/messageHistory.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import type { TraceEntry } from '../../../src/simulation/kernel/types.ts';
 import { mockStageSize } from './Stage/support.ts';
@@ -96,6 +98,18 @@ describe('the Messages view', () => {
     fireEvent.pointerDown(picture, middle);
     fireEvent.pointerUp(picture, middle);
     expect(vi.mocked(askWhy).mock.lastCall).toEqual([session, { kind: 'noLeader' }, crash!.atMicros]);
+  });
+
+  it('opens a message’s card with a click on its arrow', async () => {
+    onTestFinished(discardCard);
+    const { session, picture } = await renderMessages('kill-the-leader-scripted', 600);
+    for (let clientX = 0; clientX < picture.clientWidth && !useCardStore.getState().card; clientX += 8) {
+      const point = { clientX, clientY: picture.clientHeight / 2, pointerId: 1, button: 0 };
+      fireEvent.pointerDown(picture, point);
+      fireEvent.pointerUp(picture, point);
+    }
+    const { card } = useCardStore.getState();
+    expect(card?.kind === 'message' && findMessage(session, card.id)?.status.kind).toBe('delivered');
   });
 
   it('zooms in, and zooms out to the whole run', async () => {

@@ -16,7 +16,7 @@ function getAxisLabels(viewMicros: number): readonly string[] {
   } as LaneLayout;
   const window = { fromMicros: 0, toMicros: 10_000_000 };
   const now = { window, viewMicros, frontierMicros: viewMicros, segments: [], hovered: undefined, cursor: undefined };
-  paintPlayhead(new LanePainter(canvas as never, lanes, (colour) => colour), now);
+  paintPlayhead(new LanePainter(canvas as never, lanes, (colour) => colour), { ...now, markedIds: [], inFlight: [] });
   return labels;
 }
 

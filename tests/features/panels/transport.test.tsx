@@ -1,4 +1,4 @@
-import { act, fireEvent, renderHook, screen, within } from '@testing-library/react';
+import { act, fireEvent, renderHook, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
@@ -57,16 +57,18 @@ describe('Transport', () => {
     expect(session.getState()).toMatchObject({ pendingSeekMicros: undefined, playing: true, viewMicros });
   });
 
-  it('steps by events, forward and back to the same moment', async () => {
+  it('steps forward, and back to the same moment', async () => {
     const session = createTestSession('naive');
     renderWithSession(session, <Transport />);
-    for (let n = 0; n < 6; n++) await userEvent.click((await openMenuItem(/^Next event/))!);
-    const { viewMicros, frame } = session.getState();
-    expect(frame.eventCount).toBe(6);
-    await userEvent.click((await openMenuItem(/^Previous event/))!);
-    expect(session.getState().frame.eventCount).toBe(5);
-    await userEvent.click((await openMenuItem(/^Next event/))!);
-    expect(session.getState().viewMicros).toBe(viewMicros);
+    async function press(name: string) {
+      const before = session.getViewEventCount();
+      await userEvent.click(screen.getByRole('button', { name }));
+      await waitFor(() => expect(session.getViewEventCount()).not.toBe(before));
+      return session.getViewEventCount()!;
+    }
+    const first = await press('Step');
+    expect(await press('Step')).toBeGreaterThan(first);
+    expect(await press('Step back')).toBe(first);
   });
 
   it('scrubbing pauses and seeks without changing the scenario', async () => {

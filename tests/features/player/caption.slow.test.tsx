@@ -123,14 +123,3 @@ it('does not compare with a run that had barely progressed', () => {
   act(() => seek(40 * SECOND));
   expect(screen.queryByText(/The other run: /)).toBeNull();
 });
-
-it('shows what happened to a selected lost job, and offers “Why?”', async () => {
-  const session = createTestSession('naive', { stops: [] });
-  renderWithSession(session, <Caption />);
-  act(() => session.getState().seek(6_000_000));
-  act(() => session.getState().select({ kind: 'item', id: 1 }));
-  screen.getByText(/job 1\b.*nobody will try again/);
-  const { result } = renderHook(useWhyQuery);
-  await userEvent.click(screen.getByRole('button', { name: 'Why?' }));
-  expect(result.current).toMatchObject({ about: { kind: 'job', id: 1 } });
-});

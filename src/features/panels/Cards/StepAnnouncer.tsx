@@ -1,5 +1,5 @@
 import { VisuallyHidden } from '../../../ui/index.ts';
-import { useStepStore } from './stepping.ts';
+import { useStepStore } from './stepStore.ts';
 
 /** Live region for every step. The key makes a screen reader speak a repeated sentence again. */
 export function StepAnnouncer() {

@@ -9,7 +9,7 @@ import { formatTime } from '../../../ui/index.ts';
 import { getSelectedSession } from '../sides.ts';
 import { type CardSubject, discardCard, openCard, useCardStore } from './cardStore.ts';
 import { isJobStep } from './jobTraces.ts';
-import { useStepStore } from './stepping.ts';
+import { useStepStore } from './stepStore.ts';
 import { getWorldCards, loadWorldCards } from './worldCards.ts';
 
 /** The caption has room for this many sentences. */
@@ -85,12 +85,16 @@ function stepUntil(
   });
 }
 
+let previousText: string | undefined;
+
 function getCaption(session: Session, { sentences, entries, isNotable, atMicros }: Step): string {
   const { card } = useCardStore.getState();
   const text = sentences.slice(0, CAPTION_SENTENCES).join(' ');
-  // Routine events repeat, so only the time tells them apart.
-  if (card?.kind !== 'job') return isNotable ? text : `${formatTime(atMicros)}: ${text}`;
-  if (isJobStep(session, card.id, entries)) return text;
+  const isRepeated = text === previousText;
+  previousText = text;
+  // Only the time tells a repeated event from the one before.
+  const caption = isRepeated || !isNotable ? `${formatTime(atMicros)}: ${text}` : text;
+  if (card?.kind !== 'job' || isJobStep(session, card.id, entries)) return caption;
   return `Nothing more has happened to ${getJobNoun(session.getState().world)} ${card.id} by ${formatTime(atMicros)}.`;
 }
 
@@ -98,8 +102,9 @@ let stopWatching: (() => void) | undefined;
 
 /** Has the caption and the views show the step, until the playhead leaves it or the card closes. */
 export function showStep(session: Session, shown: Step): void {
-  stopWatching?.();
   const event = session.getViewEventCount()!;
+  if (useStepStore.getState().shown?.event === event) return;
+  stopWatching?.();
   const messageIds = shown.entries.flatMap(({ kind, id, causeId, data }) => {
     if (kind === 'messageSent') return id;
     if (kind === 'messageDropped') return Number(data.messageId);

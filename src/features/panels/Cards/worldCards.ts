@@ -1,4 +1,4 @@
-import { type LazyModule, lazyModule } from '../../../ui/index.ts';
+import { type LazyModule, lazyModule } from '../../../ui/lazyModule.ts';
 import { cardLoaders, type WorldCards } from '../../../worlds/registry/cards.ts';
 
 const modules = new Map(Object.entries(cardLoaders).map(([id, load]) => [id, lazyModule<WorldCards>(load)]));

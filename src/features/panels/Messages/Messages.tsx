@@ -3,7 +3,7 @@ import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { cx, Lazy, VisuallyHidden } from '../../../ui/index.ts';
 import { useCardStore } from '../Cards/cardStore.ts';
-import { useStepStore } from '../Cards/stepping.ts';
+import { useStepStore } from '../Cards/stepStore.ts';
 import type { SceneController } from '../Stage/index.ts';
 import { createStyleResolver, onThemeOrFontChange } from '../Stage/styleResolver.ts';
 import { useViewport } from '../Stage/useViewport.ts';

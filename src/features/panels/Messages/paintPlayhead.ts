@@ -44,9 +44,9 @@ export function paintPlayhead(painter: LanePainter, state: PlayheadState): void 
       const link = findChainMessage(state.segments, id) ?? (flight && { ...flight, endMicros: flight.dueMicros });
       const [fromLane, toLane] = [link && lanes.positions.get(link.from), link && lanes.positions.get(link.to)];
       if (link === undefined || fromLane === undefined || toLane === undefined) continue;
-      painter.stroke('var(--surface)', 6 * unit);
+      painter.stroke('var(--surface)', 8 * unit);
       painter.line(at(link.sentMicros), fromLane, at(link.endMicros), toLane);
-      painter.stroke('var(--accent)', 3 * unit);
+      painter.stroke('var(--accent)', 4 * unit);
       painter.line(at(link.sentMicros), fromLane, at(link.endMicros), toLane);
     }
     const across = state.cursor && lanes.positions.get(state.cursor.address);

@@ -17,7 +17,7 @@ import { withDisplayNamesCapitalised } from '../../../simulation/scenarios/names
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import type { World } from '../../../simulation/scenarios/types.ts';
 import { capitalize } from '../../../utils/text.ts';
-import { useStepStore } from '../Cards/stepping.ts';
+import { useStepStore } from '../Cards/stepStore.ts';
 import { useFrame, useSession, useSessionStore } from '../useSession.ts';
 import { getInitials, getStateId, isCutOff } from './processState.ts';
 import { TransitionLog, TransitionRecorder } from './transitionLog.ts';

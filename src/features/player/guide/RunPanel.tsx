@@ -12,7 +12,7 @@ import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';
 import { useIsPlainWall } from '../../lessons/wallContext.ts';
 import { LogFindings } from '../../log-import/lazyLogImport.ts';
-import { useStepStore } from '../../panels/Cards/stepping.ts';
+import { useStepStore } from '../../panels/Cards/stepStore.ts';
 import { useIsProjected } from '../../panels/layout/useIsProjected.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { useIsSharedRun, useSession } from '../../panels/useSession.ts';

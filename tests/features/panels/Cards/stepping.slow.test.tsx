@@ -7,7 +7,8 @@ import { readJobTrace } from '../../../../src/features/panels/Cards/jobTraces.ts
 import { MessageFields } from '../../../../src/features/panels/Cards/MessageFields.tsx';
 import { StepAnnouncer } from '../../../../src/features/panels/Cards/StepAnnouncer.tsx';
 import { findStepInView, stepToArrival } from '../../../../src/features/panels/Cards/stepActions.ts';
-import { takeStep, useStepStore } from '../../../../src/features/panels/Cards/stepping.ts';
+import { takeStep } from '../../../../src/features/panels/Cards/stepping.ts';
+import { useStepStore } from '../../../../src/features/panels/Cards/stepStore.ts';
 import { loadWorldCards } from '../../../../src/features/panels/Cards/worldCards.ts';
 import { getSideSession } from '../../../../src/features/panels/sides.ts';
 import { SessionContext } from '../../../../src/features/panels/useSession.ts';
@@ -107,6 +108,11 @@ describe('Step', () => {
     session.getState().stepMicros(200_000);
     const places = await expectRetraced(session, 3);
     expect(new Set(places.map(({ caption }) => caption)).size).toBe(3);
+  });
+
+  it('changes the caption when the same thing happens again', async () => {
+    const captions = (await walk(openSession('deploy-mid-job'), 25)).flatMap(({ caption }) => caption ?? []);
+    expect(captions.filter((caption, index) => caption === captions[index - 1])).toEqual([]);
   });
 
   it('stops at a scenario’s stop in both directions', async () => {

@@ -90,6 +90,7 @@ describe('the view switch', () => {
     await chooseFromMenu('State machine', 'menuitemradio');
     await chart();
     await userEvent.click(screen.getByRole('button', { name: 'Menu' }));
+    await screen.findByRole('menu');
     for (const name of ['Picture', 'Messages', 'Result']) screen.getByRole('menuitemradio', { name, checked: false });
     expect(screen.getByRole('menuitemradio', { name: 'State machine' })).toBeChecked();
   });

@@ -1,49 +1,11 @@
 import { useState } from 'react';
-import type { Session } from '../../../playback/session.ts';
-import { getPermanentUrl, type LiveHost } from '../../../state/absoluteUrl.ts';
-import { getCardKeys } from '../../../state/cardStore.ts';
-import { isRound } from '../../../state/gameRound.ts';
-import { createLink } from '../../../state/links.ts';
-import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
-import { navigate } from '../../../state/navigation.ts';
-import { getRepositoryLinks } from '../../../state/repository.ts';
-import { to } from '../../../state/route.ts';
-import { getViewKeys } from '../../../state/viewLink.ts';
-import {
-  Menu,
-  MenuButton,
-  type MenuItem,
-  type MenuProps,
-  MoreIcon,
-  useCloseOnNavigation,
-  useIsPhone,
-} from '../../../ui/index.ts';
-import { findRemarkAt, openRemarkEditor } from '../../authoring/remarks.ts';
-import { useEditItems } from '../../panels/editItems.ts';
-import { areSingleKeysEnabled, setSingleKeysEnabled } from '../../panels/singleKeys.ts';
+import { lazyComponent, MenuButton, MoreIcon, useCloseOnNavigation } from '../../../ui/index.ts';
 import { TimeMenu } from '../../panels/Transport/TimeMenu.tsx';
-import { useSessionStore } from '../../panels/useSession.ts';
-import { openDetails, useIsViolated } from '../details/useDetails.ts';
 import { QuestionDialog } from '../lazyAuthoring.ts';
-import type { StageViewState } from '../stage/useStageView.ts';
-import type { Commands } from '../useCommands.ts';
-import type { Round } from '../useRound.ts';
+import type { MoreMenuProps, Next, Placement } from './MoreMenuItems.tsx';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
-import { useProgramHref } from './useProgramHref.ts';
-import { getViewItems } from './ViewSwitch.tsx';
 
-export type MoreMenuProps = {
-  readonly view: StageViewState;
-  readonly commands: Commands;
-  readonly round: Round['kind'];
-  readonly hasShare: boolean;
-  readonly hasBuild: boolean;
-  /** No title lists the related scenarios. */
-  readonly hasScenarios: boolean;
-};
-
-type Placement = Omit<MenuProps, 'items'>;
-type Next = 'time' | 'scenarios' | 'question';
+const Items = lazyComponent('the menu', () => import('./MoreMenuItems.tsx'), { silent: true });
 
 /** The ⋯ button: rare commands, and on a phone whatever the bar and the timeline have no room for. */
 export function MoreMenu(props: MoreMenuProps) {
@@ -64,83 +26,4 @@ export function MoreMenu(props: MoreMenuProps) {
       {next?.kind === 'question' && <QuestionDialog onClose={onClose} />}
     </span>
   );
-}
-
-type ItemsProps = MoreMenuProps & { readonly menu: Placement; readonly open: (next: Next) => void };
-
-function Items({ menu, open, view, commands, round, hasShare, hasBuild, hasScenarios }: ItemsProps) {
-  const session = useSessionStore();
-  const live = useLiveSession();
-  const isPhone = useIsPhone();
-  const { isFollowing } = useFollowing();
-  const programHref = useProgramHref();
-  const editItems = useEditItems();
-  const violation = useIsViolated() ? 'A guarantee is violated.' : undefined;
-  const { scenario, viewMicros, isPlayground } = session.getState();
-  const controlsRun = !isFollowing && round === undefined && view.offered.length > 0;
-  const canAnnotate = !isFollowing && !isPlayground && scenario.compare === undefined && !isRound(scenario);
-  const areKeysOn = areSingleKeysEnabled();
-  const repository = getRepositoryLinks();
-
-  const groups: readonly (readonly (MenuItem | false | undefined)[])[] = [
-    isPhone ? getViewItems(view).map(({ sentence: _, ...item }) => item) : [],
-    [
-      isPhone && {
-        id: 'details',
-        label: 'Details',
-        sentence: violation,
-        onSelect: () => openDetails({ tab: 'what-if' }),
-      },
-      hasBuild && !isFollowing && { id: 'build', label: 'Build it yourself', onSelect: () => navigate(programHref) },
-      hasShare && { id: 'share', label: 'Share', onSelect: commands.share },
-      controlsRun && isPhone && { id: 'time', label: 'Time and speed …', onSelect: () => open('time') },
-      ...(controlsRun ? editItems : []),
-      !isPhone && {
-        id: 'fullscreen',
-        label: 'Full screen',
-        onSelect: commands.toggleFullscreen,
-      },
-      hasScenarios && { id: 'scenarios', label: 'Scenarios …', onSelect: () => open('scenarios') },
-      { id: 'limits', label: 'What this does not model', onSelect: () => navigate(to.worldLimits(scenario.world)) },
-    ],
-    [
-      canAnnotate && {
-        id: 'remark',
-        label: findRemarkAt(scenario, viewMicros) ? 'Change the remark' : 'Add a remark',
-        sentence: 'The remark appears at this moment of the run.',
-        onSelect: () => openRemarkEditor(session),
-      },
-      canAnnotate && { id: 'ask', label: 'Title and question …', onSelect: () => open('question') },
-      !isFollowing && { id: 'editor', label: 'Lesson editor', onSelect: () => openDetails({ tab: 'editor' }) },
-    ],
-    [
-      {
-        id: 'keys',
-        label: `Turn single-letter shortcuts ${areKeysOn ? 'off' : 'on'}`,
-        sentence: areKeysOn ? 'Press ? to see them all.' : 'Alt+K still plays and pauses.',
-        onSelect: () => setSingleKeysEnabled(!areKeysOn),
-      },
-      repository && {
-        id: 'report',
-        label: 'Report an issue with this scenario',
-        sentence: 'Opens GitHub, with a link to this moment filled in.',
-        onSelect: () => window.open(repository.newIssue(getCurrentRunUrl(session, live)), '_blank', 'noopener'),
-      },
-    ],
-  ];
-  const items = groups
-    .map((group) => group.filter((item) => !!item))
-    .flatMap((group) => (group.length === 0 ? [] : ['line' as const, ...group]));
-  return <Menu {...menu} items={items.slice(1)} />;
-}
-
-/** A link to the current run and playback time. Falls back to the page's URL if the run can't be encoded. */
-function getCurrentRunUrl(session: Session, live: LiveHost): string {
-  const state = session.getState();
-  const link = createLink(state.scenario, {
-    ...getViewKeys(state),
-    ...getCardKeys(state),
-    viewMs: Math.round(state.viewMicros) / 1000,
-  });
-  return link === undefined ? location.href : getPermanentUrl(link, live);
 }

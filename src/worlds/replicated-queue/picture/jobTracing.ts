@@ -71,7 +71,7 @@ function createReader(job: number, tracer: JobTracer, { workers }: ReplicatedQue
       if (op === 'submit') tracer.addInstant('No leader took the request', 'failed', { ending: 'rejected' });
     } else if ('isAccepted' in data.result && !data.result.isAccepted) tracer.end(track, 'receipt expired', 'suspect');
     else {
-      tracer.end(track, 'acknowledged');
+      tracer.end(track, 'confirmed');
       tracer.setIdle('In the queue');
       const isRepeat = tracer.spans.some(({ ending }) => ending === 'done');
       if (op === 'complete' && isRepeat) tracer.addInstant('Done again', 'duplicate', { ending: 'done' });

@@ -55,7 +55,7 @@ test('an action in the past replaces the rest of the trace', async () => {
 });
 
 test('a long trace folds its middle, and loses no row', async () => {
-  const { rows } = readJobTrace(await openAt('poison', 60_000), 3);
+  const { rows } = readJobTrace(await openAt('poison', 30_000, []), 3);
   const { head, folded, tail } = foldRows(rows, 0);
   expect(folded.length).toBeGreaterThan(head.length + tail.length);
   expect([...head, ...folded, ...tail]).toEqual(rows);

@@ -1,5 +1,5 @@
 import { clamp, round1 } from '../../utils/math.ts';
-import { type GaugeSpan, getStrokeColour, type Painter } from '../painter.ts';
+import { type GaugeSpan, getStrokeColour, MIN_HANDLE_PX, type Painter } from '../painter.ts';
 import { type Box, getCentre, inflate } from '../parts/box.ts';
 import { estimateNumberWidth } from '../parts/text.ts';
 import type { JobAppearance, Tone } from '../scene.ts';
@@ -61,6 +61,15 @@ export const program: Shape<ProgramProps> = {
     const inside = inflate(box, -2.5 * unit);
     const headerHeight = clamp(inside.height - lines.length * 1.7 * px, 1.45 * px, 2.7 * px);
     const boxes = stackLines(trimTop(inside, headerHeight), lines.length, LINE_HEIGHT.min * px, LINE_HEIGHT.max * px);
+    // People click a statement to find out more, so the lines count as the job that they handle.
+    const handle = { ...box, height: Math.max(MIN_HANDLE_PX, inside.y - box.y + headerHeight) };
+    painter.handle(handle);
+    if (boxes.length > 0)
+      painter.dataAreas.push({
+        box: trimTop(box, handle.height),
+        subject: job && { kind: 'job', id: job.id },
+        isHeld: true,
+      });
     let header = trimBox({ ...inside, height: boxes.length > 0 ? headerHeight : inside.height }, 9 * unit, 4 * unit);
     if (job !== undefined && header.height >= 1.6 * px)
       header = drawRowCard(job, header, painter, { anchor: 'end', isHeld: true });

@@ -1,5 +1,5 @@
 import { clamp } from '../../utils/math.ts';
-import type { Painter } from '../painter.ts';
+import { MIN_HANDLE_PX, type Painter } from '../painter.ts';
 import { type Box, inflate } from '../parts/box.ts';
 import { drawLabel, type Label, trimBox, trimTop } from './rowParts.ts';
 
@@ -9,9 +9,6 @@ export type StoreHeading = Readonly<{
   /** For a store that is a pile of jobs: the one that a click opens. */
   latestJobId?: number | undefined;
 }>;
-
-/** A heading that is too low for a finger also takes the gap above it. */
-const MIN_HANDLE_PX = 25;
 
 /** Draws a store's titled box. Returns the space for its contents, unless only the heading fits. */
 export function drawStoreFrame(
@@ -28,6 +25,7 @@ export function drawStoreFrame(
   const hasRows = box.height >= 3.4 * px;
   const height = hasRows ? clamp(0.16 * box.height, 1.5 * px, 2.4 * px) : box.height;
   painter.dataArea(box, latestJobId);
+  // A heading that is too low also takes the gap above it.
   painter.handle(trimTop({ ...box, height }, -Math.max(0, MIN_HANDLE_PX - height)));
   const header = trimBox({ ...box, height }, 11 * unit, 7 * unit);
   const rest = drawLabel({ texts: [title] }, header, painter, { px: 15.5 * unit });

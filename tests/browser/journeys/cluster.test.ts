@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import {
-  button,
   CRASHED_LABEL,
   expect,
   getPositionMicros,

@@ -56,7 +56,7 @@ function getProbes(box: Box): readonly Point[] {
 
 function getGrid(box: Box): readonly Point[] {
   const points: Point[] = [];
-  for (let y = box.y; y <= box.y + box.height; y += 2)
+  for (let y = box.y; y <= box.y + box.height; y++)
     for (let x = box.x; x <= box.x + box.width; x += 4) points.push({ x, y });
   return points;
 }
@@ -83,12 +83,13 @@ function findProblems(stage: ReturnType<typeof openStage>, { missPx }: Device, p
     }
   }
   const isOnStage = (point: Point) => distanceToBox(point, { x: 0, y: 0, ...scene.size }) === 0;
-  for (const { address, box } of scene.nodes.filter((node) => isKillable(node.address))) {
+  for (const { address, box, body, handles = [] } of scene.nodes.filter((node) => isKillable(node.address))) {
     const fitsFinger = (centre: Point) =>
       getProbes(inflate({ ...centre, width: 0, height: 0 }, FINGER_RADIUS_PX)).every(
         (point) => isOnStage(point) && findVictim(point) === address,
       );
-    if (!getGrid(box).some(fitsFinger)) problems.add(`${address} has no place to kill it`);
+    if (![...[...handles, body].map(getCentre), ...getGrid(box)].some(fitsFinger))
+      problems.add(`${address} has no place to kill it`);
   }
   return [...problems];
 }

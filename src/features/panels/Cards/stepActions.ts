@@ -28,6 +28,8 @@ export function findStepInView(session: Session): Step | undefined {
 
 /** Goes to the next or previous step. With a job's card open, that is the job's own next step. */
 export async function step(pageSession: Session, direction: 1 | -1): Promise<void> {
+  // Only the page's own session shows notices, whichever side is selected.
+  if (refuseBeforeBet(pageSession)) return;
   await loadWorldCards(pageSession.getState().world.id);
   const { card } = useCardStore.getState();
   const session = card?.session ?? getSelectedSession(pageSession);
@@ -66,16 +68,19 @@ export function stepToDeferredMessage(session: Session, cause: Step): void {
   });
 }
 
+function refuseBeforeBet(session: Session): boolean {
+  if (!useStepStore.getState().isBetUnanswered || session.isRemoteControlled()) return false;
+  session.setState({ notice: 'Place your bet first. Then you can step through the run.' });
+  return true;
+}
+
 function stepUntil(
   session: Session,
   direction: 1 | -1,
   matches: (step: Step) => boolean,
   getSubject: (reached: Step | undefined) => CardSubject,
 ): void {
-  if (useStepStore.getState().isBetUnanswered && !session.isRemoteControlled()) {
-    session.setState({ notice: 'Place your bet first. Then you can step through the run.' });
-    return;
-  }
+  if (refuseBeforeBet(session)) return;
   seekStep(session, { direction, matches, rules: getStepRules(session) }, () => {
     // The card would cover the question that the run waits for.
     if (getOpenQuestion(session) !== undefined) return discardCard();

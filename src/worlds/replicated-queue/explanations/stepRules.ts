@@ -55,6 +55,8 @@ function describeVote(voter: Handler, request: RaftMessageOf<'requestVote'>, fro
   const { currentTerm, votedFor } = after.disk;
   const candidate = name(from);
   const isGranted = has(voter, 'voteGranted');
+  // A learner's handler may await its disk before it answers.
+  if ('body' in request && !has(voter, 'messageSent')) return `gets ${candidate}’s request for a vote`;
   if (hasCustomRule) return `${isGranted ? 'votes' : 'doesn’t vote'} for ${candidate} in term ${request.term}`;
   if (isGranted) {
     const logs = view.parameters.checksLogUpToDate ? ' and its own log isn’t newer' : '';
@@ -148,7 +150,8 @@ export const stepRules: StepRules<ReplicatedQueue> = {
     return decision && `${context.name(entry.address)} ${decision}`;
   },
 
-  isRoutine({ kind, address, data }, { view }) {
+  isRoutine({ kind, address, data }, context) {
+    const { view } = context;
     const server = getProcess(view, 'server', address);
     // Clients keep trying during an election, and would drown it.
     if (kind === 'operationInvoked' || kind === 'operationUnknown')
@@ -158,7 +161,8 @@ export const stepRules: StepRules<ReplicatedQueue> = {
     // A learner's server makes several calls for every heartbeat.
     if (kind.startsWith('program')) return server !== undefined;
     // The request's arrival already says how the server votes.
-    return kind === 'voteGranted' || kind === 'operationRetried';
+    if (kind === 'voteGranted') return has(context, 'messageDelivered');
+    return kind === 'operationRetried';
   },
 
   findDeferredMessage(context) {

@@ -91,7 +91,6 @@ export function EmbedLayout({ session, link }: PlayerProps) {
         <div className={styles.stage}>
           <RunView view={stageView} isSmall={isSmall} onController={setSceneController} />
           <SelectedPane className={styles.pane} />
-          <FloatingCard className={styles.card} isTransportShown />
           <StageOverlay link={link} />
           {whyQuery && (
             <Why
@@ -102,6 +101,7 @@ export function EmbedLayout({ session, link }: PlayerProps) {
             />
           )}
         </div>
+        <FloatingCard className={styles.card} isTransportShown />
         <div className={styles.transport}>
           <PanelBoundary name="the playback controls">
             <Transport isPrimary />

@@ -56,7 +56,7 @@ export const observe: readonly Step<WorkQueuePresetId>[] = [
     closerLook: {
       label: 'Open a job that was retried',
       card: { kind: 'job', id: 4 },
-      task: 'How do the delays between this job’s attempts grow? Then open another job in the picture.',
+      task: 'Compare this job’s backoffs. You can open any job or message in the picture like this.',
     },
     more: [
       {

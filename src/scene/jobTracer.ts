@@ -10,6 +10,7 @@ export type JobTracing<W extends WorldTypes = WorldTypes> = {
 };
 
 const IDLE_TRACK = 'idle';
+const getWaitTrack = ({ key }: Span) => `wait within ${key}`;
 const getOutageTrack = (address: Address) => `outage of ${address}`;
 
 /**
@@ -22,6 +23,8 @@ export class JobTracer {
   readonly entryIds = new Set<number>();
   private readonly open = new Map<string, Span>();
   private readonly outages = new Map<Address, 'frozen' | 'down'>();
+  /** Each span's child that ended last, apart from the waits and outages that the tracer adds. */
+  private readonly previousChildren = new Map<Span, Span>();
   private readonly reader: ReturnType<JobTracing['createReader']>;
   private now: EntryPosition = { id: 0, atMicros: 0 };
   private idle: SpanDescription = { kind: 'wait', label: 'Waiting', tone: 'waiting' };
@@ -37,6 +40,7 @@ export class JobTracer {
     this.readFault(entry);
     this.reader.read(entry);
     if (!this.hasChanged) return;
+    this.updateInnerWaits();
     this.updateIdleSpan();
     this.updateOutageSpans();
     this.hasChanged = false;
@@ -59,6 +63,9 @@ export class JobTracer {
     if (span === undefined) return undefined;
     span.end = { ...this.markEntry(), outcome, tone };
     this.open.delete(track);
+    if (span.parent && span.kind !== 'outage' && track !== getWaitTrack(span.parent))
+      this.previousChildren.set(span.parent, span);
+    this.end(getWaitTrack(span));
     this.endAll(({ kind, parent }) => kind === 'phase' && parent === span);
     return span;
   }
@@ -112,6 +119,7 @@ export class JobTracer {
   private readFault({ kind, address, data }: TraceEntry): void {
     if (kind === 'crashed' || kind === 'left') {
       const verb = kind === 'left' || data.stop ? 'stopped' : 'crashed';
+      for (const span of this.open.values()) if (span.heldBy === address) span.isOrphaned = true;
       this.endAll(({ heldBy }) => heldBy === address, `${address} ${verb}`, 'failed');
       this.outages.set(address, 'down');
     } else if (kind === 'paused') this.outages.set(address, 'frozen');
@@ -119,6 +127,19 @@ export class JobTracer {
     else return;
     this.end(getOutageTrack(address));
     this.hasChanged = true;
+  }
+
+  private updateInnerWaits(): void {
+    const spans = [...this.open.values()];
+    for (const parent of spans) {
+      const label = parent.describeWait?.(this.previousChildren.get(parent));
+      if (label === undefined) continue;
+      const track = getWaitTrack(parent);
+      const wait = this.open.get(track);
+      const isBusy = spans.some((span) => span.parent === parent && span !== wait && span.kind !== 'outage');
+      if (isBusy) this.end(track);
+      else if (label !== wait?.label) this.begin(track, { kind: 'wait', label, tone: 'waiting', parent });
+    }
   }
 
   private updateIdleSpan(): void {

@@ -1,7 +1,7 @@
 import { type CSSProperties, useState } from 'react';
-import { createSpanScale, foldRows, type JobTrace, type TraceRow } from '../../../scene/jobTrace.ts';
+import { createSpanScale, foldRows, getOverrunMicros, type JobTrace, type TraceRow } from '../../../scene/jobTrace.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
-import { withDisplayNames, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
+import { getJobNoun, withDisplayNames, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
 import { cx, formatCounted, formatDuration } from '../../../ui/index.ts';
 import { useSession } from '../useSession.ts';
 import styles from './Waterfall.module.css';
@@ -20,7 +20,8 @@ type WaterfallProps = {
 };
 
 /** A trace's spans on one time axis. */
-export function Waterfall({ trace: { rows, startMicros }, nowMicros, axisEndMicros, onSeek }: WaterfallProps) {
+export function Waterfall({ trace, nowMicros, axisEndMicros, onSeek }: WaterfallProps) {
+  const { rows, startMicros } = trace;
   const world = useSession((state) => state.world);
   const [unfolded, setUnfolded] = useState(0);
   const { head, folded, tail } = foldRows(rows, unfolded);
@@ -32,7 +33,9 @@ export function Waterfall({ trace: { rows, startMicros }, nowMicros, axisEndMicr
     return { left: `${left}%`, width: `${x(toMicros - startMicros) - left}%` };
   }
 
-  function renderRow({ key, kind, label, depth, start, end, tone: startTone }: TraceRow) {
+  function renderRow(row: TraceRow) {
+    const { key, kind, label, depth, start, end, tone: startTone } = row;
+    const overrunMicros = getOverrunMicros(trace, row);
     const tone = end?.tone ?? startTone;
     const toMicros = end?.atMicros ?? Math.max(start.atMicros, nowMicros);
     const style = { '--depth': depth, '--fill': `var(--state-${tone}-fill)`, '--ink': `var(--state-${tone}-text)` };
@@ -47,8 +50,13 @@ export function Waterfall({ trace: { rows, startMicros }, nowMicros, axisEndMicr
           onClick={() => onSeek(start.atMicros)}
         >
           <span>
-            {withDisplayNamesCapitalised(world, label)}{' '}
-            {end?.outcome && <em>{withDisplayNames(world, end.outcome)}</em>}
+            {withDisplayNamesCapitalised(world, label)}
+            {end?.outcome && (
+              <>
+                , <em>{withDisplayNames(world, end.outcome)}</em>
+                {overrunMicros > 0 && ` ${formatDuration(overrunMicros)} after the ${getJobNoun(world)} was done`}
+              </>
+            )}
           </span>{' '}
           <small>{kind === 'instant' ? `at ${formatDuration(start.atMicros - startMicros)}` : duration}</small>
           <i

@@ -30,6 +30,7 @@ const getTrack = (holder: Address, attempt = 1) => `request ${attempt} at ${hold
 
 function createReader(job: number, tracer: JobTracer) {
   const requests = new Map<number, Span>();
+  const droppedAttempts = new Set<number>();
 
   function read(entry: TraceEntry<Distribution>): void {
     const { kind, data, address } = entry;
@@ -48,6 +49,7 @@ function createReader(job: number, tracer: JobTracer) {
     const { message, from } = entry.data;
     if ('itemId' in message && message.itemId === job) traceDrop(tracer, entry);
     for (const { id, attempt } of getCarriedJobs(message)) {
+      if (id === job) droppedAttempts.add(attempt ?? 1);
       const holder = message.kind === 'take' ? from : entry.address;
       if (id === job && !tracer.end(getTrack(holder, attempt), 'never arrived', 'failed')) traceDrop(tracer, entry);
     }
@@ -60,9 +62,13 @@ function createReader(job: number, tracer: JobTracer) {
     const parent = requests.get(attempt);
     switch (kind) {
       case 'itemCreated':
-      case 'jobRetried':
-        requests.set(attempt, tracer.begin(CLIENT_TRACK, requestSpan(`Request ${attempt}`)));
+      case 'jobRetried': {
+        const describeWait = (previous: Span | undefined) =>
+          previous || droppedAttempts.has(attempt) ? 'The client waits for a reply' : 'Sent by the client';
+        requests.set(attempt, tracer.begin(CLIENT_TRACK, { ...requestSpan(`Request ${attempt}`), describeWait }));
+        if (kind === 'itemCreated') tracer.setIdle('No process has it, and its client has crashed');
         break;
+      }
       case 'retryPlanned':
         tracer.end(CLIENT_TRACK, CLIENT_FAILURES[data.after].outcome, 'failed');
         tracer.begin(CLIENT_TRACK, { ...waitSpan('Backoff'), tone: 'delayed' });

@@ -27,6 +27,9 @@ type OpenRequest = { readonly number: number; readonly op: Operation['op']; read
 
 const getRequestTrack = (sender: Address) => `request of ${sender}`;
 
+const describeSubmissionWait = (previous: Span | undefined) =>
+  previous ? 'Waits for a leader’s reply' : 'Waits to reach a leader';
+
 function createReader(job: number, tracer: JobTracer, { workers }: ReplicatedQueue['params']) {
   const requests = new Map<Address, OpenRequest>();
   /** A worker's report names the job by the index of its entry. */
@@ -52,7 +55,12 @@ function createReader(job: number, tracer: JobTracer, { workers }: ReplicatedQue
     const isReport = 'position' in operation && positions.has(operation.position);
     if (!isReport && !isSubmission(operation)) return;
     const label = `${isReport ? 'Report' : 'Request'} from ${address}`;
-    const span = tracer.begin(getRequestTrack(address), { ...requestSpan(label), heldBy: address, ending: 'resumed' });
+    const span = tracer.begin(getRequestTrack(address), {
+      ...requestSpan(label),
+      heldBy: address,
+      ending: 'resumed',
+      describeWait: isReport ? undefined : describeSubmissionWait,
+    });
     requests.set(address, { number, op: operation.op, span });
     if (!isReport) submission = span;
   }

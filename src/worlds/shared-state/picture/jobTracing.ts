@@ -28,6 +28,11 @@ const SKIP_REASONS = { claimed: 'already claimed', rowMissing: 'its row is missi
 
 const getLockTrack = (app: Address) => `lock for ${app}`;
 
+function describeDeliveryWait(worker: Address, previous: Span | undefined): string {
+  if (previous === undefined) return `Waits for ${worker} to receive and check it`;
+  return previous.isOrphaned ? 'Waits to be delivered again' : 'Waits for the acknowledgement';
+}
+
 /** The spans say where the job stands, and the statements about its rows are instants within them. */
 function createReader(job: number, tracer: JobTracer, parameters: Params) {
   const deliveries = new Map<Address, Span>();
@@ -106,7 +111,11 @@ function createReader(job: number, tracer: JobTracer, parameters: Params) {
       case 'jobDelivered': {
         const track = `message ${data.messageId}`;
         if (data.deliveries > 1) tracer.end(track, 'not acknowledged', 'suspect');
-        const delivery = { ...requestSpan(`Delivery ${data.deliveries} to ${data.to}`), dependsOn: data.to };
+        const delivery = {
+          ...requestSpan(`Delivery ${data.deliveries} to ${data.to}`),
+          dependsOn: data.to,
+          describeWait: (previous: Span | undefined) => describeDeliveryWait(data.to, previous),
+        };
         deliveries.set(data.to, tracer.begin(track, delivery));
         break;
       }

@@ -11,9 +11,11 @@ import {
   waitSpan,
 } from '../../shared/picture/jobSpans.ts';
 import { type StreamsTotals, streamsTotals } from '../model/metrics/totals.ts';
+import { usesLeases } from '../model/parameters.ts';
 import type { OffsetChange } from '../model/protocol/facts.ts';
-import { formatPartition, type Partition, type PartitionOffset, RETRY_TOPIC } from '../model/protocol/records.ts';
+import { type Partition, type PartitionOffset, RETRY_TOPIC } from '../model/protocol/records.ts';
 import type { AnyEntry, Streams } from '../model/types.ts';
+import { createPartitionWaits } from './partitionWaits.ts';
 
 export const jobTracing: JobTracing<Streams> = {
   createReader,
@@ -23,19 +25,24 @@ export const jobTracing: JobTracing<Streams> = {
 const getBatchTrack = (consumer: Address) => `batch of ${consumer}`;
 
 /** Each consumer has a track, because a zombie works on beside the partition's new owner. */
-function createReader(job: number, tracer: JobTracer) {
+function createReader(job: number, tracer: JobTracer, parameters: Streams['params']) {
+  const waits = createPartitionWaits(usesLeases(parameters));
+  let waitsIn: Partition | undefined;
   /** Commits name only offsets. */
   let place: PartitionOffset | undefined;
   let attempts = 0;
 
   const passes = ({ partition, from, offset }: OffsetChange): boolean =>
     partition === place?.partition && from <= place.offset && place.offset < offset;
-  const waitIn = (partition: Partition) => tracer.setIdle(`Waits in ${formatPartition(partition)}`, BROKER);
 
   function read(entry: AnyEntry): void {
     const { data } = entry;
     if ('itemId' in data && data.itemId === job) readFact(entry);
     else if (place !== undefined) readGroupEntry(entry, place.partition);
+    waits.read(entry);
+    if (waitsIn === undefined) return;
+    const { label, dependsOn } = waits.describe(waitsIn);
+    tracer.setIdle(label, dependsOn);
   }
 
   function readGroupEntry(entry: AnyEntry, partition: Partition): void {
@@ -77,7 +84,7 @@ function createReader(job: number, tracer: JobTracer) {
         break;
       case 'recordAppended':
         place = data;
-        waitIn(data.partition);
+        waitsIn = data.partition;
         break;
       case 'workStarted':
         attempts++;
@@ -94,7 +101,7 @@ function createReader(job: number, tracer: JobTracer) {
         tracer.addInstant(`Skipped by ${address}`, 'failed');
         break;
       case 'recordForwarded':
-        if (data.to === 'retryTopic') waitIn(RETRY_TOPIC);
+        if (data.to === 'retryTopic') waitsIn = RETRY_TOPIC;
         else tracer.addInstant('Dead-lettered', 'failed', { ending: 'deadLettered' });
         break;
       default:

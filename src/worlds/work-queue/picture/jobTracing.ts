@@ -37,10 +37,20 @@ const DELETE_OUTCOMES = { done: 'acknowledged', beforeWork: 'acknowledged before
 
 const getBufferTrack = (worker: Address) => `buffer of ${worker}`;
 
+const AWAITS_TIMEOUT = 'Waits for the visibility timeout';
+
+function describeDeliveryWait(worker: Address, previous: Span | undefined): string {
+  if (previous === undefined) return `Sent to ${worker}`;
+  if (previous.isOrphaned) return AWAITS_TIMEOUT;
+  if (previous.kind !== 'attempt') return 'Waits to return to the queue';
+  return previous.end?.tone === 'failed' ? 'Waits for a retry or release' : 'Waits for the acknowledgement';
+}
+
 /** Each queue message and each worker has a track, because a job can be in several places at the same time. */
 function createReader(job: number, tracer: JobTracer) {
   /** By worker and receive count. An attempt can begin after its delivery has timed out. */
   const deliveries = new Map<string, Span>();
+  const droppedDeliveries = new Set<Span | undefined>();
   const callKeys = new Map<Address, string>();
   let keepsTimeout = false;
   let deadLetteredMicros = 0;
@@ -68,8 +78,10 @@ function createReader(job: number, tracer: JobTracer) {
       const delivery = [message, ...getOtherDeliveries(message)].find(({ item }) => item.id === job);
       if (delivery === undefined || kind === 'messageSent') return;
       const parent = deliveries.get(`${address} ${delivery.receiveCount}`);
-      if (kind === 'messageDropped') traceDrop(tracer, entry);
-      else tracer.begin(getBufferTrack(address), { ...waitSpan(`Waits at ${address}`), heldBy: address, parent });
+      if (kind === 'messageDropped') {
+        droppedDeliveries.add(parent);
+        traceDrop(tracer, entry);
+      } else tracer.begin(getBufferTrack(address), { ...waitSpan(`Waits at ${address}`), heldBy: address, parent });
       return;
     }
     if (('itemId' in message ? message.itemId : getCarriedItem(message)?.id) !== job) return;
@@ -102,8 +114,13 @@ function createReader(job: number, tracer: JobTracer) {
         tracer.begin(track, QUEUED);
         break;
       case 'itemDelivered': {
-        const delivery = { ...requestSpan(`Delivery ${data.receiveCount} to ${data.to}`), dependsOn: data.to };
-        deliveries.set(`${data.to} ${data.receiveCount}`, tracer.begin(track, delivery));
+        const delivery: Span = tracer.begin(track, {
+          ...requestSpan(`Delivery ${data.receiveCount} to ${data.to}`),
+          dependsOn: data.to,
+          describeWait: (previous) =>
+            droppedDeliveries.has(delivery) ? AWAITS_TIMEOUT : describeDeliveryWait(data.to, previous),
+        });
+        deliveries.set(`${data.to} ${data.receiveCount}`, delivery);
         break;
       }
       case 'itemReleased':

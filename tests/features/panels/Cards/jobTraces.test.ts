@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { isJobStep, readJobTrace } from '../../../../src/features/panels/Cards/jobTraces.ts';
 import { findFirstCommit } from '../../../../src/features/panels/LogGrid/firstCommit.ts';
 import type { Session } from '../../../../src/playback/session.ts';
-import { foldRows, type TraceRow } from '../../../../src/scene/jobTrace.ts';
+import { foldRows, getOverrunMicros, type TraceRow } from '../../../../src/scene/jobTrace.ts';
 import { type EntryId, getEntryFate } from '../../../../src/worlds/replicated-queue/picture/entryFate.ts';
 import { getRaftView } from '../../../../src/worlds/replicated-queue/picture/raftView.ts';
 import { expectTracesToMatchMeters, openAt } from './traceLaws.ts';
@@ -33,6 +33,29 @@ test('the work, the call to the photo store and the save add up to the attempt',
   const phases = rows.filter(({ kind }) => kind === 'phase');
   expect(phases.map(({ dependsOn }) => dependsOn)).toEqual([undefined, 'photo-store', 'result-store']);
   expect(sumMicros(phases)).toBe(sumMicros(rows.filter(({ kind }) => kind === 'attempt')));
+});
+
+test('the axis ends when the job is done, and its delivery goes on until the acknowledgement', async () => {
+  const session = await openAt('exponential', 25_000);
+  const trace = readJobTrace(session, 4);
+  const getMicros = (fact: string) =>
+    session.history().eventLog.entries.find(({ kind, data }) => kind === fact && data.itemId === 4)!.atMicros;
+  expect(trace.endMicros).toBe(getMicros('effectApplied'));
+  expect(trace.rows.map((row) => getOverrunMicros(trace, row)).filter(Boolean)).toEqual([
+    getMicros('itemDeleted') - getMicros('effectApplied'),
+  ]);
+});
+
+test('a killed consumer’s record waits for its session timeout, the rebalance and the fetch', async () => {
+  const session = await openAt('sandbox-stream', 20_000, [{ atMs: 7_400, do: 'crash', target: 'consumer-1' }]);
+  const removal = session.history().eventLog.entries.find(({ kind }) => kind === 'memberRemoved')!;
+  const waits = readJobTrace(session, 14).rows.filter(({ kind, dependsOn }) => kind === 'wait' && dependsOn);
+  expect(waits).toMatchObject([
+    { dependsOn: 'broker' },
+    { dependsOn: 'consumer-1', start: { atMicros: 7_400_000 }, end: { id: removal.id } },
+    { dependsOn: 'coordinator' },
+    { dependsOn: 'broker' },
+  ]);
 });
 
 test('a freeze is a span within the attempt, and a step of that job only', async () => {

@@ -74,21 +74,37 @@ function countAttemptsByJob(session: Session): ReadonlyMap<number, number> {
   return counts;
 }
 
-/** The time before a job's ending that no span covers. */
-function getGapMicros({ rows, startMicros, endMicros, ending }: JobTrace): number {
+function isCovered(rows: readonly TraceRow[], fromMicros: number, untilMicros: number): boolean {
+  let coveredMicros = fromMicros;
+  for (const { start, end } of rows.toSorted((a, b) => a.start.atMicros - b.start.atMicros))
+    if (start.atMicros <= coveredMicros) coveredMicros = Math.max(coveredMicros, end?.atMicros ?? untilMicros);
+  return coveredMicros >= untilMicros;
+}
+
+/** Where time passes without a row that says why: before the job's ending, or between a span's children. */
+function listGaps({ rows, startMicros, endMicros, ending }: JobTrace): readonly string[] {
   const untilMicros =
     rows.find((row) => row.ending && row.ending !== 'resumed')?.start.atMicros ?? ending?.atMicros ?? endMicros;
-  let coveredMicros = startMicros;
-  for (const { start, end } of rows.toSorted((a, b) => a.start.atMicros - b.start.atMicros))
-    if (start.atMicros <= coveredMicros) coveredMicros = Math.max(coveredMicros, end?.atMicros ?? endMicros);
-  return Math.max(0, untilMicros - coveredMicros);
+  const explained = rows.filter(({ kind, label }) => kind !== 'instant' && kind !== 'outage' && label !== 'Waiting');
+  // A lost job waits for nothing.
+  const lostMicros = ending?.kind === 'lost' ? (ending.atMicros ?? untilMicros) : Number.POSITIVE_INFINITY;
+  const parents = rows.filter(({ key, start, end }) => {
+    const children = explained.filter(({ parent }) => parent?.key === key);
+    return (
+      children.length > 0 && !isCovered(children, start.atMicros, Math.min(end?.atMicros ?? endMicros, lostMicros))
+    );
+  });
+  return [
+    ...(isCovered(explained, startMicros, untilMicros) ? [] : ['top level']),
+    ...parents.map(({ label }) => label),
+  ];
 }
 
 export function expectTracesToMatchMeters(session: Session): void {
   const { world, frame } = session.getState();
   const traces = [...countAttemptsByJob(session)].map(([job, started]) => {
     const trace = readJobTrace(session, job);
-    expect({ job, attempts: attempts(trace), gap: getGapMicros(trace) }).toEqual({ job, attempts: started, gap: 0 });
+    expect({ job, attempts: attempts(trace), gaps: listGaps(trace) }).toEqual({ job, attempts: started, gaps: [] });
     return trace;
   });
   for (const [id, count] of Object.entries(getForWorld(METERS, world.id))) {

@@ -2,6 +2,7 @@ import { CARD, type GaugeSpan, type Painter } from '../painter.ts';
 import { type Box, centredBox, getCentre, type Point } from '../parts/box.ts';
 import type { JobAppearance, Style, Tone } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
+import { declareNamedData } from './nameHandle.ts';
 import { drawProgressBorder } from './worker.ts';
 
 export type ConsumerGroupProps = {
@@ -47,6 +48,7 @@ export const consumerGroup: Shape<ConsumerGroupProps> = {
     const stateStyle = { tone: tone ?? 'soft', isStrong: tone !== undefined };
     if (size === 'one line')
       return write(0, tone !== undefined ? state : generation.length > 0 ? generation : title, stateStyle);
+    declareNamedData(box, box.x + box.width, painter);
     // A rebalance changes the generation, so the title gives way to it.
     if (size === 'two lines' && tone === 'suspect' && generation.length > 0) {
       write(0, summary, stateStyle);

@@ -5,6 +5,7 @@ import { type Box, getCentre, type Point } from '../parts/box.ts';
 import type { Style, Tone } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
 import { drawKey } from './key.ts';
+import { declareNamedData } from './nameHandle.ts';
 import { getHeadingY, getShardRows } from './shards.ts';
 
 /** A line from a lease to a consumer's left edge. `stale`: its owner doesn't read. `zombie`: a reader that has lost it. */
@@ -41,6 +42,7 @@ export const leaseCards: Shape<LeaseCardsProps> = {
     if (painter.fault !== undefined) painter.box(box, painter.outline({ fill: 'none', strokeWidth: 1.5 * unit }));
     const titleStyle = { anchor: 'middle', isStrong: true, widthPx: box.width - 16 * unit } as const;
     painter.text({ x: getCentre(box).x, y: getHeadingY(box, unit) }, title, titleStyle);
+    declareNamedData(box, box.x + box.width, painter);
     const cards = getShardRows(box, leases.length, unit).map((card, i) => ({ card, lease: leases[i]! }));
     for (const { card, lease } of cards) {
       const { y } = getCentre(card);

@@ -77,7 +77,7 @@ const FORMS: readonly { readonly lines: readonly (keyof Lines)[]; readonly minSc
   { lines: ['title', 'offsets', 'photos', 'keys', 'flag'], minScale: 0.72 },
   { lines: ['offsets', 'photos', 'keys', 'flag'], minScale: 0.64 },
   { lines: ['offsets', 'photos', 'flag'], minScale: MIN_CARD_SCALE },
-  { lines: ['offsets', 'photos'], minScale: 0.5 },
+  { lines: ['offsets', 'photos'], minScale: 0.42 },
   { lines: ['photos'], minScale: Number.NEGATIVE_INFINITY },
 ];
 
@@ -98,15 +98,12 @@ export function drawPartition(partition: PartitionProps, box: Box, painter: Pain
   drawLag(partition, grid, painter);
 }
 
-/** The partition's name stands for the broker. A record's column includes its offset and its key. */
+/** A record's column includes its offset and its key. */
 function declareAreas({ records, latestJobId }: PartitionProps, grid: Grid, painter: Painter): void {
-  const { box, lines, left, step } = grid;
+  const { box, lines, step } = grid;
   const titleHeight = lines.title === undefined ? 0 : lines.title - box.y + painter.fontSize() / 2;
   const log = trimTop(box, titleHeight);
-  painter.handle(
-    titleHeight > 0 ? { ...box, height: titleHeight } : { ...box, width: left - box.x - getPadding(painter) },
-  );
-  painter.dataArea(log, latestJobId);
+  painter.dataArea(box, latestJobId);
   for (const { offset, job } of records.filter((record) => isVisible(grid, record)))
     painter.dataArea({ ...log, x: getBorder(grid, offset), width: step }, job.id);
 }

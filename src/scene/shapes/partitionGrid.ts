@@ -3,7 +3,7 @@ import { getStrokeColour, type Painter } from '../painter.ts';
 import type { Box } from '../parts/box.ts';
 import type { Style } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
-import { getOwnedFill, type TopicProps } from './topic.ts';
+import { drawBrokerName, getOwnedFill, getPartitionsBox, type TopicProps } from './topic.ts';
 
 const ROWS_PER_COLUMN = 8;
 const MAX_GRID_COLUMNS = 4;
@@ -12,7 +12,8 @@ const GAP = 3;
 const LINE_HEIGHT_EM = 1.2;
 
 /** The box of each partition, column by column. */
-export function getTileBoxes(box: Box, count: number, unit: number): Box[] {
+export function getTileBoxes(broker: Box, count: number, unit: number): Box[] {
+  const box = getPartitionsBox(broker, unit);
   const columns = Math.min(MAX_GRID_COLUMNS, Math.ceil(count / ROWS_PER_COLUMN));
   const rows = Math.ceil(count / columns);
   const gap = GAP * unit;
@@ -31,8 +32,9 @@ export function getTileBoxes(box: Box, count: number, unit: number): Box[] {
 export const partitionGrid: Shape<Pick<TopicProps, 'partitions'>> = {
   sizes: [{ name: 'wide', width: [260, 630], height: [240, 432] }],
   draw({ partitions }, { box }, painter) {
-    for (const [i, tile] of getTileBoxes(box, partitions.length, painter.unit).entries())
-      drawTile(partitions[i]!, tile, painter);
+    const tiles = getTileBoxes(box, partitions.length, painter.unit);
+    drawBrokerName(box, tiles[0]!.y, painter);
+    for (const [i, tile] of tiles.entries()) drawTile(partitions[i]!, tile, painter);
   },
 };
 
@@ -58,7 +60,6 @@ function drawTile(
   const lag = Math.max(0, end - committed);
   painter.text({ x, y }, label, { isStrong: true });
   painter.dataArea(box, latestJobId);
-  painter.handle({ ...box, width: padding + painter.measureTightly(label) });
   const lagPx = widthPx - painter.measureTightly(label);
   painter.text({ x: x + widthPx, y }, [`lag ${lag}`, String(lag)], { anchor: 'end', widthPx: lagPx });
   if (hasReader) painter.text({ x, y: y + line }, reader.labels, { tone: reader.tone, hue: reader.hue, widthPx });

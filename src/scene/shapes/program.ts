@@ -64,12 +64,7 @@ export const program: Shape<ProgramProps> = {
     // People click a statement to find out more, so the lines count as the job that they handle.
     const handle = { ...box, height: Math.max(MIN_HANDLE_PX, inside.y - box.y + headerHeight) };
     painter.handle(handle);
-    if (boxes.length > 0)
-      painter.dataAreas.push({
-        box: trimTop(box, handle.height),
-        subject: job && { kind: 'job', id: job.id },
-        isHeld: true,
-      });
+    if (boxes.length > 0) painter.dataArea(trimTop(box, handle.height), job?.id);
     let header = trimBox({ ...inside, height: boxes.length > 0 ? headerHeight : inside.height }, 9 * unit, 4 * unit);
     if (job !== undefined && header.height >= 1.6 * px)
       header = drawRowCard(job, header, painter, { anchor: 'end', isHeld: true });

@@ -20,6 +20,8 @@ export type AccessAppearance = Label &
   Readonly<{
     ordinal: number | undefined;
     hue: number;
+    /** The message that carried its statement. */
+    messageId?: number | undefined;
     /** What came of it, if there is room. */
     note?: Label | undefined;
     isUncommitted: boolean;
@@ -112,6 +114,8 @@ function drawAccess(access: AccessAppearance, slot: Box, painter: Painter): void
   const { unit } = painter;
   const box = inflate(slot, -0.06 * slot.height);
   painter.box(box, getRowStyle(access, unit, access.isUncommitted), box.height / 2 / unit);
+  if (access.messageId !== undefined)
+    painter.dataAreas.push({ box, subject: { kind: 'message', id: access.messageId }, label: access.texts[0] });
   const padding = Math.max(unit, (box.height - 1.55 * painter.fontSize()) / 2);
   const inside = trimBox(box, padding, padding + 5 * unit);
   const space =

@@ -1,6 +1,7 @@
 import type { Painter } from '../painter.ts';
 import type { Box } from '../parts/box.ts';
 import type { Shape } from '../sceneDescription.ts';
+import { declareNamedData } from './nameHandle.ts';
 
 export type ServiceProps = {
   readonly title: string;
@@ -29,6 +30,7 @@ export const serviceShape: Shape<ServiceProps> = {
     const x = box.x + 12 * unit;
     const widthPx = box.width - 24 * unit;
     drawFrame(props, box, painter);
+    declareNamedData(box, box.x + box.width, painter);
     // In a scaled-down scene, the font shrinks less than the box. The text then replaces the slots, and may use the padding.
     const hasSlots = painter.minFontPx <= LINE_HEIGHT * unit;
     const titleY = hasSlots ? box.y + 16 * unit : box.y + 0.3 * box.height;

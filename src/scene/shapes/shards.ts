@@ -4,6 +4,7 @@ import { type Box, centredBox } from '../parts/box.ts';
 import type { Shape } from '../sceneDescription.ts';
 import { drawTornPhoto } from './floor.ts';
 import { MAX_COLUMNS, type Note, type PartitionProps } from './partition.ts';
+import { drawBrokerName } from './topic.ts';
 
 export type ShardProps = Pick<
   PartitionProps,
@@ -45,10 +46,9 @@ export const shards: Shape<{ readonly shards: readonly ShardProps[] }> = {
   draw(props, { box }, painter) {
     const rows = getShardRows(box, props.shards.length, painter.unit);
     const [lineX] = props.shards.map((shard, i) => drawShard(shard, rows[i]!, painter));
-    painter.handle({ ...box, height: HEADING_HEIGHT * painter.unit });
+    const nameEndX = drawBrokerName(box, box.y + (HEADING_HEIGHT + 1) * painter.unit, painter);
     const half = painter.measureText('checkpoint', 0) / 2;
-    // A fault's badge covers the corner.
-    const x = clamp(lineX!, box.x + half + (painter.fault ? 12 * painter.unit : 0), box.x + box.width - half);
+    const x = clamp(lineX!, nameEndX + half, box.x + box.width - half);
     painter.text({ x, y: getHeadingY(box, painter.unit) }, 'checkpoint', { anchor: 'middle', isStrong: true });
   },
 };

@@ -25,10 +25,11 @@ export function drawStoreFrame(
   const hasRows = box.height >= 3.4 * px;
   const height = hasRows ? clamp(0.16 * box.height, 1.5 * px, 2.4 * px) : box.height;
   painter.dataArea(box, latestJobId);
-  // A heading that is too low also takes the gap above it.
-  painter.handle(trimTop({ ...box, height }, -Math.max(0, MIN_HANDLE_PX - height)));
   const header = trimBox({ ...box, height }, 11 * unit, 7 * unit);
   const rest = drawLabel({ texts: [title] }, header, painter, { px: 15.5 * unit });
+  // A heading that is too low also takes the gap above it.
+  const name = { ...box, width: Math.max(MIN_HANDLE_PX, rest.x - box.x), height };
+  painter.handle(trimTop(name, -Math.max(0, MIN_HANDLE_PX - height)));
   drawLabel(summary, rest, painter, { anchor: 'end' });
   const padding = (Math.min(box.width, box.height) > 12 * px ? 8 : 3) * unit;
   return hasRows ? trimTop(inflate(box, -padding), height - padding) : undefined;

@@ -1,11 +1,12 @@
 import { round1, sum } from '../../utils/math.ts';
 import { sCurve } from '../edges.ts';
-import { getStrokeColour, type Painter } from '../painter.ts';
+import { getStrokeColour, MIN_HANDLE_PX, type Painter } from '../painter.ts';
 import type { Box, Point } from '../parts/box.ts';
 import { themedColour } from '../parts/hue.ts';
 import type { Style } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
 import { drawPartition, type PartitionProps } from './partition.ts';
+import { trimTop } from './rowParts.ts';
 
 /** A stretch of a consumer's left edge, in pixels from the topic's top right corner. */
 export type Port = { readonly x: number; readonly top: number; readonly bottom: number };
@@ -35,9 +36,28 @@ const CORNER = 8;
 
 export const getOwnedFill = (hue: number): string => themedColour('0.96 0.025', '0.27 0.035', hue);
 
+/** The line for the broker's name, in layout units. */
+const HEADING_HEIGHT = 16;
+
+export const getPartitionsBox = (box: Box, unit: number): Box => trimTop(box, HEADING_HEIGHT * unit);
+
+/** Names the broker above its first partition. Only that name kills it. Returns the x at which the name ends. */
+export function drawBrokerName(box: Box, partitionY: number, painter: Painter): number {
+  const { unit } = painter;
+  const named = trimTop(box, partitionY - box.y - HEADING_HEIGHT * unit);
+  // A fault's badge covers the corner.
+  const x = box.x + 14 * unit;
+  const endX = x + painter.measureText('broker', 0, true);
+  painter.text({ x, y: named.y + (HEADING_HEIGHT / 2 - 1) * unit }, 'broker', { isStrong: true });
+  painter.dataArea(box);
+  painter.handle({ ...named, width: endX - box.x, y: Math.max(0, partitionY - MIN_HANDLE_PX), height: MIN_HANDLE_PX });
+  return endX;
+}
+
 /** The box of each partition, given which of them are minor. */
-export function getRowBoxes(box: Box, areMinor: readonly boolean[], unit: number): Box[] {
-  const gap = (box.height / areMinor.length > 100 * unit ? 8 : 3) * unit;
+export function getRowBoxes(broker: Box, areMinor: readonly boolean[], unit: number): Box[] {
+  const box = getPartitionsBox(broker, unit);
+  const gap = (box.height / areMinor.length > 100 * unit ? 8 : 2) * unit;
   const gaps = (areMinor.length - 1) * gap;
   const getHeights = (minorShare: number): number[] => {
     const shares = areMinor.map((isMinor) => (isMinor ? minorShare : 1));
@@ -58,6 +78,7 @@ export const topic: Shape<TopicProps> = {
   draw({ partitions, inletPx }, { box }, painter) {
     const areMinor = partitions.map(({ isMinor }) => isMinor);
     const rows = getRowBoxes(box, areMinor, painter.unit).map((row, i) => ({ row, ...partitions[i]! }));
+    drawBrokerName(box, rows[0]!.row.y, painter);
     for (const { row, outlets, isMinor } of rows) {
       if (inletPx !== undefined && !isMinor) {
         const d = formatCurve(

@@ -52,7 +52,7 @@ test('a press before the hero has loaded leads to term 2, and a click on a serve
   expect(await killButton(page).evaluate((element) => element === document.activeElement)).toBe(true);
 
   const { x, y, width, height } = (await page
-    .locator(`[data-address="server-${leader}"] > rect`)
+    .locator(`[data-address="server-${leader}"] circle`)
     .first()
     .boundingBox())!;
   await page.mouse.click(x + width / 2, y + height / 2);

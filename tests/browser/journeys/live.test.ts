@@ -179,7 +179,7 @@ test('participants may inject faults, and the presenter shows who did', async ({
   await second.locator('[data-verdict]').waitFor({ state: 'detached' });
   await expect.poll(() => getRunFingerprint(second)).toBeUndefined();
   await pickTool(second, 'Freeze');
-  await second.locator('[data-address="server-2"]').click();
+  await second.locator('[data-address="server-2"] circle').first().click({ force: true });
   await actionFeed.getByText(/ froze server 2\.$/).waitFor();
   await pause(presenter);
   await expectSameRun(presenter, phones);

@@ -8,8 +8,8 @@ const choice = (page: Page, name: string) => controls(page).getByRole('button', 
 const getValue = (page: Page, name: string) => slider(page, name).getAttribute('aria-valuetext');
 const latestAction = (page: Page) => page.getByRole('region', { name: 'What people do' }).locator('p').first();
 
-async function getCentre(page: Page, address: string): Promise<{ x: number; y: number }> {
-  const { x, y, width, height } = (await page.locator(`[data-address="${address}"] > rect`).first().boundingBox())!;
+async function getCentre(page: Page, address: string, part = '> rect'): Promise<{ x: number; y: number }> {
+  const { x, y, width, height } = (await page.locator(`[data-address="${address}"] ${part}`).first().boundingBox())!;
   return { x: x + width / 2, y: y + height / 2 };
 }
 
@@ -43,7 +43,7 @@ test('phones follow the wall out of a workshop and into a playground, and break 
   await open('#/play?s=sandbox-raft&theme=projector');
   await slider(phone, 'Network delay').waitFor();
   expect(await slider(phone, 'Network delay').isDisabled()).toBe(true);
-  const server = await getCentre(phone, 'server-2');
+  const server = await getCentre(phone, 'server-2', 'circle');
   await phone.touchscreen.tap(server.x, server.y);
   await phone.getByRole('complementary', { name: 'State machine of server 2' }).getByLabel('Close').click();
   await expectAbsent(phone.locator('[data-notice]'));

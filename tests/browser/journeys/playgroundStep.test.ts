@@ -34,7 +34,7 @@ const crashed = (page: Page, server: number) => node(page, `server-${server}`, C
 
 async function killServer(page: Page, server: number): Promise<void> {
   const { x, y, width, height } = (await page
-    .locator(`[data-address="server-${server}"] > rect`)
+    .locator(`[data-address="server-${server}"] circle`)
     .first()
     .boundingBox())!;
   await page.mouse.click(x + width / 2, y + height / 2);

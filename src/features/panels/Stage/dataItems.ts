@@ -25,15 +25,15 @@ export function listDataItems(
   address: Address,
 ): readonly DataItem[] {
   const { nodes, staticObjects } = controller.picture();
-  const getName = (subject: DataSubject) =>
-    subject.kind === 'job'
-      ? `${capitalize(getJobNoun(world))} ${subject.id}`
-      : `Entry ${subject.index}, term ${subject.term}`;
+  const getName = (subject: DataSubject) => {
+    if (subject.kind === 'logEntry') return `Entry ${subject.index}, term ${subject.term}`;
+    return `${capitalize(subject.kind === 'job' ? getJobNoun(world) : subject.kind)} ${subject.id}`;
+  };
   const listData = (object: SceneObject & { readonly name?: string }) =>
-    getDataAreas(object).flatMap(({ subject }) => {
+    getDataAreas(object).flatMap(({ subject, label }) => {
       if (subject === undefined) return [];
       const place = subject.kind === 'job' && object.name ? ` (${object.name})` : '';
-      return { subject, label: getName(subject) + place };
+      return { subject, label: label ?? getName(subject) + place };
     });
   const messages = frame.view
     .inFlight()

@@ -7,7 +7,7 @@ import { getProcess, getProcesses } from '../../../simulation/kernel/processLook
 import { MICROS_PER_SECOND } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros, ProcessOf } from '../../../simulation/kernel/types.ts';
 import { sum, sumBy } from '../../../utils/math.ts';
-import { describeProcessStatus, formatJobIds, MAX_SHOWN_JOBS } from '../../shared/picture/sceneHelpers.ts';
+import { abridgeQueue, describeProcessStatus, formatJobIds } from '../../shared/picture/sceneHelpers.ts';
 import { type DistributionTotals, distributionTotals } from '../model/metrics/totals.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber, type Job, RESULTS } from '../model/protocol/index.ts';
 import { toCopyId } from '../model/protocol/job.ts';
@@ -21,12 +21,12 @@ const toPod = ({ id, cpus = 1 }: Job): Pod => ({ id, cpus });
 const getPods = ({ data }: Node): readonly Pod[] => data?.pods.map(toPod) ?? [];
 const countUsedCpus = (node: Node): number => sumBy(getPods(node), ({ cpus }) => cpus);
 
-/** The oldest pods that have no node, with those that wait for admission, and the number of all. */
+/** The oldest pods that have no node and the newest, with those that wait for admission, and the number of all. */
 function getPending(view: View): { readonly jobs: readonly Job[]; readonly count: number } {
   const data = getProcess(view, DISPATCHER)?.data;
   if (data === undefined) return { jobs: [], count: 0 };
   const { waiting, outside } = data;
-  return { jobs: [...waiting, ...outside].slice(0, MAX_SHOWN_JOBS), count: waiting.size + outside.size };
+  return { jobs: abridgeQueue([...waiting, ...outside]), count: waiting.size + outside.size };
 }
 
 /** A scheduler that has crashed forgets its pods, and may then place more on a node than fit. */

@@ -12,6 +12,8 @@ export type RowAccess = Readonly<{
   statement: RowStatement;
   result: StatementResult;
   entry: Entry<'statementExecuted'>;
+  /** The message that carried the statement. */
+  messageId: number | undefined;
   /** It claimed the row, and that claim has expired. */
   hasExpired?: true;
 }>;
@@ -23,14 +25,26 @@ const MAX_ROWS = 12;
 const MAX_ACCESSES = 12;
 
 /** A statement that was blocked is listed once, with its latest result. The row accessed last comes last. */
-export function recordAccess(rows: readonly RowHistory[], entry: Entry<'statementExecuted'>): readonly RowHistory[] {
+export function recordAccess(
+  rows: readonly RowHistory[],
+  entry: Entry<'statementExecuted'>,
+  messageId?: number,
+): readonly RowHistory[] {
   const { by, seq, statement, result, itemId } = entry.data;
   if (!('table' in statement) || (itemId === undefined && statement.table !== 'counters')) return rows;
   const { table } = statement;
   const history = rows.find((row) => row.table === table && row.itemId === itemId);
   const earlier = history?.accesses ?? [];
   const blocked = earlier.find((access) => access.by === by && access.seq === seq);
-  const access = { by, seq, ordinal: blocked?.ordinal ?? (earlier.at(-1)?.ordinal ?? 0) + 1, statement, result, entry };
+  const access = {
+    by,
+    seq,
+    ordinal: blocked?.ordinal ?? (earlier.at(-1)?.ordinal ?? 0) + 1,
+    statement,
+    result,
+    entry,
+    messageId,
+  };
   const accesses = blocked
     ? earlier.map((other) => (other === blocked ? access : other))
     : [...earlier, access].slice(-MAX_ACCESSES);
@@ -44,21 +58,33 @@ function markExpired({ accesses, ...row }: RowHistory): RowHistory {
   return { ...row, accesses: accesses.map((access) => (access === claim ? { ...access, hasExpired: true } : access)) };
 }
 
+export type RowAccesses = Readonly<{
+  rows: readonly RowHistory[];
+  /** Each app's latest statement. One that has waited for a lock is executed in another message's event. */
+  messageIds: Readonly<Record<Address, number | undefined>>;
+}>;
+
 /** Who touched the latest rows, and in which order. */
 export const rowAccesses: Metric<
-  readonly RowHistory[],
+  RowAccesses,
   SharedState,
-  'statementExecuted' | 'claimExpired' | 'commanded'
+  'messageDelivered' | 'statementExecuted' | 'claimExpired' | 'commanded'
 > = {
   id: 'rowAccesses',
-  entryKinds: ['statementExecuted', 'claimExpired', 'commanded'],
-  start: [],
-  step(rows, entry) {
-    if (entry.kind === 'statementExecuted') return recordAccess(rows, entry);
+  entryKinds: ['messageDelivered', 'statementExecuted', 'claimExpired', 'commanded'],
+  start: { rows: [], messageIds: {} },
+  step(state, entry) {
+    const { rows, messageIds } = state;
+    if (entry.kind === 'messageDelivered')
+      return 'table' in entry.data.message
+        ? { rows, messageIds: { ...messageIds, [entry.data.from]: entry.causeId } }
+        : state;
+    if (entry.kind === 'statementExecuted')
+      return { messageIds, rows: recordAccess(rows, entry, messageIds[entry.data.by]) };
     if (entry.kind === 'claimExpired')
-      return rows.map((row) => (row.itemId === entry.data.itemId ? markExpired(row) : row));
+      return { messageIds, rows: rows.map((row) => (row.itemId === entry.data.itemId ? markExpired(row) : row)) };
     // Another try by hand counts from the first access again.
-    return entry.data.command.do === 'like' ? [] : rows;
+    return entry.data.command.do === 'like' ? { messageIds, rows: [] } : state;
   },
   getValues: () => [],
 };

@@ -5,14 +5,14 @@ import { type CounterCommit, type CounterCommits, counterCommits } from '../mode
 import { type UncommittedWrites, uncommittedWrites } from '../model/metrics/stageHistory.ts';
 import { hasRestartPolicy } from '../model/parameters.ts';
 import { getDatabase } from '../model/queries.ts';
-import { type RowAccess, type RowHistory, rowAccesses } from '../model/rowAccesses.ts';
+import { type RowAccess, type RowAccesses, type RowHistory, rowAccesses } from '../model/rowAccesses.ts';
 import { getDialect } from '../model/services.ts';
 import { type Context, getAppHue, getAppName } from './context.ts';
 
 /** A contested row stays in view until this many other rows have been accessed. */
 const RECENT_ROWS = 3;
 
-const getHistories = ({ fold }: Context): readonly RowHistory[] => fold(rowAccesses.id);
+const getHistories = ({ fold }: Context): readonly RowHistory[] => fold<RowAccesses>(rowAccesses.id).rows;
 
 /** The row that is shown in detail: the counter, or the newest row that several apps have touched lately. */
 export function getFocusedRow(context: Context): RowHistory | undefined {
@@ -140,6 +140,7 @@ export function getAccessAppearances(history: RowHistory, context: Context): Acc
         ...(outcome ? [outcome.brief] : []),
       ],
       ordinal: findOrdinal(access, context),
+      messageId: access.messageId,
       hue: getAppHue(access.by),
       tone: harm ?? outcome?.tone,
       note: getNote(access),

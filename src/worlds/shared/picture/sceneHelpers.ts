@@ -1,6 +1,5 @@
 import { getStatusLabel } from '../../../scene/faults.ts';
 import type { GaugeSpan } from '../../../scene/painter.ts';
-import { getItemHue } from '../../../scene/parts/hue.ts';
 import type { JobAppearance, MessageAppearance } from '../../../scene/scene.ts';
 import type { SceneContext, SideLabel, SideStatus } from '../../../scene/sceneDescription.ts';
 import { formatAddress, parseAddress } from '../../../simulation/kernel/addresses.ts';
@@ -37,6 +36,13 @@ export function getTimerProgress(process: ProcessView, timer: RunningTimer | und
 
 /** The maximum number of jobs passed to a shape. The rest are shown as a count. */
 export const MAX_SHOWN_JOBS = 60;
+
+/** A queue's first jobs, and its last one, which a click on the queue opens. */
+export function abridgeQueue<Job>(queue: Iterable<Job>): readonly Job[] {
+  const jobs = [...queue];
+  jobs.splice(MAX_SHOWN_JOBS, jobs.length - MAX_SHOWN_JOBS - 1);
+  return jobs;
+}
 
 /** The maximum number of job ids listed in a description. */
 const MAX_DESCRIBED_JOBS = 8;
@@ -75,7 +81,7 @@ export function describeReachability(
 export function getStoredReplyFace({ itemId: id }: StoreReply, view: WorldView<JobsWorld>): MessageAppearance {
   const { times = 0, recognised = 0 } = getDataOrDisk(getProcess(view, RESULT_STORE))?.ledger.get(id) ?? {};
   if (recognised > 0) return { form: 'card', job: { id }, label: `×${times + recognised}`, isHollow: true };
-  return { form: 'dot', hue: getItemHue(id), isHollow: true, isMinor: true };
+  return { form: 'dot', isHollow: true, isMinor: true };
 }
 
 const toResultJob = ({ itemId, times }: LedgerRow): JobAppearance => ({

@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { getClickEffect } from '../../../../src/features/panels/Stage/clickEffects.ts';
 import { createSceneController } from '../../../../src/features/panels/Stage/sceneController.ts';
 import { findStageTarget, type PointerKind } from '../../../../src/features/panels/Stage/stageTargets.ts';
+import { findMessage } from '../../../../src/playback/messageHistory.ts';
 import { getTextBox } from '../../../../src/scene/faultMarks.ts';
 import { getDataAreas } from '../../../../src/scene/hitTest.ts';
 import { type Box, distanceToBox, getCentre, inflate, type Point } from '../../../../src/scene/parts/box.ts';
@@ -128,14 +129,42 @@ describe.each(DEVICES)('on a $name', (device) => {
     expect(clickTexts(openPlayground(`sandbox-${name}`, 10), /^album/)).toMatchObject([{ kind: 'job' }]);
   });
 
-  it('only the database’s heading kills it', () => {
-    const { scene, findVictim } = openStage(openPlayground('sandbox-database', 10), device, true);
-    const texts = scene.nodes.find(({ address }) => address === 'database')!.marks.filter(({ text }) => text);
-    const heading = texts.filter(
-      ({ attributes }) => Math.abs(Number(attributes.y) - Number(texts[0]!.attributes.y)) < 3,
+  it.each([
+    { setup: 'database', address: 'database', name: /^database$/ },
+    { setup: 'database', address: 'app-1', name: /^app 1$|job \d+$/ },
+    { setup: 'leader', address: 'lock-service', name: /^lock service$/ },
+    { setup: 'leader', address: 'storage', name: /^storage$/ },
+    { setup: 'leader', address: 'coordinator-1', name: /^C1$/ },
+    { setup: 'raft', address: 'server-1', name: /^S1$/ },
+    { setup: 'stream', address: 'broker', name: /^broker$/ },
+    { setup: 'stream', address: 'coordinator', name: /group$/ },
+  ])('only its heading kills $address', ({ setup, address, name }) => {
+    const { scene, findVictim } = openStage(openPlayground(`sandbox-${setup}`, 10), device, true);
+    const texts = scene.nodes.find((node) => node.address === address)!.marks.filter(({ text }) => text);
+    const killing = texts.filter((mark) => findVictim(getCentre(getTextBox(mark)))).map(({ text }) => text!);
+    expect(killing).not.toEqual([]);
+    expect(killing.filter((text) => !name.test(text))).toEqual([]);
+  });
+
+  it.each([
+    { pattern: /reads \d/, kind: 'select' },
+    { pattern: /writes \d/, kind: 'update' },
+  ])('the counter’s history opens each $kind', ({ pattern, kind }) => {
+    const driver = openPlayground('sandbox-counter').perform({ do: 'set', parameter: 'apps', value: 2 }).wait(10);
+    const kinds = clickTexts(driver, pattern).map(
+      (target) => target?.kind === 'message' && findMessage(driver.session, target.id)?.message.kind,
     );
-    expect(texts.length).toBeGreaterThan(heading.length);
-    expect(texts.filter((mark) => findVictim(getCentre(getTextBox(mark))))).toEqual(heading);
+    expect([...new Set(kinds)]).toEqual([kind]);
+  });
+
+  it('a long queue’s count opens its latest job', () => {
+    const driver = openPlayground('sandbox-queue');
+    for (const target of driver.state.frame.view.addresses())
+      if (target.startsWith('worker')) driver.perform({ do: 'crash', target });
+    const { entries } = driver.wait(120).session.history().eventLog;
+    const id = entries.findLast(({ kind }) => kind === 'itemEnqueued')!.data.itemId;
+    expect(id).toBeGreaterThan(70);
+    expect(clickTexts(driver, /^\+\d\d/)).toEqual([{ kind: 'job', id }]);
   });
 
   it('a paused cluster has log entries that open', () => {

@@ -6,7 +6,12 @@ import type { WorkerProps } from '../../../../scene/shapes/worker.ts';
 import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
-import { getAddressesOfKind, getTimerProgress, MAX_SHOWN_JOBS } from '../../../shared/picture/sceneHelpers.ts';
+import {
+  abridgeQueue,
+  getAddressesOfKind,
+  getTimerProgress,
+  MAX_SHOWN_JOBS,
+} from '../../../shared/picture/sceneHelpers.ts';
 import type { ClientOperation } from '../../model/metrics/operations.ts';
 import type { JobQueue } from '../../model/protocol/replicatedQueue.ts';
 import { getShortName } from '../servers.ts';
@@ -18,8 +23,7 @@ import { type Context, findLoss, getRequests, getStats, MAX_REQUESTS } from './r
 export function getQueueProps(context: Context): { readonly jobs: readonly JobAppearance[]; readonly count: number } {
   const { queue, timesDone } = getStats(context).jobs;
   const jobs: JobAppearance[] = [];
-  for (const { jobId: id, position } of iterateQueued(queue)) {
-    if (jobs.length === MAX_SHOWN_JOBS) break;
+  for (const { jobId: id, position } of abridgeQueue(iterateQueued(queue))) {
     const isCopy = timesDone.has(id) || jobs.some((job) => job.id === id);
     jobs.push({ id, isFaded: queue.inFlight.has(position), frame: isCopy ? 'duplicate' : undefined });
   }

@@ -2,7 +2,7 @@ import type { CaptionContext } from '../../../../narration/captionContext.ts';
 import { type CaptionSentence, createRuleBuilder, Priority, unchanged } from '../../../../narration/captionRule.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import { sendsEmails } from '../../model/parameters.ts';
-import { type RowAccess, recordAccess } from '../../model/rowAccesses.ts';
+import { type RowAccess, type RowHistory, recordAccess } from '../../model/rowAccesses.ts';
 import type { TableName } from '../../model/sql/statement.ts';
 import type { Entry, SharedState } from '../../model/types.ts';
 import { isLikeCommit } from '../likeCommits.ts';
@@ -45,7 +45,9 @@ export function getCommitsOfTry(run: Context): readonly Entry<'rowCommitted'>[] 
 export function getAccesses(run: Context, table: TableName, itemId?: number): readonly RowAccess[] {
   const startId = itemId === undefined ? getTryStartId(run) : 0;
   const entries = (itemId === undefined ? run : run.ofJob(itemId)).all('statementExecuted').slice(-LOOKBACK);
-  const rows = entries.filter(({ id }) => id > startId).reduce(recordAccess, []);
+  const rows = entries
+    .filter(({ id }) => id > startId)
+    .reduce<readonly RowHistory[]>((earlier, access) => recordAccess(earlier, access), []);
   return rows.find((row) => row.table === table)?.accesses ?? [];
 }
 

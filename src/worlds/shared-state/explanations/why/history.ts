@@ -8,7 +8,7 @@ import { findProcessImpediments, findTrafficImpediments } from '../../../shared/
 import { BROKER } from '../../../shared/model/addresses.ts';
 import type { Params } from '../../model/parameters.ts';
 import { DATABASE } from '../../model/protocol/constants.ts';
-import { type RowAccess, recordAccess } from '../../model/rowAccesses.ts';
+import { type RowAccess, type RowHistory, recordAccess } from '../../model/rowAccesses.ts';
 import type { AnyEntry, Entry, SharedState } from '../../model/types.ts';
 
 /* Looks up who touched a row, and what got in an app's way. Periods are given as entry ids, inclusive. */
@@ -37,7 +37,7 @@ export const findRequest = (entry: AnyEntry, run: History): AnyEntry =>
 export function findAccesses(app: Address, itemId: number | undefined, run: History, untilId: number) {
   const rows = run
     .all('statementExecuted', (entry) => entry.data.by === app && isAbout(itemId, untilId)(entry))
-    .reduce(recordAccess, []);
+    .reduce<readonly RowHistory[]>((earlier, access) => recordAccess(earlier, access), []);
   const accesses = rows.at(-1)?.accesses ?? [];
   return {
     read: accesses.findLast(({ statement, result }) => statement.kind === 'select' && result.status === 'ok'),

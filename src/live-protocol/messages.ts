@@ -36,6 +36,8 @@ const clock = v.strictObject({
   atMs: nonNegativeNumber,
   speed: nonNegativeNumber,
   event: v.optional(nonNegativeInteger),
+  /** As `event`, for the second side of a comparison. */
+  secondEvent: v.optional(nonNegativeInteger),
   /** The choice in the presenter's speed menu. `speed` differs from it in a slowdown. */
   speedSetting: v.optional(v.union([nonNegativeNumber, v.literal('auto')])),
 });

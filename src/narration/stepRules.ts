@@ -16,6 +16,8 @@ export type StepContext<W extends WorldTypes = WorldTypes> = {
 export type StepRules<W extends WorldTypes = WorldTypes> = {
   /** A sentence, without its capital and full stop, that adds to or replaces the event log's. */
   describe?(entry: TraceEntry<W>, context: StepContext<W>): string | undefined;
+  /** Follows the entry's sentence after "because". */
+  findReason?(entry: TraceEntry<W>, context: StepContext<W>): string | undefined;
   isRoutine(entry: TraceEntry<W>, context: StepContext<W>): boolean;
   /** The kind of message that the process has decided to send once its disk write is complete. */
   findDeferredMessage?(context: StepContext<W>): string | undefined;

@@ -13,6 +13,8 @@ export type PlaybackAnchor = {
   readonly speed: number;
   /** The event count, to distinguish events with the same timestamp. */
   readonly event?: number | undefined;
+  /** As `event`, for the second side of a comparison. */
+  readonly secondEvent?: number | undefined;
   /** The presenter's choice in the speed menu. Captions depend on it. */
   readonly speedSetting?: number | 'auto' | undefined;
 };
@@ -104,7 +106,14 @@ export function followPresenter(session: Session, comparison: ComparisonStore, n
     },
     getTargetEventCount: () => clock.event,
   };
-  const move = (wallMs: number, withinMs: number) => session.follow(presenter, withinMs, wallMs);
+  const secondSide = { ...presenter, getTargetEventCount: () => lastAnchor?.secondEvent };
+  function move(wallMs: number, withinMs: number): void {
+    session.follow(presenter, withinMs, wallMs);
+    const { second } = comparison.getState();
+    if (second === undefined || clock.isMoving || session.getState().pendingSeekMicros !== undefined) return;
+    // The second side follows only the first side's time, which doesn't identify a step.
+    if (second.getViewEventCount() !== lastAnchor?.secondEvent) second.follow(secondSide, withinMs, 0);
+  }
   const advance = (wallMs: number) => {
     const second = comparison.getState().second?.getState();
     // The second side may still be seeking after the first has arrived.

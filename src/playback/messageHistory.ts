@@ -17,6 +17,16 @@ export type MessageRecord = Pick<InFlight, 'from' | 'to' | 'message' | 'sentMicr
   readonly sentEvent?: number;
 };
 
+export const LOSS_REASONS: Readonly<Record<DropReason, string>> = {
+  partitioned: 'the network was partitioned',
+  cut: 'its link was cut',
+  lost: 'the network lost it',
+  cutWhileInFlight: 'its link was cut while it was on its way',
+  recipientDown: 'its recipient was down',
+  noSuchRecipient: 'its recipient didn’t exist',
+  byHand: 'it was dropped',
+};
+
 /** Whether this entry is the arrival or the loss of a message. */
 export const endsMessage = (entry: TraceEntry, id: number): boolean =>
   isKind(entry, 'messageDropped')

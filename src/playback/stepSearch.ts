@@ -24,7 +24,14 @@ export type StepSearch = {
 /** Pauses at the nearest matching event, or at a scenario's stop on the way. It executes no event beyond that. */
 export function seekStep(session: Session, search: StepSearch, arrive?: () => void): void {
   const findTarget = search.direction > 0 ? findNext : findPrevious;
-  session.getState().stepEvent(search.direction, () => onSide(session, findTarget(session, search), arrive));
+  // Later, so that several waiting presses don't start in the middle of each other's seeks.
+  const retry = () => queueMicrotask(() => seekStep(session, search, arrive));
+  session.getState().stepEvent(search.direction, () => {
+    const { pendingSeekMicros } = session.getState();
+    if (pendingSeekMicros === undefined) return onSide(session, findTarget(session, search), arrive);
+    // `stepEvent` waits only for a comparison's first side, and the second is still on its way to the previous step.
+    return { toMicros: pendingSeekMicros, arrive: () => afterSeek(session, retry) };
+  });
 }
 
 /** Pauses at an event that has been executed. */
@@ -93,11 +100,12 @@ function findNext(session: Session, search: StepSearch): StepTarget {
 }
 
 function findPrevious(session: Session, search: StepSearch): StepTarget {
-  const { frame, viewMicros } = session.getState();
+  const { frame, viewMicros, lastOwnAction } = session.getState();
   const { read, isEnd } = createReader(session, search);
   const stop = listTimedStops(session).findLast(({ toMicros }) => toMicros < viewMicros);
-  // From between two events, the search starts with the one that has just happened.
-  const latest = session.getViewEventCount() === undefined ? frame.eventCount : frame.eventCount - 1;
+  // From between two events, the search starts with the one that has just happened, unless that is the user's own action.
+  const isAtOwnAction = lastOwnAction !== undefined && msToMicros(lastOwnAction.atMs) === viewMicros;
+  const latest = session.getViewEventCount() === undefined && !isAtOwnAction ? frame.eventCount : frame.eventCount - 1;
   for (let event = latest; event > 0; event--) {
     const toMicros = read(event, BACKWARD_BATCH).atMicros;
     if (stop !== undefined && toMicros <= stop.toMicros) return stop;

@@ -425,7 +425,7 @@ export function createPresenterClient(
       next.setState({ otherActors: inheritedActors });
       const frameLoop = startFrameLoop(getComparison(next).playable);
       const cleanups = [
-        next.subscribe(sync),
+        getComparison(next).playable.subscribe(sync),
         useCardStore.subscribe(sync),
         exposeRunDigest(next),
         arbiter.guardPresenter(next),
@@ -482,13 +482,22 @@ function getClock(session: Session): PresenterClock {
   const speedSetting = state.isAutoSpeed ? ('auto' as const) : state.speed;
   const timestamp = { viewMicros: pendingSeekMicros ?? viewMicros, atMs: Date.now(), speedSetting };
   if (isMoving) return { ...timestamp, speed: Number((effectiveSpeed * getSpeedFactor(state)).toPrecision(3)) };
-  return { ...timestamp, speed: 0, event: pendingSeekMicros === undefined ? session.getViewEventCount() : undefined };
+  const { second } = getComparison(session).getState();
+  return { ...timestamp, speed: 0, event: getSettledEvent(session), secondEvent: second && getSettledEvent(second) };
 }
+
+const getSettledEvent = (session: Session): number | undefined =>
+  session.getState().pendingSeekMicros === undefined ? session.getViewEventCount() : undefined;
 
 function shouldSendClock(clock: PresenterClock, sent: PresenterClock): boolean {
   if (clock.speedSetting !== sent.speedSetting) return true;
   if (clock.speed === 0 || sent.speed === 0)
-    return clock.speed !== sent.speed || clock.viewMicros !== sent.viewMicros || clock.event !== sent.event;
+    return (
+      clock.speed !== sent.speed ||
+      clock.viewMicros !== sent.viewMicros ||
+      clock.event !== sent.event ||
+      clock.secondEvent !== sent.secondEvent
+    );
   if (Math.abs(clock.speed - sent.speed) > MAX_SPEED_CHANGE * sent.speed) return true;
   const sinceMs = clock.atMs - sent.atMs;
   const estimatedMicros = sent.viewMicros + sinceMs * 1000 * sent.speed;

@@ -98,7 +98,7 @@ function getCaption(session: Session, { sentences, entries, isNotable, atMicros 
   const isRepeated = text === previousText;
   previousText = text;
   // Only the time tells a repeated event from the one before.
-  const caption = isRepeated || !isNotable ? `${formatTime(atMicros)}: ${text}` : text;
+  const caption = isRepeated || !isNotable ? `${formatTime(atMicros)} · ${text}` : text;
   if (card?.kind !== 'job' || isJobStep(session, card.id, entries)) return caption;
   return `Nothing more has happened to ${getJobNoun(session.getState().world)} ${card.id} by ${formatTime(atMicros)}.`;
 }

@@ -1,25 +1,50 @@
-import type { StepRules } from '../../../narration/stepRules.ts';
+import type { StepContext, StepRules } from '../../../narration/stepRules.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
 import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../shared/explanations/steps.ts';
+import { isJudgedByService } from '../model/protocol/timing.ts';
 import type { LeaderElection } from '../model/types.ts';
 
+function findDenialReason(holder: Address | null, to: Address, { name, view }: StepContext<LeaderElection>): string {
+  // This is a compare-and-set, which succeeds even while another coordinator holds the lease.
+  if (!isJudgedByService(view.parameters))
+    return `the lease has changed since ${name(to)} read it${holder ? `. Now ${name(holder)} holds it` : ''}`;
+  return holder ? `${name(holder)} holds it` : 'the lock delay isn’t over';
+}
+
 export const stepRules: StepRules<LeaderElection> = {
-  describe({ kind, address, data }, { name }) {
+  describe({ kind, address, data }, context) {
+    const { name } = context;
     if (kind !== 'messageSent') return undefined;
     const { message, to } = data;
     switch (message.kind) {
       case 'denied':
-        return `${name(address)} refuses ${name(to)} the lease${message.holder ? `, because ${name(message.holder)} holds it` : ''}`;
+        return `${name(address)} refuses ${name(to)} the lease, because ${findDenialReason(message.holder, to, context)}`;
       case 'renewed':
         return `${name(address)} renews the lease of ${name(to)} (revision ${message.revision})`;
       case 'lost':
-        return `${name(address)} refuses to renew the lease, because ${name(to)} no longer holds it`;
+        return `${name(address)} refuses to renew the lease, because ${message.holder === to ? `token ${message.token} is from an earlier grant` : `${name(to)} no longer holds it`}`;
       case 'checked':
         return `${name(address)} tells ${name(to)} that it ${message.holds ? 'still' : 'no longer'} holds the lease`;
       case 'answer':
-        return `${name(address)} tells ${name(to)} to stand back, because it has the higher number`;
+        return `${name(address)} tells ${name(to)} to stand back, because ${name(address)} has the higher number`;
       default:
         return undefined;
     }
+  },
+  findReason({ kind, data }, { name, entries, hasCustomRule, view: { parameters } }) {
+    if (kind === 'leaderSuspected')
+      return entries.some((entry) => entry.kind === 'leaseExpired')
+        ? 'it has seen no renewal for a whole lease'
+        : `it hasn’t heard from ${name(data.who)} in time`;
+    if (kind === 'writeAccepted' && !hasCustomRule) {
+      if (parameters.storageComparesRevision) return 'the write was made under the latest grant that it knows of';
+      return parameters.storageChecksTokens ? 'it knew of no higher token' : 'it doesn’t check tokens';
+    }
+    if (kind !== 'leaseGranted') return undefined;
+    if (parameters.strategy === 'session') return `${name(data.holder)} has the lowest sequence number`;
+    return isJudgedByService(parameters)
+      ? 'nobody else holds it'
+      : `the lease hasn’t changed since ${name(data.holder)} read it`;
   },
   // This world is about who may assign a job, so the rest of a job's way is routine.
   isRoutine: ({ kind, data }) =>

@@ -1,9 +1,27 @@
-import type { StepRules } from '../../../narration/stepRules.ts';
+import type { StepContext, StepRules } from '../../../narration/stepRules.ts';
 import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../shared/explanations/steps.ts';
-import type { SharedState } from '../model/types.ts';
+import type { Entry, SharedState } from '../model/types.ts';
+
+function findStatementReason(
+  { statement, result }: Entry<'statementExecuted'>['data'],
+  { name }: StepContext<SharedState>,
+): string | undefined {
+  if (result.status === 'blocked') return `${name(result.holder)} holds row ${result.rowId} until its transaction ends`;
+  if (result.status === 'error') return `row ${result.rowId} has changed since this transaction took its snapshot`;
+  if (result.row !== undefined) return undefined;
+  if (statement.kind === 'insert') return 'a row with that key already exists';
+  if (statement.kind !== 'update') return undefined;
+  return 'version' in statement.where ? 'the row has changed since it was read' : 'no row matches its condition';
+}
 
 /** One step is one statement, at the moment when the database runs it. */
 export const stepRules: StepRules<SharedState> = {
+  describe: ({ kind, data }, { name }) =>
+    kind === 'jobDeleted'
+      ? `the queue removes job ${data.itemId}, because ${name(data.by)} has acknowledged it`
+      : undefined,
+  findReason: ({ kind, data }, context) =>
+    kind === 'statementExecuted' ? findStatementReason(data, context) : undefined,
   isRoutine: ({ kind }) =>
     ['itemCreated', 'itemAcknowledged', 'likeStarted', 'uploadStarted', 'commanded'].includes(kind),
   counters: [...SHARED_COUNTERS, 'Sent in all'],

@@ -1,28 +1,67 @@
-import type { StepRules } from '../../../narration/stepRules.ts';
+import type { StepContext, StepRules } from '../../../narration/stepRules.ts';
+import type { EntryOf } from '../../../simulation/kernel/types.ts';
 import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../shared/explanations/steps.ts';
+import type { DeleteReason, WorkQueueMessage } from '../model/protocol/messages.ts';
 import type { WorkQueue } from '../model/types.ts';
 
+type Context = StepContext<WorkQueue>;
+
+const ACKNOWLEDGED_WHEN: Readonly<Record<DeleteReason, string>> = {
+  done: '',
+  beforeWork: ' before starting the work',
+  givenUp: ' after its last attempt failed',
+};
+
+/** What the sender does, as a sentence's predicate. */
+function describeSend(message: WorkQueueMessage, to: string): string | undefined {
+  if (message.kind === 'call') return `calls ${to} for job ${message.itemId}`;
+  if (message.kind === 'store') return `sends the result of job ${message.itemId} to ${to}`;
+  return message.kind === 'delete' && message.why === 'done' ? `acknowledges job ${message.itemId}` : undefined;
+}
+
+function findRefusalReason({ address, data }: EntryOf<WorkQueue, 'callArrived'>, { view }: Context): string {
+  if (data.isOverRate) return 'the call exceeds its rate limit';
+  return view.process(address)!.state === 'outage'
+    ? 'it has an outage'
+    : 'it is already serving as many calls as it can';
+}
+
 export const stepRules: StepRules<WorkQueue> = {
-  describe({ kind, address, data }, { name, entries }) {
-    if (
-      kind === 'itemDeleted' &&
-      entries.some(
-        (entry) =>
-          entry.kind === 'messageDelivered' &&
-          entry.data.message.kind === 'delete' &&
-          entry.data.message.why === 'done',
-      )
-    )
-      return `${name(address)} removes job ${data.itemId}, because its worker has acknowledged it`;
-    if (kind !== 'messageSent') return undefined;
-    const { message, to } = data;
-    if (message.kind === 'call') return `${name(address)} calls ${name(to)} for job ${message.itemId}`;
-    if (message.kind === 'store') return `${name(address)} sends the result of job ${message.itemId} to ${name(to)}`;
-    if (message.kind === 'delete' && message.why === 'done')
-      return `${name(address)} acknowledges job ${message.itemId}`;
-    return undefined;
+  describe(entry, context) {
+    const { kind, address, data } = entry;
+    const { name } = context;
+    switch (kind) {
+      case 'messageSent': {
+        const action = describeSend(data.message, name(data.to));
+        return action && `${name(address)} ${action}`;
+      }
+      case 'itemDeleted':
+        return `${name(address)} removes job ${data.itemId}, because ${name(data.by)} has acknowledged it${ACKNOWLEDGED_WHEN[data.why]}`;
+      case 'itemEnqueued':
+        return data.redriven ? `job ${data.itemId} is back in the queue, because it was redriven` : undefined;
+      case 'workFinished':
+        return (
+          data.awaitsBatch &&
+          `${name(address)} finishes job ${data.itemId}, but will acknowledge it with the rest of its batch`
+        );
+      case 'deliveryAbandoned':
+        return `${name(address)} drops job ${data.itemId}, because the queue didn’t confirm the acknowledgement`;
+      case 'staleReceiptRefused':
+        if (data.operation !== 'delete') return undefined;
+        return `${name(address)} doesn’t let ${name(data.from)} acknowledge job ${data.itemId}, because ${name(data.from)}’s receipt is no longer valid`;
+      case 'visibilityExpired':
+        return `${name(address)} makes job ${data.itemId} visible again, because its visibility timeout ran out without an acknowledgement from ${name(data.holder)}`;
+      case 'callArrived':
+        if (data.serves) return undefined;
+        return `${name(address)} refuses ${name(data.from)}’s call for job ${data.itemId}, because ${findRefusalReason(entry, context)}`;
+      default:
+        return undefined;
+    }
   },
-  isRoutine: ({ kind }) => kind === 'itemAcknowledged',
+  findReason: ({ kind, data }, { name }) => (kind === 'itemReleased' ? `${name(data.by)} has released it` : undefined),
+  // The photo store decides when a call arrives, and only sends its refusal when the timer fires.
+  isRoutine: ({ kind }, { entries }) =>
+    kind === 'itemAcknowledged' || (kind === 'callRefused' && entries[0]!.kind === 'timerFired'),
   counters: [...SHARED_COUNTERS, 'Deleted', 'Failures', 'Calls', 'Refused'],
   bookkeepingFields: [...SHARED_BOOKKEEPING_FIELDS, 'requestId', 'messageId', 'lastDelayMs', 'beat', 'letterId'],
 };

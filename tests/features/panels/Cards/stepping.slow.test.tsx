@@ -1,9 +1,10 @@
 import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import Card from '../../../../src/features/panels/Cards/Card.tsx';
 import { discardCard, openCard, useCardStore } from '../../../../src/features/panels/Cards/cardStore.ts';
 import { readJobTrace } from '../../../../src/features/panels/Cards/jobTraces.ts';
+import { showLinkedCard } from '../../../../src/features/panels/Cards/linkedCard.ts';
 import { MessageFields } from '../../../../src/features/panels/Cards/MessageFields.tsx';
 import { StepAnnouncer } from '../../../../src/features/panels/Cards/StepAnnouncer.tsx';
 import { findStepInView, stepToArrival } from '../../../../src/features/panels/Cards/stepActions.ts';
@@ -12,8 +13,12 @@ import { useStepStore } from '../../../../src/features/panels/Cards/stepStore.ts
 import { loadWorldCards } from '../../../../src/features/panels/Cards/worldCards.ts';
 import { getSideSession } from '../../../../src/features/panels/sides.ts';
 import { SessionContext } from '../../../../src/features/panels/useSession.ts';
+import { getComparison } from '../../../../src/playback/comparison.ts';
+import { followPresenter } from '../../../../src/playback/followPresenter.ts';
 import { findMessage } from '../../../../src/playback/messageHistory.ts';
 import type { Session } from '../../../../src/playback/session.ts';
+import type { SideName } from '../../../../src/simulation/scenarios/types.ts';
+import { getCardKeys } from '../../../../src/state/cardStore.ts';
 import { catalogue } from '../../../../src/worlds/registry/library.ts';
 import { getPreset, openSession } from '../../../support/librarySession.ts';
 
@@ -45,6 +50,13 @@ function openAfterCrash(preset: string, target: string): Session {
   session.getState().stepMicros(1_000_000);
   session.getState().perform({ do: 'crash', target });
   return session;
+}
+
+function openComparison(side: SideName): Session {
+  const first = openSession(catalogue.presets.find(({ compare }) => compare)!);
+  getComparison(first);
+  first.getState().selectSide(side);
+  return first;
 }
 
 function readRunAt(session: Session, micros: number) {
@@ -139,6 +151,51 @@ describe('Step', () => {
     expect(findStepInView(second)).toMatchObject({ isNotable: true, atMicros: first.getState().viewMicros });
   });
 
+  it.each(['first', 'second'] as const)('counts every rapid press on a slow device, on the %s side', async (side) => {
+    const [patient, hasty] = [openComparison(side), openComparison(side)];
+    const expected = (await walk(patient, 12)).at(5)!;
+    discardCard();
+    await walk(hasty, 12);
+    const session = getSideSession(hasty, side);
+    const history = session.history();
+    const atEvent = history.atEvent.bind(history);
+    // Every seek to an event runs out of time, until the next frame.
+    const slow = vi
+      .spyOn(history, 'atEvent')
+      .mockImplementation((event, withinMs) => atEvent(withinMs === undefined ? event : 1));
+    await Promise.all(Array.from({ length: 6 }, () => takeStep(hasty, -1)));
+    slow.mockRestore();
+    for (let frame = 0; frame < 20; frame++)
+      await act(async () => getComparison(hasty).playable.getState().advance(16));
+    expect(session.getState().viewMicros).toBe(expected.viewMicros);
+    expect(useStepStore.getState().shown?.text).toBe(expected.caption);
+  });
+
+  it('shows a step of the second side to a link’s reader and to a room', async () => {
+    const [trainer, phone] = [openComparison('second'), openComparison('second')];
+    const follower = followPresenter(phone, getComparison(phone), () => 0);
+    const readSecond = (first: Session) => findStepInView(getSideSession(first, 'second'));
+    for (const direction of [1, 1, 1, 1, -1] as const) {
+      await takeStep(trainer, direction);
+      const { viewMicros } = trainer.getState();
+      const keys = getCardKeys(trainer.getState());
+      expect(readSecond(trainer)).toBeDefined();
+      const reader = openComparison('second');
+      reader.getState().seek(viewMicros);
+      showLinkedCard(reader, keys);
+      expect(readSecond(reader)).toEqual(readSecond(trainer));
+      follower.update(trainer.getEditableScenario(), { viewMicros, atMs: 0, speed: 0, secondEvent: keys.event });
+      expect(readSecond(phone)).toEqual(readSecond(trainer));
+      discardCard();
+    }
+  });
+
+  it('goes on from a kill while paused, and back to it', async () => {
+    const session = openAfterCrash('sandbox-balancer', 'worker-2');
+    await walk(session, 1);
+    expect((await walk(session, 1, -1))[0]!.kinds).toContain('crashed');
+  });
+
   it('is announced every time', async () => {
     const session = openSession('sandbox-counter');
     const { container } = render(<StepAnnouncer />);
@@ -165,6 +222,42 @@ describe('a message’s card', () => {
     });
     act(() => session.getState().stepMicros(-50_000));
     expect(findMessage(session, id)?.status.kind).toBe('unsent');
+  });
+
+  it.each([/^Drop/, /^Delay/])('takes %s back with Step back and with Undo', async (name) => {
+    const session = openAfterCrash('sandbox-raft', 'leader');
+    while (!(await walk(session, 1))[0]!.kinds.includes('leaderElected'));
+    const { id } = session.getState().frame.view.inFlight().at(-1)!;
+    const getStatus = () => findMessage(session, id)!.status;
+    const untouched = getStatus();
+    openCard(session, { kind: 'message', id });
+    render(<Card />);
+    await userEvent.click(screen.getByRole('button', { name }));
+    const changed = getStatus();
+    expect(changed).not.toEqual(untouched);
+    await act(() => walk(session, 1, -1));
+    expect(getStatus()).toEqual(untouched);
+    await act(() => walk(session, 1));
+    expect(getStatus()).toEqual(changed);
+    act(() => session.getState().undo());
+    expect(getStatus()).toEqual(untouched);
+    expect(useStepStore.getState().shown?.text ?? '').not.toMatch(/dropped|delayed/);
+  });
+
+  it('doesn’t offer to drop a message that arrives in this very instant', async () => {
+    await loadWorldCards('work-queue');
+    const session = openSession('exponential');
+    // The photo store's refusals reach two workers at the same time.
+    session.getState().seek(4_050_000);
+    session.rewindToEvent(session.getState().frame.eventCount - 1);
+    const { id } = session
+      .getState()
+      .frame.view.inFlight()
+      .find(({ dueMicros }) => dueMicros === 4_050_000)!;
+    openCard(session, { kind: 'message', id });
+    render(<Card />);
+    expect(screen.getByRole('button', { name: 'Deliver' })).toBeEnabled();
+    expect(screen.queryByRole('button', { name: 'Drop' })).toBeNull();
   });
 
   it.each([0, 1, 1e9])('finds no message with the id %d', (id) => {

@@ -4,7 +4,7 @@ import { BEFORE_BOOT } from './history.ts';
 import type { Session } from './session.ts';
 
 /** What has become of a message by the moment in view. */
-export type MessageStatus =
+type MessageStatus =
   | { readonly kind: 'inFlight'; readonly dueMicros: Micros }
   | { readonly kind: 'held' }
   | { readonly kind: 'unsent' }

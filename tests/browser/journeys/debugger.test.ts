@@ -9,6 +9,7 @@ import {
   PHONE,
   PROJECTOR,
   primaryButton,
+  scrubTo,
   waitForIdle,
 } from '../../support/journey.ts';
 import { expectSameRun, liveTest as test } from '../../support/liveSession.ts';
@@ -40,6 +41,26 @@ test('a learner steps through Workshop 4’s election, drops a vote, and shares 
   const title = await getTitle(page);
   const { page: phone } = await open(await getShareLink(page), PHONE);
   await expect.poll(() => getTitle(phone)).toBe(title);
+});
+
+test('in Build, a message can be dropped, and a link reopens its card', async ({ open }) => {
+  const { page } = await open('#/build/worker', { ...LAPTOP, reducedMotion: 'reduce' });
+  await page.getByRole('region', { name: 'Transport' }).waitFor();
+  await scrubTo(page, 1_000);
+  const sent = card(page)
+    .getByTitle(/^Open /)
+    .first();
+  for (let left = 12; left > 0 && !(await sent.isVisible()); left--) await step(page);
+  await sent.click();
+  const status = card(page).getByRole('status');
+  const before = await status.textContent();
+  await button(page, 'Drop').click();
+  await expect.poll(() => status.textContent()).not.toBe(before);
+  await button(page, 'Share').click();
+  const link = page.getByRole('dialog').getByRole('textbox').first();
+  await expect.poll(() => link.inputValue()).toContain('card=message-');
+  const { page: other } = await open(new URL(await link.inputValue()).hash, LAPTOP);
+  await expect.poll(() => card(other).getByRole('status').textContent()).toBe(await status.textContent());
 });
 
 test('a phone follows the trainer’s steps', async ({ room }) => {

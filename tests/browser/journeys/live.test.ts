@@ -51,6 +51,8 @@ test('participants compute the presenter’s run, whatever the presenter does', 
     await expectSameRun(presenter, phones);
   }
 
+  // The step's card covers the actions.
+  await presenter.keyboard.press('Escape');
   await scrubTo(presenter, 300);
   await expectSameRun(presenter, phones);
   await action(presenter, 'Kill a worker').click();

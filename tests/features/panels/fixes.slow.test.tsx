@@ -379,7 +379,7 @@ describe('Why?', () => {
     screen.getByText(/Nobody retries\./);
     expect(screen.queryByText('Retry them.')).toBeNull();
     expect(screen.queryByRole('link')).toBeNull();
-    const names = ['Close the answer', 'Highlight step 1 in the picture'];
+    const names = ['Close the answer', 'Highlight step 1 in the picture', /trace/i];
     expect(screen.getAllByRole('button')).toEqual(names.map((name) => screen.getByRole('button', { name })));
   });
 

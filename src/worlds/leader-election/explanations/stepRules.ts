@@ -26,7 +26,7 @@ export const stepRules: StepRules<LeaderElection> = {
       case 'checked':
         return `${name(address)} tells ${name(to)} that it ${message.holds ? 'still' : 'no longer'} holds the lease`;
       case 'answer':
-        return `${name(address)} tells ${name(to)} to stand back, because ${name(address)} has the higher number`;
+        return `${name(address)} tells ${name(to)} to stop its election, because ${name(address)} has the higher number`;
       default:
         return undefined;
     }
@@ -50,9 +50,15 @@ export const stepRules: StepRules<LeaderElection> = {
   isRoutine: ({ kind, data }) =>
     kind === 'effectApplied'
       ? data.times === 1
-      : ['itemCreated', 'itemAcknowledged', 'jobAssigned', 'workStarted', 'workSucceeded', 'leaseRenewed'].includes(
-          kind,
-        ),
+      : [
+          'itemCreated',
+          'itemAcknowledged',
+          'jobAdded',
+          'jobAssigned',
+          'workStarted',
+          'workSucceeded',
+          'leaseRenewed',
+        ].includes(kind),
   counters: [...SHARED_COUNTERS, 'Writes accepted', 'Writes refused', 'Submitted', 'Assigned'],
   bookkeepingFields: [...SHARED_BOOKKEEPING_FIELDS, 'number', 'sentAt'],
 };

@@ -49,7 +49,7 @@ function createReader(job: number, tracer: JobTracer) {
     outcome: string,
     tone: 'active' | 'failed',
   ) {
-    if (!tracer.end(from, outcome, tone)) tracer.addInstant(`Write from ${from} with token ${token} ${outcome}`, tone);
+    if (!tracer.end(from, outcome, tone)) tracer.addInstant(`Write from ${from} (token ${token}) ${outcome}`, tone);
   }
 
   function readFact(entry: TraceEntry<LeaderElection>): void {

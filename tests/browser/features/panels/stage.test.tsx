@@ -2,6 +2,7 @@ import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { page, userEvent } from 'vitest/browser';
+import { FloatingCard } from '../../../../src/features/panels/Cards/FloatingCard.tsx';
 import { highlightStore } from '../../../../src/features/panels/highlightStore.ts';
 import type { RendererCommand } from '../../../../src/features/panels/Stage/drawing.ts';
 import { WorldStage } from '../../../../src/features/panels/Stage/WorldStage.tsx';
@@ -42,6 +43,7 @@ async function renderStage(session: Session, world: SceneDescription): Promise<v
     root.render(
       <SessionContext value={session}>
         <WorldStage world={world} />
+        <FloatingCard className={undefined} />
       </SessionContext>,
     ),
   );
@@ -246,7 +248,7 @@ test('between two events the canvas animates and the DOM does not change', async
   expect(pictures.size).toBeGreaterThan(20);
 });
 
-test('clicking a message opens a menu that can drop it', async () => {
+test('clicking a message opens a card that can drop it', async () => {
   const session = createTestSession('kill-the-leader', { script: [], stops: [], opensAtMs: 600 });
   while (session.getState().frame.view.inFlight().length === 0) session.getState().stepEvent(1);
   const { id, sentMicros, dueMicros, from, to } = session.getState().frame.view.inFlight()[0]!;
@@ -260,8 +262,7 @@ test('clicking a message opens a menu that can drop it', async () => {
   const stage = page.getByRole('group', { name: /^The stage/ });
   const { left, top } = stage.element().getBoundingClientRect();
   await userEvent.click(stage, { position: { x: (a.x + b.x) / 2 - left, y: (a.y + b.y) / 2 - top } });
-  await expect.element(page.getByRole('menu', { name: /^Server \d to server \d: / })).toBeVisible();
-  await page.getByRole('menuitem', { name: /^Drop/ }).click();
+  await page.getByRole('region', { name: 'Message' }).getByRole('button', { name: 'Drop' }).click();
   expect(
     session
       .getState()

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { GUEST_STRUCTURED_CLONE } from '../../src/grader/sandbox/structuredClone.ts';
+import { getGuestScript } from '../../src/grader/sandbox/guestScript.ts';
 import { runInQuickJS } from '../support/runInEngines.ts';
 
 /* Node's own `structuredClone` is the reference. `a` is the value, and `b` its copy. */
@@ -30,5 +30,7 @@ test.each([
   const code = `try { const a = ${value}, b = structuredClone(a); out.push(${observation}); } catch (error) { out.push(error.name); }`;
   const out: unknown[] = [];
   new Function('out', code)(out);
-  expect(await runInQuickJS(`var out = []; ${GUEST_STRUCTURED_CLONE} ${code}`)).toBe(out.join());
+  expect(await runInQuickJS(`var out = [], structuredClone = ${getGuestScript('structuredClone')}; ${code}`)).toBe(
+    out.join(),
+  );
 });

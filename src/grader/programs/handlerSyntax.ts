@@ -1,10 +1,8 @@
 import { type AnyNode, parse } from 'acorn';
+import { MARK_RETURN } from '../guest/contract.ts';
 import { listChildren } from '../sandbox/syntaxTree.ts';
 
 /* What the sandbox needs from the syntax of a program whose handlers exchange messages. */
-
-/** The sandbox's global `(line, value) => value`. */
-export const MARK_RETURN = '__markReturn';
 
 const listDescendants = (node: AnyNode): AnyNode[] => [node, ...listChildren(node).flatMap(listDescendants)];
 

@@ -1,3 +1,4 @@
+import { CONSOLE_METHODS } from '../guest/contract.ts';
 import type { CodeError } from '../ruleCodeError.ts';
 
 /*
@@ -19,8 +20,6 @@ const OTHER_GLOBALS = new Set(
   AbortController AbortSignal Event EventTarget clearImmediate clearInterval clearTimeout crypto process setImmediate
   setInterval setTimeout`.split(/\s+/),
 );
-
-export const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'dir', 'table', 'trace'];
 
 /** The objects and modules that we supply only in part, with the members that they have. */
 export const SUPPLIED_MEMBERS: { readonly [owner: string]: readonly string[] } = {

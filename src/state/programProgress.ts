@@ -4,7 +4,7 @@ const NONE: readonly string[] = [];
 
 export const getProgramKey = (
   programId: string,
-  name: 'code' | 'versions' | 'unsaved' | 'level' | 'passed' | 'faults' | 'file',
+  name: 'code' | 'versions' | 'unsaved' | 'level' | 'passed' | 'faults' | 'file' | 'revealed',
 ): string => `lockstep.build.${programId}.${name}`;
 
 const isIdList = (value: unknown): value is readonly string[] => Array.isArray(value) && value.every(isString);
@@ -17,6 +17,14 @@ export function addPassedLevels(programId: string, levelIds: readonly string[]):
   const stored = readPassedLevels(programId);
   const added = levelIds.filter((id) => !stored.includes(id));
   if (added.length > 0) writeStored(getProgramKey(programId, 'passed'), [...stored, ...added]);
+}
+
+/** The ids of the levels whose opening question the user has answered or skipped. */
+export const readRevealedLevels = (programId: string): readonly string[] =>
+  readStored(getProgramKey(programId, 'revealed'), isIdList) ?? NONE;
+
+export function addRevealedLevel(programId: string, levelId: string): void {
+  writeStored(getProgramKey(programId, 'revealed'), [...new Set([...readRevealedLevels(programId), levelId])]);
 }
 
 export const readOpenLevel = (programId: string): string | undefined =>

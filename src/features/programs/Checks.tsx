@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { CheckIcon, CrossIcon, VisuallyHidden } from '../../ui/index.ts';
 import { listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import styles from './CodePanel.module.css';
-import type { ProgramStore } from './programStore.ts';
+import { type ProgramStore, showsExample } from './programStore.ts';
 import { keepUnitsAttached } from './units.ts';
 import { usePlayhead } from './usePlayhead.ts';
 import { getCheckStatus, getVerdict } from './verdict.ts';
@@ -25,7 +25,7 @@ export function Checks({ store, isCompact }: Props) {
   const earlierChecks = listEarlierLevels(store.program, level).flatMap(({ checks }) => checks);
   const rows = level.checks.map((check, index) => ({
     title: check.title,
-    status: getCheckStatus(verdict, run?.harms[index], reachedMicros ?? 0),
+    status: showsExample(state) ? 'open' : getCheckStatus(verdict, run?.harms[index], reachedMicros ?? 0),
     isNew: !earlierChecks.includes(check),
   }));
   const mainRow = rows.find(({ status }) => status === 'failed') ?? rows.findLast(({ isNew }) => isNew) ?? rows.at(-1)!;

@@ -15,8 +15,10 @@ import { FileHeading, GradingProgress } from './FileStatus.tsx';
 import { EditorHint, FileHint } from './Hint.tsx';
 import { LimitsLink } from './LimitsLink.tsx';
 import { Output } from './Output.tsx';
+import { areRulesHidden } from './opening.ts';
 import { GLOBALS, ProgramEditor } from './ProgramEditor.tsx';
 import type { RunStore } from './pageStore.ts';
+import { showsExample } from './programStore.ts';
 import { ApiList, Reference } from './Reference.tsx';
 import { RoomBar } from './RoomBar.tsx';
 import { RulesSoFar } from './Rules.tsx';
@@ -58,7 +60,8 @@ export function CodePanel({ store, intro, ending, hasLevelHelp = true, back, chi
   const isBesidePicture = !useIsPageScrolling(store);
   const briefFold = useBriefFold(level);
   const fold = canEdit && isBesidePicture ? briefFold : undefined;
-  const showsEnding = Boolean(ending);
+  const showsEnding = Boolean(ending) && !showsExample(state);
+  const hidesRules = areRulesHidden(state);
 
   const getSheetToggle = (wanted: Sheet) => ({
     'aria-expanded': sheet === wanted,
@@ -82,7 +85,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp = true, back, chi
   const isDone = pattern !== undefined || showsEnding;
   const allCalls = file?.guide?.api ?? [...program.api, ...GLOBALS];
   const introduced = allCalls.filter((entry) => level.introduces.includes(getApiName(entry)));
-  const hasNewCalls = canEdit && hasLevelHelp && hasRoomForCalls && !isDone && introduced.length > 0;
+  const hasNewCalls = canEdit && hasLevelHelp && hasRoomForCalls && !isDone && !hidesRules && introduced.length > 0;
   // Otherwise *All calls* or the ending has it.
   const needsLimitsLink = editor !== undefined && !canEdit && !showsEnding;
   return (
@@ -94,7 +97,9 @@ export function CodePanel({ store, intro, ending, hasLevelHelp = true, back, chi
     >
       {isBesidePicture && <Divider panelId={id} />}
       <div hidden={fold?.isFolded}>{intro}</div>
-      {ending || (
+      {showsEnding ? (
+        ending
+      ) : (
         <Task store={store} hasBrief={hasLevelHelp} fold={fold}>
           <Checks store={store} isCompact={hasCompactChecks} />
           {hasCompactChecks && (
@@ -111,7 +116,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp = true, back, chi
       )}
       {sheet === 'rules' && (
         <Reference title="Rules so far" onClose={closeSheet}>
-          <RulesSoFar program={program} level={level} />
+          <RulesSoFar program={program} level={level} hidesOwn={hidesRules} />
         </Reference>
       )}
       {sheet === 'checks' && (
@@ -140,7 +145,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp = true, back, chi
           <LimitsLink />
         </Reference>
       )}
-      {canType && pattern && <PatternNote pattern={pattern} />}
+      {canType && pattern && <PatternNote pattern={pattern} level={level} />}
       {editor && <UnsavedWarning store={editor} />}
       {needsLimitsLink && !isBesidePicture && (
         <p className={styles.footnote}>
@@ -151,7 +156,10 @@ export function CodePanel({ store, intro, ending, hasLevelHelp = true, back, chi
         <RoomBar store={store} />
         {back}
         {file && <GradingProgress store={store} file={file} />}
-        {isOwnCode && hasLevelHelp && (editor ? <EditorHint store={editor} /> : <FileHint store={store} />)}
+        {isOwnCode &&
+          hasLevelHelp &&
+          !hidesRules &&
+          (editor ? <EditorHint store={editor} /> : <FileHint store={store} />)}
         {canEdit && (
           <Button kind="plain" {...getSheetToggle('calls')}>
             All calls

@@ -75,7 +75,7 @@ export function ChosenEdit({ store }: { readonly store: BrowserStore }) {
           <Diff edit={edit} program={store.program} visibleLines={LINES_AT_PICTURE} />
         </figure>
       )}
-      {pattern && <PatternNote pattern={pattern} />}
+      {pattern && <PatternNote pattern={pattern} level={state.level} />}
     </div>
   );
 }

@@ -13,7 +13,9 @@ import { useTool } from '../panels/toolStore.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { Counts } from './Counts.tsx';
 import styles from './Evidence.module.css';
-import type { ProgramStore } from './programStore.ts';
+import { ExampleNotice } from './LevelQuestion.tsx';
+import { getShownTask } from './opening.ts';
+import { type ProgramStore, showsExample } from './programStore.ts';
 import { AllStepsButton, StepList } from './StepList.tsx';
 import { keepUnitsAttached } from './units.ts';
 import { listOwnMoments, useEvidence } from './useEvidence.ts';
@@ -57,7 +59,7 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
     const summary = describeVerdict(verdict, state.level, ownFaultCount, !hasHandlers);
     if (!isPageScrolling) return summary;
     // The task and the pattern can be below the fold.
-    if (verdict.kind === 'open' && ownFaultCount === 0) return state.level.brief.replaceAll('`', '');
+    if (verdict.kind === 'open' && ownFaultCount === 0) return getShownTask(state).brief.replaceAll('`', '');
     const pattern = findPattern(store.program, state);
     return pattern?.name === undefined ? summary : `${summary} Pattern: ${pattern.name}.`;
   }
@@ -72,6 +74,7 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
   const hasSteps = evidence !== undefined && evidence.cards.length > 0;
   return (
     <section className={styles.evidence} aria-label="What happened">
+      {showsExample(state) && <ExampleNotice store={store} />}
       <div className={styles.head}>
         <p role="status" data-status={status}>
           {status === 'failed' && <WarningIcon />}
@@ -104,7 +107,7 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
           <p className={styles.empty}>{noCalls}</p>
         )}
       </div>
-      {evidence === undefined && <KillInstruction hasHandlers={hasHandlers} />}
+      {evidence === undefined && !showsExample(state) && <KillInstruction hasHandlers={hasHandlers} />}
     </section>
   );
 }

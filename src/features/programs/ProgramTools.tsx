@@ -11,6 +11,7 @@ import { useElementSize } from '../panels/parts/useElementSize.ts';
 import { ToolPicker } from '../panels/ToolPicker/ToolPicker.tsx';
 import { useCanInjectFaults } from '../panels/toolStore.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
+import { getShownTask } from './opening.ts';
 import styles from './Program.module.css';
 import type { RunStore } from './pageStore.ts';
 import { getActiveFaults } from './positions.ts';
@@ -73,6 +74,7 @@ function Caption({ store, isPhone }: Props & { readonly isPhone: boolean }) {
   // No run before is kept here. Any other notice says why a click did nothing.
   const refusal = useSession(({ notice }) => notice?.replace(PAST_CHANGED, '').trim());
   const { level, isActionPending } = useStore(store);
+  const { goal } = useStore(store, getShownTask);
   // A phone has the task below the fold too.
   const showsGoal = isPhone && store.kind === 'browser' && !isFreePlay(level);
   function getCaption(): { readonly text?: string; readonly line?: number | undefined } {
@@ -85,7 +87,7 @@ function Caption({ store, isPhone }: Props & { readonly isPhone: boolean }) {
         text: `${withDisplayNamesCapitalised(world, step.process)}, ${step.hasEnded ? 'just after' : 'in'} line ${step.line}${step.caller ? `, called from line ${step.caller}` : ''}`,
         line: step.line,
       };
-    if (fault === undefined) return showsGoal ? { text: `Goal: ${keepUnitsAttached(level.goal)}` } : {};
+    if (fault === undefined) return showsGoal ? { text: `Goal: ${keepUnitsAttached(goal)}` } : {};
     return { text: describeFault(fault, withDisplayNamesCapitalised(world, fault.process)), line: fault.lines[0] };
   }
   const { text, line } = getCaption();

@@ -33,9 +33,12 @@ export function PaperNote({ program: { paper } }: { readonly program: Program })
   );
 }
 
+type RulesSoFarProps = { readonly program: Program; readonly level: Level; readonly hidesOwn?: boolean };
+
 /** The rules that apply in a level, grouped by the level that states them, latest first. */
-export function RulesSoFar({ program, level }: { readonly program: Program; readonly level: Level }) {
-  const reached = [...listEarlierLevels(program, level), level];
+export function RulesSoFar({ program, level, hidesOwn }: RulesSoFarProps) {
+  const earlier = listEarlierLevels(program, level);
+  const reached = hidesOwn ? earlier : [...earlier, level];
   const latestByName = new Map(reached.flatMap(({ rules = [] }) => rules).map((rule) => [rule.name, rule]));
   return (
     <>

@@ -1,20 +1,46 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { Button, ChevronDownIcon } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import type { Level, Pattern, Program } from '../../worlds/shared/programs/program.ts';
 import styles from './CodePanel.module.css';
-import type { ProgramStore } from './programStore.ts';
+import { AnswerResult, LevelQuestion } from './LevelQuestion.tsx';
+import { areRulesHidden, getShownTask } from './opening.ts';
+import type { GivenAnswer, ProgramStore } from './programStore.ts';
 import { PaperNote, RuleList } from './Rules.tsx';
 import { keepUnitsAttached } from './units.ts';
 
-export function Brief({ program, level }: { readonly program: Program; readonly level: Level }) {
+type BriefProps = { readonly program: Program; readonly level: Level; readonly answer?: GivenAnswer | undefined };
+
+export function Brief({ program, level, answer }: BriefProps) {
   return (
     <div className={styles.brief}>
-      <p>{renderInlineCode(keepUnitsAttached(level.brief))}</p>
+      {answer ? <AnswerResult answer={answer} /> : <p>{renderInlineCode(keepUnitsAttached(level.brief))}</p>}
       <p>{renderInlineCode(keepUnitsAttached(level.idea))}</p>
       {level.rules && <RuleList rules={level.rules} />}
       {level === program.levels[0] && <PaperNote program={program} />}
+    </div>
+  );
+}
+
+/** The level's question, and then its brief. */
+function QuestionOrBrief({ store }: { readonly store: ProgramStore }) {
+  const state = useStore(store);
+  const { level, ranCode, answer } = state;
+  const box = useRef<HTMLDivElement>(null);
+  function reveal(index?: number): void {
+    store.revealRules(index);
+    // The pressed button disappears.
+    box.current?.focus();
+  }
+  const isAnswerCurrent = answer?.level === level && answer.ranCode === ranCode;
+  return (
+    <div ref={box} className={styles.brief} tabIndex={-1} data-brief="">
+      {areRulesHidden(state) ? (
+        <LevelQuestion store={store} onReveal={reveal} />
+      ) : (
+        <Brief program={store.program} level={level} answer={isAnswerCurrent ? answer : undefined} />
+      )}
     </div>
   );
 }
@@ -38,13 +64,13 @@ type TaskProps = {
 
 /** What goes wrong in the level, its new idea, its rules and its checks. Folded, it has only the goal and the checks. */
 export function Task({ store, hasBrief, fold, children }: TaskProps) {
-  const level = useStore(store, (state) => state.level);
+  const { goal } = useStore(store, getShownTask);
   return (
     <div className={styles.task}>
       {fold?.isFolded ? (
-        <p className={styles.brief}>{keepUnitsAttached(level.goal)}</p>
+        <p className={styles.brief}>{keepUnitsAttached(goal)}</p>
       ) : (
-        hasBrief && <Brief program={store.program} level={level} />
+        hasBrief && <QuestionOrBrief store={store} />
       )}
       {children}
       {fold && (
@@ -56,11 +82,22 @@ export function Task({ store, hasBrief, fold, children }: TaskProps) {
   );
 }
 
-export function PatternNote({ pattern: { name, sentence, link } }: { readonly pattern: Pattern }) {
+type PatternProps = { readonly pattern: Pattern; readonly level: Level };
+
+export function PatternNote({ pattern: { name, sentence, link }, level: { atWork } }: PatternProps) {
   return (
     <p className={styles.pattern}>
       <b>{name === undefined ? 'Why it passes:' : `Pattern: ${name}.`}</b>{' '}
       {renderInlineCode(keepUnitsAttached(sentence))} <a href={link}>See the recipe</a>
+      {atWork && (
+        <span className={styles.atWork}>
+          <b>At work:</b> {atWork.sentence}{' '}
+          <a href={atWork.report.url} target="_blank" rel="noreferrer">
+            {atWork.report.text}
+          </a>
+          .
+        </span>
+      )}
     </p>
   );
 }

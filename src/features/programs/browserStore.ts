@@ -1,11 +1,18 @@
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import type { LinkedRun, OpenedProgramLink } from '../../state/programLink.ts';
-import { addPassedLevels, readOpenLevel, readPassedLevels, saveOpenLevel } from '../../state/programProgress.ts';
+import {
+  addPassedLevels,
+  readOpenLevel,
+  readPassedLevels,
+  readRevealedLevels,
+  saveOpenLevel,
+} from '../../state/programProgress.ts';
 import { reportWork } from '../../state/savedWork.ts';
 import { subscribeToStorage } from '../../state/storage.ts';
 import { isFreePlay, type Level, type Program } from '../../worlds/shared/programs/program.ts';
 import { openDraft, openWallDraft } from './draft.ts';
+import { areRulesHidden } from './opening.ts';
 import type { OwnRun } from './ownEdits.ts';
 import { trackOwnFaults } from './ownFaults.ts';
 import { findLevel, hasStopped } from './programStore.ts';
@@ -28,11 +35,16 @@ export function createBrowserStore(
   const reloadedRun = readReloadedRun(program);
   const draft = wallCode === undefined ? openDraft(program, link?.code) : openWallDraft(program, wallCode);
 
+  const revealedLevels = wallCode === undefined ? readRevealedLevels(program.id) : [];
+
   const store = createWebWorkerStore(program, {
     level: link?.level ?? findLevel(program, levelId) ?? findLevel(program, readOpenLevel(program.id)),
     code: draft.read(),
     ...draft.getStatus(),
     passedLevels: isOwn ? readPassedLevels(program.id) : [],
+    // A link is sent to show its own run, with the explanation.
+    revealedLevels: link ? [...revealedLevels, link.level.id] : revealedLevels,
+    savesRevealed: isOwn,
     link,
     linkProblem: link?.problem,
   });
@@ -51,6 +63,7 @@ export function createBrowserStore(
     // A link's run stays on the stage, with its faults. Changed code gets new ones from a level's director.
     const fitsLink = level.direct === undefined || code === link?.code;
     const linkedRun = ranCode === undefined && fitsLink ? link : undefined;
+    const keepsFaults = !hasLeadIn && store.hasFaultsToKeep();
     allowCode(code);
     session?.getState().pause();
     set({ ranCode: code, results: {}, mistake: undefined, isMistakeDismissed: false, linkProblem: undefined });
@@ -64,7 +77,8 @@ export function createBrowserStore(
       store.setResults({ ...get().results, [event.level]: failedSeed ?? 'passed' });
       if (isOwn) addPassedLevels(program.id, get().passedLevels);
       if (linkedRun || event.level === ownRun?.level.id || event.level !== get().level.id) return;
-      if (failedSeed !== undefined && failedSeed > 1) store.showLevel(hasLeadIn);
+      if (failedSeed === undefined || get().isOpening) return;
+      if (failedSeed > 1 || keepsFaults) store.showLevel(hasLeadIn && !areRulesHidden(get()));
     });
   }
 

@@ -4,6 +4,7 @@ import { Button, ChevronRightIcon, PlayIcon } from '../../ui/index.ts';
 import { isFreePlay, type Level, listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import { EditChoice } from './EditChoice.tsx';
 import { hasOpened } from './levelVisits.ts';
+import { areRulesHidden } from './opening.ts';
 import type { PageStore } from './pageStore.ts';
 import { useCanType } from './useCanType.ts';
 
@@ -47,9 +48,16 @@ export function useNextAction(store: PageStore, levels: readonly Level[]) {
     return result === 'passed' ? getActionAfterPassing() : GRADING;
   }
 
+  function goToQuestion(): void {
+    store.showQuestion();
+    document.querySelector('[data-brief]')?.scrollIntoView({ block: 'start' });
+  }
+
   function getAction(): ProgramAction | undefined {
     if (store.kind === 'served') return getActionForFile();
     if (ranCode === undefined) return { label: 'Run this code', perform: store.run };
+    // A phone has the question below the fold, and its edits would give the answer away.
+    if (!canType && areRulesHidden(state)) return { label: 'Go to the question', perform: goToQuestion };
     const isCurrent = code === ranCode && mistake === undefined;
     if (isCurrent && result === 'passed') return getActionAfterPassing();
     if (canType) return { label: 'Run', icon: <PlayIcon />, title: 'Run (Ctrl+Enter)', perform: store.run };

@@ -11,15 +11,35 @@ import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getCardKeys } from '../../state/cardStore.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { createProgramLinks, type LinkedRun, type OpenedProgramLink } from '../../state/programLink.ts';
+import { addRevealedLevel } from '../../state/programProgress.ts';
 import { createLevelScenario } from '../../worlds/shared/programs/levelScenario.ts';
-import { type Harm, type Level, type Program, withProgram } from '../../worlds/shared/programs/program.ts';
+import {
+  type Harm,
+  isFreePlay,
+  type Level,
+  type Program,
+  type Question,
+  withProgram,
+} from '../../worlds/shared/programs/program.ts';
 import { showLinkedCard } from '../panels/Cards/linkedCard.ts';
 import { getFurthestVisit, type LevelVisit } from './levelVisits.ts';
+import { areRulesHidden, OPENING_SEED, recordExample } from './opening.ts';
 import { getOwnEdits, type OwnRun, withAftermath } from './ownEdits.ts';
 import type { CodeVersion } from './savedCode.ts';
 
 /** A level that the learner enters plays this much before its harm. */
 const LEAD_IN_MICROS = 8_000_000;
+
+/** A passing run with kept faults plays this much before the first of them. */
+const FAULT_LEAD_IN_MS = 1_000;
+
+/** `ranCode` is the code at the time, because the explanation makes way once other code runs. */
+export type GivenAnswer = {
+  readonly level: Level;
+  readonly ranCode: string | undefined;
+  readonly question: Question;
+  readonly index: number;
+};
 
 export type ProgramState = {
   readonly level: Level;
@@ -36,6 +56,15 @@ export type ProgramState = {
   readonly results: LevelResults;
   /** The ids of the levels that any version of the code has passed, together with all before them. It never shrinks. */
   readonly passedLevels: readonly string[];
+  /** The ids of the levels whose question was answered or skipped. Without it, no level asks one. */
+  readonly revealedLevels?: readonly string[];
+  /** `revealedLevels` is the user's own progress, and not a link's or a wall's. */
+  readonly savesRevealed?: boolean;
+  readonly answer?: GivenAnswer | undefined;
+  /** The stage is reserved for the question's run, whichever seed fails. */
+  readonly isOpening?: boolean;
+  /** `run` is of the previous level's solution, because the question doesn't fit the user's code. */
+  readonly isExample?: boolean;
   readonly versions: readonly CodeVersion[];
   /** The browser's storage is full or blocked, so only this tab has the code. */
   readonly isUnsaved: boolean;
@@ -83,6 +112,18 @@ export function getPassedInOrder({ levels }: Program, results: LevelResults): re
 
 export const getHarm = (run: ProgramRun | undefined): Harm | undefined => run?.harms.find((harm) => harm !== undefined);
 
+export const findStagedQuestion = ({ run, level, stagedLevel }: ProgramState): Question | undefined =>
+  stagedLevel === level ? run?.question : undefined;
+
+export const showsExample = ({ isExample = false, level, stagedLevel }: ProgramState): boolean =>
+  isExample && stagedLevel === level;
+
+/** The run's harm, without its cause while the level asks for that. */
+export function getShownHarm(state: ProgramState): Harm | undefined {
+  const question = areRulesHidden(state) ? findStagedQuestion(state) : undefined;
+  return question?.symptom ?? getHarm(state.run);
+}
+
 /** The code that was last run had a mistake, so no more runs or grades are on their way. */
 export const hasStopped = ({ mistake, isMistakeDismissed = false }: ProgramState): boolean =>
   mistake !== undefined || isMistakeDismissed;
@@ -91,8 +132,13 @@ const mayAutoplay = (): boolean => !window.matchMedia?.('(prefers-reduced-motion
 
 const withoutTape = ({ rule: _, ...scenario }: Scenario): Scenario => scenario;
 
-/** Keeps the levels' results, the run on the stage and the user's clicks in step, wherever the code runs. */
-export function createProgramStore(program: Program, record: Recorder, initial: Partial<ProgramState>) {
+/** Keeps the levels' results, the run on the stage and the user's clicks in step, wherever the code runs. `original` has the solutions in TypeScript. */
+export function createProgramStore(
+  program: Program,
+  record: Recorder,
+  initial: Partial<ProgramState>,
+  original = program,
+) {
   const world = getLoadedWorld(program.world)!;
   const store = createStore<ProgramState>(() => ({
     code: '',
@@ -106,6 +152,8 @@ export function createProgramStore(program: Program, record: Recorder, initial: 
   }));
   const { getState: get, setState: set } = store;
   let cancelTape = () => {};
+  /** Unlike `stagedLevel`, it outlasts the save of a served file. */
+  let sessionLevel: Level | undefined;
   /** Set while a click waits for its tape. */
   let pendingClick: { readonly wasPlaying: boolean } | undefined;
 
@@ -115,10 +163,15 @@ export function createProgramStore(program: Program, record: Recorder, initial: 
       set({ furthestVisit: getFurthestVisit(program, before, state) });
   });
 
+  function stage(level: Level, isExample = false): void {
+    sessionLevel = level;
+    set({ stagedLevel: level, isExample });
+  }
+
   function requestRun(level: Level, of: Scenario | number, onRun: (run: ProgramRun) => void): void {
     cancelTape();
     cancelTape = record(level, of, (run) => {
-      set({ stagedLevel: level });
+      stage(level);
       onRun(run);
     });
   }
@@ -143,15 +196,77 @@ export function createProgramStore(program: Program, record: Recorder, initial: 
     if (plays) session.getState().play();
   }
 
-  function showLevel(hasLeadIn: boolean): void {
-    requestRun(get().level, getShownSeed(get()), (run) => {
+  function openLevelRun(run: ProgramRun, hasLeadIn: boolean): void {
+    const harm = getHarm(run);
+    const { direct, opensAtMs = 0 } = get().level;
+    // Without playback, a directed run opens at its result. Other runs would have no work left for the user's faults.
+    const startMicros = msToMicros(direct && !mayAutoplay() ? run.scenario.untilMs : opensAtMs);
+    if (harm === undefined) open(run, startMicros, mayAutoplay() && !get().waitsForStart);
+    else if (!hasLeadIn || !mayAutoplay()) open(run, harm.atMicros, false);
+    else open(run, Math.max(0, harm.atMicros - LEAD_IN_MICROS * run.scenario.speed), true);
+  }
+
+  /** Entering a level starts it afresh, with a lead-in. Otherwise, the user wants to see what their code does now. */
+  function showLevel(isEntering: boolean): void {
+    if (isEntering && areRulesHidden(get())) return showOpening(true);
+    set({ isOpening: false });
+    const { level, results } = get();
+    const failsAnyway = !isFreePlay(level) && typeof results[level.id] === 'number';
+    if (!isEntering && !failsAnyway && hasFaultsToKeep()) return repeatFaults();
+    requestRun(level, getShownSeed(get()), (run) => openLevelRun(run, isEntering));
+  }
+
+  /** Shows the user's run if the level's question fits it, or else the example. */
+  function showOpening(hasLeadIn: boolean): void {
+    const { level } = get();
+    function show(run: ProgramRun, isExample: boolean): void {
+      stage(level, isExample);
+      openLevelRun(run, hasLeadIn);
+    }
+    function showExample(): void {
+      cancelTape = recordExample(original, findLevel(original, level.id)!, (run) => show(run, true));
+    }
+    cancelTape();
+    set({ isOpening: true });
+    if (hasStopped(get()) || get().isDisconnected) return showExample();
+    cancelTape = record(level, OPENING_SEED, (run) => (run.question ? show(run, false) : showExample()));
+  }
+
+  function showQuestion(): void {
+    const symptom = findStagedQuestion(get())?.symptom;
+    if (symptom === undefined) showOpening(false);
+    else get().session!.getState().lookAt(symptom.atMicros, symptom.sentence);
+  }
+
+  /** Without the index of an answer, it skips the question. */
+  function revealRules(index?: number): void {
+    const { level, ranCode, revealedLevels = [], savesRevealed, isOpening, isExample } = get();
+    const question = findStagedQuestion(get());
+    const answer = question && index !== undefined ? { level, ranCode, question, index } : undefined;
+    set({ answer, revealedLevels: [...revealedLevels, level.id] });
+    if (savesRevealed) addRevealedLevel(program.id, level.id);
+    // An explanation is about the run on the stage, so only skipping leaves the example.
+    if (isOpening && answer === undefined && (isExample || question === undefined)) showLevel(false);
+  }
+
+  /** Users try to break their program in free play, or in the last level if that has no director. */
+  function hasFaultsToKeep(): boolean {
+    const { level, session } = get();
+    if (session === undefined || sessionLevel !== level) return false;
+    const { scenario, marks } = session.getState();
+    if (isFreePlay(level)) return scenario.script.length > 0;
+    return level === program.levels.at(-1) && level.direct === undefined && marks.some(({ own }) => own);
+  }
+
+  function repeatFaults(): void {
+    const { level, code, session } = get();
+    const scenario = withoutTape(session!.getState().scenario);
+    requestRun(level, scenario, (run) => {
+      const edits = getOwnEdits({ level, code, scenario }, run.scenario);
       const harm = getHarm(run);
-      const { direct, opensAtMs = 0 } = get().level;
-      // Without playback, a directed run opens at its result. Other runs would have no work left for the user's faults.
-      const startMicros = msToMicros(direct && !mayAutoplay() ? run.scenario.untilMs : opensAtMs);
-      if (harm === undefined) return open(run, startMicros, mayAutoplay() && !get().waitsForStart);
-      if (!hasLeadIn || !mayAutoplay()) return open(run, harm.atMicros, false);
-      open(run, Math.max(0, harm.atMicros - LEAD_IN_MICROS * run.scenario.speed), true);
+      if (harm !== undefined) return open(run, harm.atMicros, false, edits);
+      const firstFaultMs = scenario.script.find((_, index) => edits.state.own[index])?.atMs ?? 0;
+      open(run, msToMicros(Math.max(0, firstFaultMs - FAULT_LEAD_IN_MS)), mayAutoplay(), edits);
     });
   }
 
@@ -202,7 +317,7 @@ export function createProgramStore(program: Program, record: Recorder, initial: 
     const isNewTape = state.scenario.rule === run!.scenario.rule && state.scenario.rule !== before.scenario.rule;
     const isEdited = state.scenario !== before.scenario && !isNewTape;
     if (isEdited) return recordAgain(session!, before.playing);
-    const harm = getHarm(run);
+    const harm = getShownHarm(get());
     if (isHarmShown || pendingClick !== undefined || harm === undefined || state.viewMicros < harm.atMicros) return;
     set({ isHarmShown: true });
     if (state.playing) session!.getState().lookAt(harm.atMicros, harm.sentence);
@@ -233,6 +348,9 @@ export function createProgramStore(program: Program, record: Recorder, initial: 
   return Object.assign(store, {
     program,
     showLevel,
+    showQuestion,
+    revealRules,
+    hasFaultsToKeep,
     showScenario,
     showOwnRun,
     setResults,

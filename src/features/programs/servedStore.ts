@@ -1,10 +1,11 @@
 import type { ProgramGuide, ServedFile } from '../../grader/programs/servedFile.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
-import { getProgramKey } from '../../state/programProgress.ts';
+import { getProgramKey, readRevealedLevels } from '../../state/programProgress.ts';
 import { isString } from '../../state/storage.ts';
 import { readTabValue, writeTabValue } from '../../state/tabStorage.ts';
 import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import { fetchRun } from './buildClient.ts';
+import { areRulesHidden } from './opening.ts';
 import { createProgramStore, findLevel, getShownSeed, type Recorder } from './programStore.ts';
 import { readReloadedRun } from './reloadedRun.ts';
 
@@ -20,7 +21,7 @@ function withGuide(program: Program, { starter, limitations, levels }: ProgramGu
   };
 }
 
-/** Shows the file that `lockstep build --watch` runs. It stores only the open level, and only for this tab. */
+/** Shows the file that `lockstep build --watch` runs. It stores which questions are done, and for this tab, the open level. */
 export function createServedStore(original: Program, levelId: string | null, first: ServedFile) {
   const program = first.guide ? withGuide(original, first.guide) : original;
   const reloadedRun = readReloadedRun(program);
@@ -46,7 +47,8 @@ export function createServedStore(original: Program, levelId: string | null, fir
     return () => request.abort();
   };
 
-  const store = createProgramStore(program, record, { level: chosenLevel });
+  const initial = { level: chosenLevel, revealedLevels: readRevealedLevels(program.id), savesRevealed: true };
+  const store = createProgramStore(program, record, initial, original);
   const { getState: get, setState: set } = store;
 
   function fixLevel(): void {
@@ -71,7 +73,8 @@ export function createServedStore(original: Program, levelId: string | null, fir
     set({ file, isDisconnected: false, level: failing ?? before.level });
     store.setResults(results);
     if (status === 'done' && mistake === undefined) fixLevel();
-    return isOutdated || get().level !== before.level || getShownSeed(get()) !== getShownSeed(before);
+    const hasOtherSeed = !before.isOpening && getShownSeed(get()) !== getShownSeed(before);
+    return isOutdated || get().level !== before.level || hasOtherSeed;
   }
 
   applyFile(first);
@@ -85,8 +88,11 @@ export function createServedStore(original: Program, levelId: string | null, fir
     },
     /** Takes the file's next revision, or undefined if the server doesn't answer. */
     update(file: ServedFile | undefined): void {
-      if (file === undefined) set({ isDisconnected: true });
-      else if (applyFile(file)) store.showLevel(get().session === undefined);
+      if (file === undefined) return set({ isDisconnected: true });
+      const { level, session } = get();
+      if (!applyFile(file)) return;
+      const reachesQuestion = get().level !== level && areRulesHidden(get());
+      store.showLevel(session === undefined || reachesQuestion);
     },
     selectLevel(level: Level): void {
       set({ level, isHarmShown: false });

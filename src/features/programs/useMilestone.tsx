@@ -6,7 +6,9 @@ import { setTool } from '../panels/toolStore.ts';
 import { Milestone } from './Ending.tsx';
 import { hasOpened } from './levelVisits.ts';
 import type { ProgramAction } from './nextAction.tsx';
+import { areRulesHidden } from './opening.ts';
 import type { PageStore } from './pageStore.ts';
+import { showsExample } from './programStore.ts';
 
 /** Plays a level with the Kill tool on one of the program's processes. */
 export function startBreaking({ program, selectLevel }: PageStore, level: Level): void {
@@ -21,7 +23,7 @@ export function useMilestone(store: PageStore) {
   const state = useStore(store);
   const [hasPlayed, setPlayed] = useState(false);
   const play = program.milestonePlay;
-  if (play === undefined) return undefined;
+  if (play === undefined || (showsExample(state) && areRulesHidden(state))) return undefined;
 
   const levels = listEarlierLevels(program, play);
   const last = levels.at(-1)!;

@@ -13,7 +13,7 @@ import {
   type Program,
 } from '../../worlds/shared/programs/program.ts';
 import { isCarriedOver } from './levelVisits.ts';
-import { getHarm, hasStopped, type ProgramState } from './programStore.ts';
+import { getShownHarm, hasStopped, type ProgramState, showsExample } from './programStore.ts';
 
 /** What the page says about the run in the picture. The sentence and the checks' marks both follow from it. */
 export type Verdict =
@@ -40,9 +40,10 @@ export function getWaitingVerdict(state: ProgramState): Verdict {
 }
 
 export function getVerdict(program: Program, state: ProgramState): Verdict {
-  const { run, ranCode, level, results, isHarmShown, isDisconnected } = state;
-  if ((isDisconnected || ranCode !== undefined) && !isRunCurrent(state)) return getWaitingVerdict(state);
-  const harm = getHarm(run);
+  const { ranCode, level, results, isHarmShown, isDisconnected } = state;
+  if ((isDisconnected || ranCode !== undefined) && !isRunCurrent(state) && !showsExample(state))
+    return getWaitingVerdict(state);
+  const harm = getShownHarm(state);
   if (harm !== undefined) return isHarmShown ? { kind: 'failed', harm } : { kind: 'open', harmMicros: harm.atMicros };
   const isGradable = ranCode !== undefined && !hasStopped(state) && !isDisconnected;
   // Free play has no other runs to wait for.

@@ -123,6 +123,13 @@ test('a learner reads Raft’s rules, passes the election and kills their leader
   const level = levels.find(({ milestone }) => milestone)!;
   const next = levels[levels.indexOf(level) + 1]!;
   const { page } = await open(`#/build/raft?level=${level.id}`, { ...LAPTOP, ...STILL });
+  const answers = page.getByRole('region', { name: 'Question' }).locator('[data-answers] button');
+  await answers.first().waitFor();
+  await button(page, 'Show my run').waitFor();
+  await expectAbsent(page.getByText(level.rules![0]!.name));
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await answers.first().click();
+  await page.getByRole('region', { name: 'Your answer' }).waitFor();
   await page.getByText(level.rules![0]!.name).waitFor();
   await button(page, 'Rules so far').click();
   await page.getByRole('region', { name: 'Rules so far' }).getByText(levels[0]!.rules![0]!.name).waitFor();
@@ -133,6 +140,7 @@ test('a learner reads Raft’s rules, passes the election and kills their leader
   for (const { title } of levels.slice(0, levels.indexOf(next)))
     await page.getByRole('button', { name: `${title}: passed` }).waitFor();
   await page.getByRole('heading', { name: level.milestone }).waitFor();
+  await page.getByRole('link', { name: level.atWork!.report.text }).waitFor();
   await button(page, milestonePlay!.title).click();
   await evidence(page).getByText(milestonePlay!.goal).waitFor();
   await page.locator('[data-address]:has(text:text(", leads"))').press('Enter');

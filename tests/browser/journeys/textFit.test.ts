@@ -228,6 +228,8 @@ describe.each([
     ]) {
       await openAsNewVisitor(page, link);
       await page.getByRole('region', { name: 'What happened' }).waitFor();
+      const skipQuestion = page.getByRole('button', { name: 'Show the rule' });
+      if (await skipQuestion.isVisible()) await skipQuestion.click();
       const { y, height } = (await primaryButton(page).boundingBox())!;
       expect.soft(y + height, link).toBeLessThanOrEqual(device.viewport.height);
       const task = page.getByRole('region', { name: 'Task and code' });

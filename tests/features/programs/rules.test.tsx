@@ -12,6 +12,11 @@ const program = {
   milestonePlay: { id: 'free-play-first' },
 } as unknown as Program;
 
+test('a level’s own rules wait for its question', () => {
+  render(<RulesSoFar program={program} level={program.levels[1]!} hidesOwn />);
+  expect(screen.getAllByRole('code').map((rule) => rule.textContent)).toEqual(['once', 'overwrite']);
+});
+
 test.each([
   { level: program.levels[0]!, listed: ['once', 'overwrite'], marked: ['once', 'overwrite'] },
   { level: program.milestonePlay!, listed: ['once', 'overwrite'], marked: [] },

@@ -1,5 +1,6 @@
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { usePresenter } from '../../../state/liveSession.ts';
+import { AnswerButtons } from '../../../ui/AnswerButtons.tsx';
 import { useIsPhone } from '../../../ui/index.ts';
 import { ScenarioByline } from '../../authoring/ScenarioByline.tsx';
 import styles from './text.module.css';
@@ -24,23 +25,7 @@ export function Bet({ scenario: { question, answers = [] }, bet, onBet, needsRoo
       {presenter ? (
         <presenter.Bets answers={answers} />
       ) : (
-        <div className={styles.answers} data-answers="">
-          {answers.map(({ text }, index) => (
-            <button
-              key={text}
-              type="button"
-              className={styles.answer}
-              aria-pressed={bet === index}
-              aria-keyshortcuts={String(index + 1)}
-              onClick={() => onBet(index)}
-            >
-              <span className={styles.number} aria-hidden="true">
-                {index + 1}
-              </span>
-              {text}
-            </button>
-          ))}
-        </div>
+        <AnswerButtons answers={answers} chosen={bet} onChoose={onBet} hasShortcuts />
       )}
       {isPhone && <ScenarioByline />}
     </>

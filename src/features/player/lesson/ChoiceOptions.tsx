@@ -1,10 +1,10 @@
 import type { CSSProperties } from 'react';
 import { formatCounted } from '../../../format/format.ts';
+import answerStyles from '../../../ui/AnswerButtons.module.css';
 import { CheckIcon, CrossIcon, cx, VisuallyHidden } from '../../../ui/index.ts';
 import { sum } from '../../../utils/math.ts';
 import type { OptionRun } from '../../lessons/choiceRuns.ts';
 import { OptionText } from '../../lessons/parts/OptionText.tsx';
-import textStyles from '../guide/text.module.css';
 import styles from './ChoiceOptions.module.css';
 
 type ChoiceOptionsProps = {
@@ -28,7 +28,7 @@ export function ChoiceOptions({ options, revealed, open, picked, votes, ownVote,
   // Until then, a phone needs the room for the options that are left.
   const isSolved = revealed.length === options.length;
   return (
-    <div className={textStyles.answers} data-answers="">
+    <div className={answerStyles.answers} data-answers="">
       {options.map((option, index) => {
         const isRevealed = revealed.includes(index);
         const { say, wrong } = option;
@@ -37,14 +37,14 @@ export function ChoiceOptions({ options, revealed, open, picked, votes, ownVote,
           <button
             key={say}
             type="button"
-            className={cx(textStyles.answer, styles.option, isRevealed && (wrong ? styles.wrong : styles.right))}
+            className={cx(answerStyles.answer, styles.option, isRevealed && (wrong ? styles.wrong : styles.right))}
             style={{ '--share': `${totalVotes === 0 ? 0 : (100 * count) / totalVotes}%` } as CSSProperties}
             aria-pressed={isRevealed ? undefined : picked === index}
             aria-current={open === index || undefined}
             aria-keyshortcuts={String(index + 1)}
             onClick={() => onPress(index)}
           >
-            <span className={cx(textStyles.number, styles.mark)} aria-hidden="true">
+            <span className={cx(answerStyles.number, styles.mark)} aria-hidden="true">
               {!isRevealed ? index + 1 : wrong ? <CrossIcon size={12} /> : <CheckIcon size={14} />}
             </span>
             <span className={styles.say}>

@@ -1,6 +1,7 @@
 import type { Level } from '../../../../shared/programs/program.ts';
 import type { ReplicatedQueue } from '../../../model/types.ts';
 import * as patterns from './patterns.ts';
+import * as questions from './questions.ts';
 import { REPAIR_BUDGET } from './repairBudget.ts';
 import * as answers from './solutions.ts';
 
@@ -92,10 +93,19 @@ export const HEARTBEATS: Lesson = {
 export const SPLIT_VOTE: Lesson = {
   id: 'split-vote',
   title: 'Split vote',
+  opening: {
+    goal: 'Get a leader elected.',
+    brief: 'Every server is healthy, and every message arrives. Watch them try to elect a leader.',
+    findQuestion: questions.findSplitVoteQuestion,
+  },
+  atWork: {
+    sentence:
+      'Clients that retry after a fixed delay also collide again and again, so add fresh jitter to every retry.',
+    report: { text: 'OpenRaft drew its timeout only once', url: 'https://github.com/databendlabs/openraft/pull/1838' },
+  },
   goal: 'Break ties between candidates, and ignore late votes.',
-  brief:
-    'All servers time out together and vote for themselves, term after term. In other runs, a vote arrives after its election has ended.',
-  idea: 'Change how you reset the timer and which votes you count.',
+  brief: 'All servers time out together and vote for themselves, term after term.',
+  idea: 'Break the ties first. Repeated elections then bring a second problem: a vote can arrive after its election has ended.',
   rules: [
     {
       name: 'Use random timeouts',
@@ -104,7 +114,7 @@ export const SPLIT_VOTE: Lesson = {
     },
     {
       name: 'Ignore stale votes',
-      text: 'Other handlers run while you wait for a reply. Count a vote only if you’re still a candidate, and still in the term of your request.',
+      text: 'Other handlers run while you wait for a reply. A vote counts only if you’re still a candidate in the very election that you asked it for.',
       section: '§5.2',
     },
   ],
@@ -117,19 +127,32 @@ export const SPLIT_VOTE: Lesson = {
 export const RESTART: Lesson = {
   id: 'restart',
   title: 'Restart',
+  opening: {
+    goal: 'Keep to one leader per term, even with crashes.',
+    brief: 'A server crashes during an election, and comes straight back. Watch who becomes leader.',
+    findQuestion: questions.findRestartQuestion,
+  },
+  atWork: {
+    sentence:
+      'A service that replies “OK” before its write is on disk makes the same mistake, because the caller acts on a promise that a crash can erase.',
+    report: {
+      text: 'Camunda forgot a vote even without a crash, and got two leaders',
+      url: 'https://github.com/camunda/camunda/issues/5356',
+    },
+  },
   goal: 'Remember your term and your vote after a crash.',
   brief:
     'A server crashes right after it votes. It restarts without its memory, and votes for another candidate in the same term.',
-  idea: 'Save what a server must remember. After a restart, `state` already holds what you last saved.',
+  idea: 'Find every place where a server makes a promise that it must remember. After a restart, `state` already holds what you last saved.',
   rules: [
     {
       name: 'Save before you send',
-      text: 'Whenever you change `state.currentTerm` or `state.votedFor`, call `disk.save()` before you send a request or a reply.',
+      text: 'Whenever your term or your vote changes, it must be on disk before you send another request or reply.',
       section: 'Figure 2',
     },
   ],
   milestone: 'You’ve written Raft’s election. Now kill your leader.',
-  hint: 'You need to save in three places: when you adopt a higher term, when you grant a vote, and when you vote for yourself.',
+  hint: 'Call `disk.save()` in three places: when you adopt a higher term, when you grant a vote, and when you vote for yourself.',
   introduces: ['disk.save'],
   getPattern: patterns.durableVote,
   ...answers.RESTART,
@@ -221,24 +244,37 @@ export const REPAIR: Lesson = {
 export const OLD_LOG: Lesson = {
   id: 'old-log',
   title: 'Old log',
+  opening: {
+    goal: 'Never lose a committed job.',
+    brief: 'A server is cut off for a moment, and then the leader crashes. Watch the logs, and who takes over.',
+    findQuestion: questions.findOldLogQuestion,
+  },
+  atWork: {
+    sentence:
+      'Failing over to a replica that lags behind loses confirmed writes in the same way, as Kafka’s unclean leader election can.',
+    report: {
+      text: 'The noraft library compared only the logs’ lengths',
+      url: 'https://github.com/sile/noraft/pull/22',
+    },
+  },
   goal: 'Never elect a server that lacks a committed job.',
   brief:
     'A server that has missed a committed job has a fast clock, so it keeps timing out first. If it wins, it overwrites that job everywhere.',
-  idea: 'Make the voters compare logs. A majority has the job, so the candidate can’t win if they all refuse.',
+  idea: 'Make the voters compare logs, using `lastLogIndex` and `lastLogTerm` in the request.',
   rules: [
     {
       name: 'Describe your log',
-      text: 'When you ask for votes, send the index and term of your last entry as `lastLogIndex` and `lastLogTerm`.',
+      text: 'When you ask for votes, include the index and term of your last entry.',
       section: '§5.4.1',
     },
     {
       name: 'Refuse an older log',
-      text: 'Refuse your vote if your last entry has a higher term than the candidate’s. If those terms are equal, refuse if your log is longer.',
+      text: 'Refuse your vote if your log is newer than the candidate’s. The log that ends in the later term is newer, or the longer one if both end in the same term.',
       section: '§5.4.1',
     },
     {
       name: 'Keep your timer running',
-      text: 'A higher term alone doesn’t reset your timer, or that candidate could block every election. A leader that steps down needs a running timer too.',
+      text: 'A higher term alone doesn’t reset your timer, or a candidate that you keep refusing could block every election. A leader that steps down needs a running timer too.',
       section: 'Figure 2',
     },
   ],
@@ -251,14 +287,28 @@ export const OLD_LOG: Lesson = {
 export const FIGURE_8: Lesson = {
   id: 'figure-8',
   title: 'Figure 8',
+  opening: {
+    goal: 'Never lose a committed job.',
+    brief:
+      'Two leaders in a row each take a job and get cut off. Then the first is elected again. Watch what happens to its job.',
+    findQuestion: questions.findFigure8Question,
+  },
+  atWork: {
+    sentence:
+      'Counting replicas can mislead you after any failover, so before you confirm a write, ask whether a server without it could still take over.',
+    report: {
+      text: 'Raft’s own author reported this bug in LogCabin',
+      url: 'https://github.com/logcabin/logcabin/issues/44',
+    },
+  },
   goal: 'Don’t commit an entry that another leader could still overwrite.',
   brief:
     'Two leaders in a row each take a job and get cut off. The first is elected again, copies its old job to a majority and commits it. But the second has a newer last entry, so it can still win an election and overwrite that job.',
-  idea: 'This is the case in the Raft paper’s Figure 8. Add one condition where the leader commits.',
+  idea: 'This is the case in the Raft paper’s Figure 8. The fix has a cost: an old job has to wait for a new one. That’s why many real leaders add an empty entry when they win, but yours doesn’t have to.',
   rules: [
     {
       name: 'Commit in your own term',
-      text: 'Raise `state.commitIndex` to an index only if the entry there is from your current term. Older entries keep their terms, and get committed together with it.',
+      text: 'A leader may commit an entry by counting its copies only if it created that entry in its current term. Older entries keep their terms, and become committed when an entry after them does.',
       section: '§5.4.2',
     },
   ],

@@ -1,0 +1,92 @@
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { AnswerButtons } from '../../ui/AnswerButtons.tsx';
+import { Button, Dialog } from '../../ui/index.ts';
+import { listEarlierLevels } from '../../worlds/shared/programs/program.ts';
+import styles from './LevelQuestion.module.css';
+import { findStagedQuestion, type GivenAnswer, type ProgramStore } from './programStore.ts';
+import { keepUnitsAttached } from './units.ts';
+
+type Props = { readonly store: ProgramStore };
+
+/** Takes the brief's place while the rules are hidden. The question waits until the failure has played. */
+export function LevelQuestion({ store, onReveal }: Props & { readonly onReveal: (answer?: number) => void }) {
+  const state = useStore(store);
+  const question = state.isHarmShown ? findStagedQuestion(state) : undefined;
+  return (
+    <section className={styles.question} aria-label="Question">
+      <p aria-live="polite">{question?.text ?? state.level.opening!.brief}</p>
+      {question && <AnswerButtons answers={question.answers} onChoose={onReveal} />}
+      <footer>
+        {!question && (
+          <Button size="small" onClick={store.showQuestion}>
+            Show the question
+          </Button>
+        )}
+        <Button kind="plain" size="small" onClick={() => onReveal()}>
+          Show the rule
+        </Button>
+      </footer>
+    </section>
+  );
+}
+
+export function AnswerResult({ answer: { question, index } }: { readonly answer: GivenAnswer }) {
+  const [showsAll, setShowsAll] = useState(false);
+  const chosen = question.answers[index]!;
+  const right = question.answers.find(({ isRight }) => isRight)!;
+  return (
+    <section className={styles.result} aria-label="Your answer">
+      {chosen !== right && (
+        <p data-right="false">
+          <b>Not quite.</b> {keepUnitsAttached(chosen.explanation)}
+        </p>
+      )}
+      <p data-right="true">
+        <b>
+          {chosen === right ? 'Right' : 'The answer'}: {right.text}.
+        </b>{' '}
+        {right.explanation}{' '}
+        <button type="button" className={styles.link} aria-haspopup="dialog" onClick={() => setShowsAll(true)}>
+          Why not the others?
+        </button>
+      </p>
+      {showsAll && (
+        <Dialog title="All answers" onClose={() => setShowsAll(false)}>
+          <div className={styles.result}>
+            <p>{question.text}</p>
+            {question.answers.map(({ text, explanation, isRight = false }) => (
+              <p key={text} data-right={isRight}>
+                <b>
+                  {isRight ? 'Right' : 'Wrong'}: {text}.
+                </b>{' '}
+                {keepUnitsAttached(explanation)}
+              </p>
+            ))}
+          </div>
+        </Dialog>
+      )}
+    </section>
+  );
+}
+
+/** Says that the stage doesn't show the learner's code, and why. */
+export function ExampleNotice({ store }: Props) {
+  const { level, results, mistake } = useStore(store);
+  const previous = listEarlierLevels(store.program, level).at(-1)!;
+  function describeOwnCode(): string {
+    if (mistake !== undefined) return 'has an error';
+    if (results[level.id] === undefined) return 'doesn’t fail this way';
+    return results[level.id] === 'passed' ? 'already passes' : 'fails differently';
+  }
+  return (
+    <p className={styles.example}>
+      Your code {describeOwnCode()}, so this run uses our solution to “{previous.title}”.{' '}
+      {mistake === undefined && (
+        <button type="button" className={styles.link} onClick={() => store.showLevel(false)}>
+          Show my run
+        </button>
+      )}
+    </p>
+  );
+}

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
-using System.Text.Json;
 
 namespace Lockstep.Hosting;
 
@@ -12,6 +11,7 @@ internal sealed class Replay(SavedRun run)
     /// <summary>The real console, which the event loop replaces later.</summary>
     private readonly TextWriter _terminal = Console.Out;
     private readonly Dictionary<string, CallMatcher> _matchers = [];
+    private readonly ILookup<int, SavedFault> _faultsByStep = (run.Faults ?? []).ToLookup(fault => fault.BeforeStep);
     private int _index = -1;
 
     /// <summary>Null during grading.</summary>
@@ -26,7 +26,13 @@ internal sealed class Replay(SavedRun run)
     /// <summary>Exits after the last step.</summary>
     public Input Read()
     {
-        if (++_index == run.Steps.Length)
+        _index++;
+        foreach (var fault in _faultsByStep[_index])
+        {
+            _terminal.WriteLine($"{fault.Seconds,8:F3} s  *** {fault.Text}");
+        }
+
+        if (_index == run.Steps.Length)
         {
             _terminal.WriteLine(run.Steps[^1].Output is null
                 ? "The saved run ends here, and this time its last step went through. Grade your program again to check it."
@@ -45,13 +51,12 @@ internal sealed class Replay(SavedRun run)
         else if (input.Kind == "resume")
         {
             var match = GetMatcher().Find(input.Id) ?? throw CreateDamageError();
-            var outcome = input.Error is { } error ? $"fails with {error.Name}" : $"returns {input.Value?.GetRawText()}";
-            Print($"{match.Name} {outcome}");
+            Print(CallSpelling.DescribeOutcome(match.Name, input));
             input.Id = match.Id;
         }
         else
         {
-            Print($"gets the {input.Kind} {input.Name}({string.Join(", ", input.Args)})");
+            Print(CallSpelling.DescribeHandler(input));
         }
 
         return input;
@@ -115,9 +120,7 @@ internal sealed class Replay(SavedRun run)
 
     private void Print(string text) => _terminal.WriteLine($"{Seconds,8:F3} s  {Process}  {text}".TrimEnd());
 
-    private static string Describe(Call? call) => call is null
-        ? "doesn't make another call"
-        : $"calls {call.Name}({string.Join(", ", call.Args.Select(arg => JsonSerializer.Serialize(arg, Protocol.Options)))})";
+    private static string Describe(Call? call) => call is null ? "doesn't make another call" : CallSpelling.Describe(call);
 
     private static string Describe(Exit? exit) => exit switch
     {

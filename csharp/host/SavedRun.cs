@@ -6,8 +6,11 @@ namespace Lockstep.Hosting;
 /// <summary><c>Output</c> is null if a mistake ended the run during this step.</summary>
 internal sealed record SavedStep(Input Input, Output? Output);
 
+/// <summary>A fault or its repair. <c>BeforeStep</c> is the index of the step that follows it.</summary>
+internal sealed record SavedFault(int BeforeStep, double Seconds, string Text);
+
 /// <summary>The failure that <c>lockstep build</c> reported last for one program. <c>replayRecorder.ts</c> writes it.</summary>
-internal sealed record SavedRun(string ClassName, string Summary, SavedStep[] Steps)
+internal sealed record SavedRun(string ClassName, string Summary, SavedStep[] Steps, SavedFault[]? Faults)
 {
     private const string OwnFolder = ".lockstep";
     private const int NothingToReplayStatus = 2;
@@ -41,7 +44,9 @@ internal sealed record SavedRun(string ClassName, string Summary, SavedStep[] St
     public static SavedRun Load(string path)
     {
         var run = TryRead(path);
-        if (run is not { ClassName: not null, Summary: not null, Steps: not null } || !run.Steps.All(IsComplete))
+        if (run is not { ClassName: not null, Summary: not null, Steps: not null }
+            || !run.Steps.All(IsComplete)
+            || run.Faults?.Any(fault => fault is null) == true)
         {
             GiveUp($"{path} is damaged or can't be read. Grade your program with `lockstep build` to save a new run.");
         }

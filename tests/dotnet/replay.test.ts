@@ -81,6 +81,13 @@ test('replays the first failing level, with its processes and times', async () =
   expect(result.text).toMatch(/\d s +worker-1/);
 });
 
+test('prints the names of the C# API, and the faults between the calls', () => {
+  const { text } = replay();
+  expect(text).toContain('queue.DeleteAsync({ Id = 1,');
+  expect(text).not.toMatch(/queue\.[a-z]|sleep/);
+  expect(text).toMatch(/ReceiveAsync.*\*\*\* Worker (\d) crashes.*worker-\1 +restarts/s);
+});
+
 test('still fits with more logging, and has symbols for the patched assembly', () =>
   expect(replay('logging')).toEqual(ending(0, 'at line 6')));
 

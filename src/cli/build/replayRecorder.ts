@@ -1,6 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { getProgramWorld } from '../../grader/programs/levels.ts';
 import { MICROS_PER_SECOND } from '../../simulation/kernel/time.ts';
+import type { TraceEntry } from '../../simulation/kernel/types.ts';
 import { ProgramError, type ProgramInput, type ProgramOutput } from '../../simulation/programs/protocol.ts';
 import type { Level } from '../../worlds/shared/programs/program.ts';
 import type { ProgramFile, ReplayRecorder } from './language.ts';
@@ -11,7 +13,38 @@ export class StartupError extends ProgramError {}
 
 /** A step that ended in a mistake has no output. */
 type Step = { readonly input: ProgramInput; output?: ProgramOutput };
-type Run = { readonly title: string; readonly steps: Step[] };
+type Fault = { readonly beforeStep: number; readonly entry: TraceEntry };
+type Run = { readonly title: string; readonly steps: Step[]; readonly faults: Fault[] };
+
+/** The faults that levels inject, and their repairs. */
+const FAULT_KINDS = new Set([
+  'crashed',
+  'restarted',
+  'paused',
+  'resumed',
+  'slowed',
+  'skewed',
+  'partitioned',
+  'healed',
+  'linkCut',
+  'linkMended',
+  'linkSlowed',
+  'messageDelayed',
+  'outageBegan',
+  'outageEnded',
+  'parameterChanged',
+]);
+/** Any other drop follows from a fault that is already listed. */
+const INJECTED_DROPS: readonly unknown[] = ['byHand', 'lost'];
+
+function isFault({ kind, address, data }: TraceEntry, steps: readonly Step[]): boolean {
+  if (kind === 'messageDropped') return INJECTED_DROPS.includes(data.reason);
+  if (!FAULT_KINDS.has(kind)) return false;
+  // The replay itself prints the program's own exits and its restarts.
+  const lastStep = steps.findLast(({ input }) => input.process === address);
+  if (kind === 'crashed') return lastStep?.output?.exit === undefined;
+  return kind !== 'restarted' || lastStep === undefined;
+}
 
 /** Saves the failure that the terminal reports, for `csharp/host/SavedRun.cs`. */
 export function createReplayRecorder(file: ProgramFile, className: string, projectName: string): ReplayRecorder {
@@ -26,9 +59,19 @@ export function createReplayRecorder(file: ProgramFile, className: string, proje
 
   function save(summary: string, run?: Run): void {
     savedRun = run;
+    const world = getProgramWorld(file.program);
+    const faults = run?.faults.flatMap(({ beforeStep, entry }) => {
+      const text = world.describeEntry(entry)?.text;
+      return text === undefined
+        ? []
+        : { beforeStep, seconds: entry.atMicros / MICROS_PER_SECOND, text: toPlainLine(text) };
+    });
     try {
       mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(path, JSON.stringify({ className, summary: toPlainLine(summary), steps: run?.steps ?? [] }));
+      writeFileSync(
+        path,
+        JSON.stringify({ className, summary: toPlainLine(summary), steps: run?.steps ?? [], faults }),
+      );
       advice =
         run && `To debug this run, press F5 in your IDE, or replay it with: dotnet run --project "${projectName}"`;
     } catch {
@@ -40,10 +83,14 @@ export function createReplayRecorder(file: ProgramFile, className: string, proje
     record: (level, seed, open) => async () => {
       const host = await open();
       const steps: Step[] = [];
-      currentRun = { title: `${fileName} failed run ${seed} of ${level.title}`, steps };
+      const faults: Fault[] = [];
+      currentRun = { title: `${fileName} failed run ${seed} of ${level.title}`, steps, faults };
       lastRuns.set(level, currentRun);
       return {
         ...host,
+        onEntry(entry) {
+          if (isFault(entry, steps)) faults.push({ beforeStep: steps.length, entry });
+        },
         step(input) {
           const step: Step = { input };
           steps.push(step);

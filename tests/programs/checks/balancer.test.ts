@@ -48,6 +48,7 @@ it.each<[string, Parameters<typeof succeedAtLeast>[1], string | RegExp]>([
   ['ok@9 ok@9 rejected@1 timeout@10', {}, 'passes'],
   ['ok@20 timeout@10 rejected@2', {}, /^10\.5: .* 2 of the 3 .*1 rejected and 1 timed out.* 1\.$/],
   ['rejected@1 rejected@2 rejected@2.5', {}, /^2\.5: .* 3 of the 3 .*3 rejected/],
+  ['rejected@1 rejected@2 timeout@30', {}, /^2\.5: .* 3 of the 3 .*2 rejected and 1 timed out.* 1,.* 2\.$/],
   ['ok@5 ok@9', { isTimed: true }, 'passes'],
   ['ok@5.001 timeout@10', { isTimed: true }, /^5\.5: .* 2 of the 2 .* 5 s/],
   ['ok@9 timeout@5.5', { isTimed: true }, /^5\.5: .* 2 of the 2 .*1 late and 1 timed out/],

@@ -183,6 +183,7 @@ it('reports the client whose time is up first', () => {
   expect(harm).toEqual({
     atMicros: 25_000_000,
     sentence: outline('Client 2 …taken…request…25 s.'),
+    extent: expect.stringContaining('rest of the run'),
     processes: ['client-2'],
   });
 });
@@ -203,4 +204,8 @@ it.each<[string | undefined, typeof describeKeys, Trace]>([
   ['Linearizable read', describeReads, [ask(READ, 1), send(READ, 2, ok(1), CONSISTENT)]],
 ])('a pattern is named “%s”', (name, getPattern, trace) => {
   expect(getPattern(run(trace)).name).toBe(name);
+});
+
+it('gives a late answer’s whole wait', () => {
+  expect(answeredInTime.findHarm(run([ask(JOB, 1), answer(JOB, 41)]))?.extent).toMatch(/ 40(\.0)?\ss/);
 });

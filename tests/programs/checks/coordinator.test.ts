@@ -159,3 +159,7 @@ it.each<[string | undefined, typeof describeLease, Trace]>([
 ])('pattern %# is named “%s”', (name, getPattern, trace) => {
   expect(getPattern(run(trace)).name).toBe(name);
 });
+
+it('gives a late job’s whole wait', () => {
+  expect(findWait([write(A, 65)]).extent).toMatch(/ 60(\.0)?\ss/);
+});

@@ -4,7 +4,10 @@ import {
   findTwoLeaders,
   findUnelectedLeader,
 } from '../../../src/worlds/replicated-queue/teaching/program/server/findings/elections.ts';
-import { findStuckJob } from '../../../src/worlds/replicated-queue/teaching/program/server/findings/jobs.ts';
+import {
+  countDoneJobs,
+  findStuckJob,
+} from '../../../src/worlds/replicated-queue/teaching/program/server/findings/jobs.ts';
 import {
   findDeposedLeader,
   findNoLeader,
@@ -49,9 +52,27 @@ describe('Raft’s votes', () => {
     expect(findUnelectedLeader(trace.toRun())?.cause.kind).toBe('staleVote');
   });
 
-  it('treats a sender of appendEntries as a leader', () => {
+  it('reports a follower that sends appendEntries', () => {
     trace.send(1, 2, 'appendEntries', { term: 1 });
+    expect(findUnelectedLeader(trace.toRun())?.cause).toEqual({ kind: 'notLeader', stepDown: undefined });
+  });
+
+  it('treats a server as a leader if it sets its role just after sending', () => {
+    trace.send(1, 2, 'appendEntries', { term: 1 });
+    trace.set(1, { role: 'leader' });
     expect(findUnelectedLeader(trace.toRun())?.cause.kind).toBe('neverAsked');
+  });
+
+  it('doesn’t count a server that has stepped down as a second leader', () => {
+    trace.elect(1, { term: 1, voter: 3 });
+    trace.elect(2, { term: 2, voter: 1 });
+    trace.tick(1);
+    trace.send(1, 3, 'appendEntries', { term: 2 });
+    expect(findTwoLeaders(trace.toRun())).toBeUndefined();
+    expect(findUnelectedLeader(trace.toRun())?.cause).toMatchObject({
+      kind: 'notLeader',
+      stepDown: { args: ['role', 'follower'] },
+    });
   });
 
   it.each([
@@ -133,6 +154,27 @@ describe('Raft’s logs', () => {
     const request = trace.send(2, 1, 'appendEntries', { term: 2, prevLogIndex, entries: [NEWER_JOB] });
     trace.accept(request, () => trace.call(1, 'splice', 1, [NEWER_JOB, JOB_2]));
     expect(findLogViolation(trace.toRun())).toMatchObject({ kind: 'logMatching', cause: { kind } });
+  });
+
+  it.each([
+    { name: 'never sent', cause: { kind: 'skippedEntry', index: 1, undelivered: undefined } },
+    { name: 'lost', isSent: true, cause: { kind: 'skippedEntry', undelivered: { server: 'server-1' } } },
+    { name: 'lost in a pipeline', isSent: true, prevLogTerm: 1, cause: { kind: 'missingPrevious' } },
+    { name: 'from before the election', term: 2, cause: { kind: 'missingPrevious' } },
+  ])('explains a gap whose entry was $name', ({ isSent, prevLogTerm, term = 1, cause }) => {
+    if (term > 1) trace.elect(1, { term, voter: 3 });
+    if (isSent) trace.send(1, 2, 'appendEntries', { term, prevLogIndex: 0, entries: [JOB_1] });
+    trace.store(1, JOB_1, JOB_2);
+    const request = trace.send(1, 2, 'appendEntries', { term, prevLogIndex: 1, prevLogTerm, entries: [JOB_2] });
+    trace.accept(request, () => trace.call(2, 'splice', 1, [JOB_2]));
+    expect(findLogViolation(trace.toRun())?.cause).toMatchObject(cause);
+  });
+
+  it('counts the jobs that a server has at the end of the run', () => {
+    trace.deliver(1, 0, { kind: 'request', operation: { op: 'submit', jobId: 2 } });
+    trace.wait(TOO_LONG_MS);
+    trace.store(2, JOB_1);
+    expect(countDoneJobs(trace.toRun(), 'saved', 'server-2')).toEqual({ done: 1, total: 2 });
   });
 
   it('ignores a log that a handler hasn’t finished editing', () => {

@@ -87,6 +87,7 @@ it.each<[string, Trace, string | RegExp]>([
 
 it.each([
   [3, undefined],
+  [1, { atMicros: 2_000_000, subject: 'job 1', sentence: expect.stringContaining('3 calls') }],
   [2, { atMicros: 3_000_000, subject: 'job 1', sentence: expect.stringContaining('3 calls') }],
 ])('three refused calls, with a limit of %i', (limit, expected) => {
   expect(refusedAtMost(limit).findHarm(run([1, 2, 3].map((second) => job('callRefused', second))))).toEqual(expected);
@@ -139,4 +140,9 @@ it('doesn’t name a wait after an uncaught error as a retry pattern', () => {
     entry('programExited', 1, { error: 'Unavailable' }),
   ];
   expect(getRetryPattern(run([job('workFailed', 1), crash, job('visibilityExpired', 30)])).name).toBeUndefined();
+});
+
+it('counts all the jobs that fail a check', () => {
+  const jobs = [2, 3].map((itemId) => entry('itemEnqueued', 0, { itemId }));
+  expect(goodJobsSaved.findHarm(run([GOOD, SAVED, jobs]))?.extent).toMatch(/2 of the 3/);
 });

@@ -6,6 +6,7 @@ import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { RESTART_MICROS } from '../../../../simulation/programs/protocol.ts';
 import { formatList } from '../../../../utils/text.ts';
 import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
+import { describeFailedShare } from '../../../shared/programs/extent.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
 import type { Check, CountTable } from '../../../shared/programs/program.ts';
 import type { Distribution } from '../../model/types.ts';
@@ -22,7 +23,7 @@ import {
   truncateRun,
 } from './measurements.ts';
 
-/* The checks read what happened to the jobs. Every count is that of the harm's moment, at which the picture stops. */
+/* The checks read what happened to the jobs. A table's counts are those of the harm's moment, at which the picture stops. */
 
 function createTable(run: Run, atMicros: Micros): CountTable {
   const past = truncateRun(run, atMicros);
@@ -63,7 +64,9 @@ function describeBacklog(run: Run, workers?: readonly Address[]): string | undef
 export const noClientTimesOut: Check<Distribution> = {
   title: 'No client times out',
   findHarm(run) {
-    const job = listJobs(run).find(({ timedOutMicros }) => timedOutMicros < Infinity);
+    const jobs = listJobs(run);
+    const timedOut = jobs.filter(({ timedOutMicros }) => timedOutMicros < Infinity);
+    const [job] = timedOut;
     if (job === undefined) return undefined;
     const atMicros = addLinkDelay(run, job.timedOutMicros);
     const timeout = formatMs(run.end.parameters.clientTimeoutMs);
@@ -76,6 +79,7 @@ export const noClientTimesOut: Check<Distribution> = {
     return {
       atMicros,
       sentence: sentences.filter(Boolean).join(' '),
+      extent: describeFailedShare(timedOut.length, jobs.length, 'jobs'),
       subject: `job ${job.id}`,
       // A crash loses the jobs that the program holds, and those that arrive until its restart.
       related: { names: [], fromMicros: job.createdMicros - RESTART_MICROS },
@@ -120,16 +124,18 @@ export function succeedAtLeast(percent: number, { isTimed, firstJobs }: SuccessO
       if (excessMicros === undefined) return undefined;
       const atMicros = addLinkDelay(run, excessMicros);
       const past = truncateRun(run, atMicros);
-      const { late, rejected, timedOut } = countMisses(jobs, atMicros);
+      const { late, rejected, timedOut } = countMisses(jobs, run.end.nowMicros);
       const misses = Object.entries({ late: isTimed ? late : 0, rejected, 'timed out': timedOut })
         .filter(([, count]) => count > 0)
         .map(([name, count]) => `${count} ${name}`);
       const missed = jobs.filter((_, index) => missTimes[index]! <= atMicros);
+      const total = missTimes.filter(Number.isFinite).length;
+      const progress = missed.length < total ? `, and the count has just reached ${missed.length}` : '';
       const outcome = isTimed ? `missed the ${formatMs(LATE_MS)} target` : 'ended without a result';
       const reasons = rejected + timedOut > 0 ? ` (${formatList(misses)})` : '';
       const sentences = [
-        `So far, ${missed.length} of the ${scope ?? formatCounted(jobs.length, 'job')} ${missed.length === 1 ? 'has' : 'have'} ${outcome}${reasons}.`,
-        `This level allows ${allowedMisses === 0 ? 'none' : `only ${allowedMisses}`}.`,
+        `In the whole run, ${total} of the ${scope ?? formatCounted(jobs.length, 'job')} ${outcome}${reasons}.`,
+        `This level allows ${allowedMisses === 0 ? 'none' : `only ${allowedMisses}`}${progress}.`,
         describeStoredMisses(past, missed, jobs.length - allowedMisses),
         describeBacklog(past) ?? describeTimeouts(past),
       ];

@@ -4,6 +4,7 @@ import { formatAddress } from '../../../../simulation/kernel/addresses.ts';
 import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import { formatList } from '../../../../utils/text.ts';
+import { describeFailedShare, describeWholeWait } from '../../../shared/programs/extent.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
 import type { Check, Harm } from '../../../shared/programs/program.ts';
 import { getCoordinators, LOCK_SERVICE, STORAGE } from '../../model/protocol/addresses.ts';
@@ -27,13 +28,17 @@ const LOCK_CALLS = ['lock.acquire', 'lock.renew', 'lock.release'];
 export const assignedOnce: Check<LeaderElection> = {
   title: 'No job is assigned twice',
   findHarm(run) {
-    const firstWrites = new Map<number, Write>();
-    for (const write of listEntries(run, 'writeAccepted')) {
-      const first = firstWrites.get(write.data.jobId);
-      if (first !== undefined) return describeDuplicate(run, first, write);
-      firstWrites.set(write.data.jobId, write);
-    }
-    return undefined;
+    const writes = listEntries(run, 'writeAccepted');
+    const getFirst = (write: Write) => writes.find(({ data }) => data.jobId === write.data.jobId)!;
+    const repeats = writes.filter((write) => getFirst(write) !== write);
+    const [second] = repeats;
+    if (second === undefined) return undefined;
+    const extent = describeFailedShare(
+      new Set(repeats.map(getFirst)).size,
+      listEntries(run, 'jobAdded').length,
+      'jobs',
+    );
+    return { ...describeDuplicate(run, getFirst(second), second), extent };
   },
 };
 
@@ -41,12 +46,17 @@ export const assignedWithin = (seconds: number): Check<LeaderElection> => ({
   title: `Every job is assigned within ${seconds} s`,
   findHarm(run) {
     const writes = listEntries(run, 'writeAccepted');
-    for (const added of listEntries(run, 'jobAdded')) {
-      const dueMicros = added.atMicros + seconds * MICROS_PER_SECOND;
-      const write = writes.find(({ data }) => data.jobId === added.data.jobId);
-      if ((write?.atMicros ?? run.end.nowMicros) > dueMicros) return describeWait(run, added, dueMicros);
-    }
-    return undefined;
+    const waits = listEntries(run, 'jobAdded').map((added) => ({
+      added,
+      dueMicros: added.atMicros + seconds * MICROS_PER_SECOND,
+      endMicros: writes.find(({ data }) => data.jobId === added.data.jobId)?.atMicros,
+    }));
+    const late = waits.filter(({ dueMicros, endMicros = run.end.nowMicros }) => endMicros > dueMicros);
+    if (late.length === 0) return undefined;
+    const { added, dueMicros, endMicros } = late[0]!;
+    const extent =
+      describeFailedShare(late.length, waits.length, 'jobs') ?? describeWholeWait(added.atMicros, endMicros);
+    return { ...describeWait(run, added, dueMicros), extent };
   },
 });
 

@@ -1,6 +1,7 @@
 import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import { MICROS_PER_SECOND } from '../../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
+import { describeFailedShare, describeWholeWait } from '../../../shared/programs/extent.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
 import type { Check } from '../../../shared/programs/program.ts';
 import type { RaftRun, ReplicatedQueue } from '../../model/types.ts';
@@ -27,10 +28,10 @@ const findEffect = (run: RaftRun, id: unknown, untilMicros: Micros): Commit | un
 export const confirmedAfterCommit: Check<ReplicatedQueue> = {
   title: 'Confirm only what is committed',
   findHarm(run) {
-    const answer = listEntries(run, 'appAnswered').find(
-      ({ atMicros, data }) => data.op !== 'read' && findEffect(run, data.id, atMicros) === undefined,
-    );
-    return answer && describeUncommitted(run, answer);
+    const answers = listEntries(run, 'appAnswered').filter(({ data }) => data.op !== 'read');
+    const early = answers.filter(({ atMicros, data }) => findEffect(run, data.id, atMicros) === undefined);
+    const extent = describeFailedShare(early.length, answers.length, 'confirmations');
+    return early[0] && { ...describeUncommitted(run, early[0]), extent };
   },
 };
 
@@ -39,11 +40,13 @@ export const noDuplicates: Check<ReplicatedQueue> = {
   findHarm(run) {
     // Writing the same value again does no harm.
     if (run.end.parameters.workload !== 'jobs') return undefined;
-    for (const effect of listEffects(run)) {
-      const first = findEffect(run, effect.requestId, effect.atMicros)!;
-      if (first !== effect) return describeDuplicate(run, first, effect);
-    }
-    return undefined;
+    const effects = listEffects(run);
+    const getFirst = ({ requestId, atMicros }: Commit) => findEffect(run, requestId, atMicros)!;
+    const repeats = effects.filter((effect) => getFirst(effect) !== effect);
+    const [second] = repeats;
+    if (second === undefined) return undefined;
+    const extent = describeFailedShare(new Set(repeats.map(getFirst)).size, effects.length - repeats.length, 'jobs');
+    return { ...describeDuplicate(run, getFirst(second), second), extent };
   },
 };
 
@@ -52,14 +55,15 @@ export const readsAreFresh: Check<ReplicatedQueue> = {
   findHarm(run) {
     const requests = listEntries(run, 'appAsked');
     const answers = listEntries(run, 'appAnswered');
-    for (const read of answers.filter(({ data }) => data.op === 'read')) {
+    const reads = answers.filter(({ data }) => data.op === 'read');
+    const harms = reads.flatMap((read) => {
       const { value } = read.data;
       if (value !== null && findEffect(run, value, read.atMicros) === undefined) return describeInventedRead(run, read);
       const start = requests.findLast(({ data }) => data.id === read.data.id)!;
       const write = answers.findLast(({ id, data }) => data.op === 'write' && id < start.id);
-      if (write !== undefined && Number(value) < write.data.id) return describeStaleRead(run, read, write);
-    }
-    return undefined;
+      return write !== undefined && Number(value) < write.data.id ? describeStaleRead(run, read, write) : [];
+    });
+    return harms[0] && { ...harms[0], extent: describeFailedShare(harms.length, reads.length, 'reads') };
   },
 };
 
@@ -84,7 +88,8 @@ function findLongWait(run: RaftRun, client: Address): Wait | undefined {
     ];
     for (const { request, fromMicros, end } of phases) {
       const dueMicros = getDueMicros(run, fromMicros);
-      if (dueMicros < (end?.atMicros ?? run.end.nowMicros)) return { client, request, fromMicros, dueMicros };
+      if (dueMicros < (end?.atMicros ?? run.end.nowMicros))
+        return { client, request, fromMicros, dueMicros, endMicros: end?.atMicros };
     }
   }
   return undefined;
@@ -96,6 +101,10 @@ export const answeredInTime: Check<ReplicatedQueue> = {
     const [wait] = getProcesses(run.end, 'client')
       .flatMap(({ address }) => findLongWait(run, address) ?? [])
       .sort((a, b) => a.dueMicros - b.dueMicros);
-    return wait && describeWait(run, wait, MAX_WAIT_SECONDS);
+    if (wait === undefined) return undefined;
+    return {
+      ...describeWait(run, wait, MAX_WAIT_SECONDS),
+      extent: describeWholeWait(wait.fromMicros, wait.endMicros),
+    };
   },
 };

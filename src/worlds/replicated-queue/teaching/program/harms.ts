@@ -29,6 +29,8 @@ export type Wait = {
   readonly request: AppRequest | undefined;
   readonly fromMicros: Micros;
   readonly dueMicros: Micros;
+  /** Undefined if the run ends first. */
+  readonly endMicros: Micros | undefined;
 };
 
 const mark = ({ entryId }: Call, text: string): CallNote => ({ entryId, text, isMarked: true });

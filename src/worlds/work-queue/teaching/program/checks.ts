@@ -4,6 +4,7 @@ import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import { microsToMs, msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Address, Micros, TraceEntry } from '../../../../simulation/kernel/types.ts';
 import { getDisplayName } from '../../../shared/picture/sceneHelpers.ts';
+import { describeFailedShare, describeWholeWait } from '../../../shared/programs/extent.ts';
 import { listEntries } from '../../../shared/programs/levelHelpers.ts';
 import type { Check, Harm } from '../../../shared/programs/program.ts';
 import type { Entry, Kind, WorkQueue } from '../../model/types.ts';
@@ -37,8 +38,10 @@ function createJobHarm(run: Run, job: number, atMicros: Micros, predicate: strin
 const checkEachJob = (title: string, findHarm: (run: Run, job: number) => Harm | undefined): Check<WorkQueue> => ({
   title,
   findHarm(run) {
-    const harms = listEntries(run, 'itemEnqueued').flatMap(({ data }) => findHarm(run, data.itemId) ?? []);
-    return harms.toSorted((a, b) => a.atMicros - b.atMicros)[0];
+    const jobs = [...new Set(listEntries(run, 'itemEnqueued').map(({ data }) => data.itemId))];
+    const harms = jobs.flatMap((job) => findHarm(run, job) ?? []);
+    const [first] = harms.toSorted((a, b) => a.atMicros - b.atMicros);
+    return first && { ...first, extent: first.extent ?? describeFailedShare(harms.length, jobs.length, 'jobs') };
   },
 });
 
@@ -109,21 +112,21 @@ export const firstRetryWithin = (limitMs: number) =>
     if (failure === undefined) return undefined;
     const dueMicros = failure.atMicros + msToMicros(limitMs);
     const [givenUp] = [...listOfJob(run, 'itemDeadLettered', job), ...listOfJob(run, 'jobLost', job)];
-    const waitEndMicros = (findRetry(run, failure) ?? givenUp)?.atMicros ?? run.end.nowMicros;
-    if (waitEndMicros <= dueMicros) return undefined;
-    return createJobHarm(
-      run,
-      job,
-      dueMicros,
-      `failed ${formatMs(limitMs)} ago and is still waiting for its first retry`,
-    );
+    const waitEndMicros = (findRetry(run, failure) ?? givenUp)?.atMicros;
+    if ((waitEndMicros ?? run.end.nowMicros) <= dueMicros) return undefined;
+    const predicate = `failed ${formatMs(limitMs)} ago and is still waiting for its first retry`;
+    return {
+      ...createJobHarm(run, job, dueMicros, predicate),
+      extent: describeWholeWait(failure.atMicros, waitEndMicros),
+    };
   });
 
 export const refusedAtMost = (limit: number): Check<WorkQueue> => ({
   title: `At most ${limit} refused calls`,
   findHarm(run) {
-    const excess = listEntries(run, 'callRefused')[limit];
-    const sentence = `So far, the photo store has refused ${limit + 1} calls. This level allows only ${limit}.`;
+    const refusals = listEntries(run, 'callRefused');
+    const excess = refusals[limit];
+    const sentence = `In the whole run, the photo store refused ${refusals.length} calls. This level allows only ${limit}.`;
     return excess && { atMicros: excess.atMicros, subject: `job ${excess.data.itemId}`, sentence };
   },
 });
@@ -146,7 +149,9 @@ export const workersResumeWithin = (limitMs: number): Check<WorkQueue> => ({
     const worker = findAbsentWorker(run, recovery.atMicros, dueMicros);
     if (worker === undefined || dueMicros > run.end.nowMicros) return undefined;
     const sentence = `${getDisplayName(worker)} hasn’t asked for a job since the outage ended ${formatMs(limitMs)} ago.`;
-    return { atMicros: dueMicros, processes: [worker], sentence };
+    const nextPoll = listPolls(run, worker).find(({ atMicros }) => atMicros > dueMicros);
+    const extent = describeWholeWait(recovery.atMicros, nextPoll?.atMicros);
+    return { atMicros: dueMicros, processes: [worker], sentence, extent };
   },
 });
 

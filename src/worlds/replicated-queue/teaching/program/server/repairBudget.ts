@@ -1,8 +1,7 @@
 import { formatAddress } from '../../../../../simulation/kernel/addresses.ts';
-import { capitalize } from '../../../../../utils/text.ts';
 import type { Check } from '../../../../shared/programs/program.ts';
 import type { ReplicatedQueue } from '../../../model/types.ts';
-import { getClusterAt, getEntryMicros, listCalls } from './history.ts';
+import { type Call, getClusterAt, getEntryMicros, listCalls } from './history.ts';
 import { createHarm, mark } from './report.ts';
 import type { LogEntry } from './state.ts';
 
@@ -16,6 +15,7 @@ export const repairBudget: Check<ReplicatedQueue> = {
   title: `At most ${REPAIR_BUDGET} entries resent`,
   findHarm(run) {
     const repairs = new Map<string, Repair>();
+    let excess: { readonly call: Call; readonly resentIndexes: ReadonlySet<number> } | undefined;
     for (const call of listCalls(run)) {
       const { sent, deliveryId } = call;
       if (sent?.message.kind !== 'appendEntries' || deliveryId === undefined) continue;
@@ -24,11 +24,13 @@ export const repairBudget: Check<ReplicatedQueue> = {
         repairs.set(key, { logBefore: getClusterAt(run, deliveryId)[sent.to]!.state.log, resentIndexes: new Set() });
       const { logBefore, resentIndexes } = repairs.get(key)!;
       for (const { index, term } of sent.message.entries) if (logBefore[index]?.term === term) resentIndexes.add(index);
-      if (resentIndexes.size <= REPAIR_BUDGET) continue;
-      const [leader, follower] = [formatAddress(call.server), formatAddress(sent.to)];
-      const sentence = `${capitalize(leader)} sent ${resentIndexes.size} entries that ${follower} already had, and this level allows ${REPAIR_BUDGET}. Resending doesn’t lose anything, but it gets slower as the log grows. Find the last entry that both logs share, and send only what follows it.`;
-      return createHarm(getEntryMicros(run, deliveryId), sentence, [mark(call)]);
+      // The set goes on growing, so that the sentence has the whole repair's count.
+      if (resentIndexes.size > REPAIR_BUDGET) excess ??= { call, resentIndexes };
     }
-    return undefined;
+    if (excess === undefined) return undefined;
+    const { call, resentIndexes } = excess;
+    const [leader, follower] = [formatAddress(call.server), formatAddress(call.sent!.to)];
+    const sentence = `Over the whole repair, ${leader} sent ${resentIndexes.size} entries that ${follower} already had, and this level allows ${REPAIR_BUDGET}. Resending doesn’t lose anything, but it gets slower as the log grows. Find the last entry that both logs share, and send only what follows it.`;
+    return createHarm(getEntryMicros(run, call.deliveryId), sentence, [mark(call)]);
   },
 };

@@ -9,7 +9,7 @@ import {
   type TwoLeaders,
 } from './findings/elections.ts';
 import { findNoWinner } from './findings/leadership.ts';
-import { getSentTerm, isAppend, isYes } from './history.ts';
+import { type Call, getSentTerm, isAppend, isYes } from './history.ts';
 import { describeNoLeader, describeStall } from './progress.ts';
 import {
   createCheck,
@@ -24,8 +24,19 @@ import {
 
 /* The checks about elections, and their wording. */
 
+function describeNonLeader(request: Call, stepDown: Call | undefined): Report {
+  const { server, before } = request;
+  const action = stepDown ? 'had stepped down, but still sent' : 'sent';
+  return {
+    sentence: `${formatSubject(server)} ${action} appendEntries as a ${before.role}, for term ${getSentTerm(request)}. Its peers take any sender for that term’s leader, so check state.role before every request.`,
+    marks: [mark(stepDown, 'steps down'), mark(request, `sent as a ${before.role}`)],
+  };
+}
+
 function describeCount({ leader, cause }: FewVotes): Report {
   switch (cause.kind) {
+    case 'notLeader':
+      return describeNonLeader(leader.call, cause.stepDown);
     case 'keptRole':
       return {
         sentence: `It moved on from term ${leader.call.before.currentTerm} without stepping down.`,
@@ -58,7 +69,8 @@ function describeCount({ leader, cause }: FewVotes): Report {
 }
 
 function describeFewVotes(finding: FewVotes, run: RaftRun): Report {
-  const { leader, majority } = finding;
+  const { leader, majority, cause } = finding;
+  if (cause.kind === 'notLeader') return describeCount(finding);
   const action = isAppend(leader.call) ? 'sent appendEntries as the leader of' : 'led';
   const votes =
     leader.votes.length === 0 ? 'no votes from its peers' : `only ${leader.votes.length + 1} votes, including its own`;

@@ -41,7 +41,8 @@ export type Leader = Pick<Call, 'server' | 'entryId' | 'atMicros'> & {
 };
 
 /**
- * A server leads without a majority. It took its role into a new term (`keptRole`), held no election (`neverAsked`),
+ * A server leads without a majority. It sent appendEntries in another role (`notLeader`),
+ * took its role into a new term (`keptRole`), held no election (`neverAsked`),
  * got a vote for an earlier term (`staleVote`), or else miscounted this term's replies (`counted`).
  */
 export type FewVotes = {
@@ -51,6 +52,7 @@ export type FewVotes = {
   readonly majority: number;
   readonly cause:
     | { readonly kind: 'keptRole' | 'neverAsked' }
+    | { readonly kind: 'notLeader'; readonly stepDown: Call | undefined }
     | { readonly kind: 'staleVote'; readonly vote: Call }
     | { readonly kind: 'counted'; readonly request: Call; readonly replies: readonly Call[] };
 };
@@ -134,8 +136,25 @@ export const listLeaders = cacheByRun((run: RaftRun): readonly Leader[] => {
 export const listVoters = ({ server, votes }: Leader): readonly Address[] =>
   [server, ...votes.map((vote) => vote.server)].sort();
 
+/** The call with which a server last gave up leading, unless it has restarted since. */
+function findStepDown(run: RaftRun, { server, entryId }: Call): Call | undefined {
+  const last = findLastCall(
+    run,
+    entryId,
+    (call) => call.server === server && (call.name === 'crash' || call.before.role === 'leader'),
+  );
+  return last?.name === 'crash' ? undefined : last;
+}
+
+/** A winner may send its first heartbeats just before it sets its role. */
+function isSentByLeader(run: RaftRun, request: Call): boolean {
+  const endOfHandler = findLastCall(run, Infinity, ({ eventId }) => eventId === request.eventId)!;
+  return request.before.role === 'leader' || getStateAfter(endOfHandler).role === 'leader';
+}
+
 function explainFewVotes(run: RaftRun, leader: Leader): FewVotes['cause'] {
   const { server, term, entryId, call } = leader;
+  if (isAppend(call) && !isSentByLeader(run, call)) return { kind: 'notLeader', stepDown: findStepDown(run, call) };
   const stateBeforeHandler = getClusterAt(run, call.eventId)[server]!.state;
   if (stateBeforeHandler.role === 'leader' && sets(call, 'currentTerm')) return { kind: 'keptRole' };
   const termStartId =
@@ -184,6 +203,8 @@ export function findTwoLeaders(run: RaftRun): TwoLeaders | undefined {
     leadersByTerm.set(second.term, second);
     if (first === undefined) continue;
     const cause = findFewVotes(run, [second, first]) ?? explainDoubleVote(run, first, second);
+    // The picture shows only one leader then. `findUnelectedLeader` reports the other server.
+    if (cause.kind === 'fewVotes' && cause.cause.kind === 'notLeader') continue;
     return { kind: 'twoLeaders', atMicros: second.atMicros, first, second, cause };
   }
   return undefined;

@@ -62,6 +62,11 @@ const indexAppliedJobs = cacheByRun(
     new Set(listApplied(run).map(({ server, entry }) => `${server} ${findJobId(entry)}`)),
 );
 
+function isDone(run: RaftRun, goal: Goal, server: Address, job: Job, savedByMicros: Micros): boolean {
+  if (goal === 'applied') return indexAppliedJobs(run).has(`${server} ${job.jobId}`);
+  return getJobIndex(getClusterAtTime(run, savedByMicros)[server]!.saved, job) > 0;
+}
+
 function explainStuckJob(run: RaftRun, goal: Goal, job: Job, period: Period, late: readonly Address[]): StuckJob {
   const cluster = getClusterAtTime(run, period.toMicros);
   const lacking = [job.leader, ...late].find((server) => getJobIndex(cluster[server]!.state, job) < 0);
@@ -93,11 +98,7 @@ function isCatchingUp(run: RaftRun, { kind, atMicros, job, state, replies }: Stu
 /** `jobs` are those of the period. Any of them counts, because a change of leader may drop the first. */
 function findStuckIn(run: RaftRun, goal: Goal, period: Period, jobs: readonly Job[]): StuckJob | undefined {
   const cluster = getClusterAtTime(run, period.toMicros);
-  const isDone = (server: Address, job: Job) =>
-    goal === 'saved'
-      ? getJobIndex(cluster[server]!.saved, job) > 0
-      : indexAppliedJobs(run).has(`${server} ${job.jobId}`);
-  const late = period.servers.filter((server) => !jobs.some((job) => isDone(server, job)));
+  const late = period.servers.filter((server) => !jobs.some((job) => isDone(run, goal, server, job, period.toMicros)));
   if (late.length === 0) return undefined;
   const undisturbed = jobs.find(
     ({ leader, term, atMicros }) =>
@@ -124,4 +125,10 @@ export function findStuckJob(run: RaftRun, goal: Goal): StuckJob | undefined {
     }
   }
   return undefined;
+}
+
+/** Of the jobs that any leader took in the whole run, how many a server has saved or applied at the end. */
+export function countDoneJobs(run: RaftRun, goal: Goal, server: Address) {
+  const jobs = [...new Map(listJobs(run).map((job) => [job.jobId, job])).values()];
+  return { done: jobs.filter((job) => isDone(run, goal, server, job, run.end.nowMicros)).length, total: jobs.length };
 }

@@ -191,6 +191,11 @@ export function findNoLeader(run: RaftRun): NoLeader | undefined {
   return undefined;
 }
 
+/** When the period's servers first agree on a leader after it. */
+export const findAgreementMicros = (run: RaftRun, period: Period): Micros | undefined =>
+  listCallsBetween(run, period.toMicros, run.end.nowMicros).find(({ cluster }) => hasAgreedLeader(cluster, period))
+    ?.atMicros;
+
 /** The first election that starts although a stable majority has an established leader. */
 export function findDeposedLeader(run: RaftRun): DeposedLeader | undefined {
   for (const { id, address: candidate, atMicros, causeId, data } of listEntries(run, 'electionStarted')) {

@@ -22,6 +22,7 @@ import {
 } from '../history.ts';
 import { countSharedEntries, hasNewerLog, isSameEntry, type LogEntry, type Saved } from '../state.ts';
 import { type Leader, listLeaders } from './elections.ts';
+import { findSkippedEntry, type SkippedEntry } from './skippedEntries.ts';
 
 /*
  * Log Matching, Leader Completeness and State Machine Safety, from the Raft paper's Figure 3.
@@ -57,7 +58,7 @@ export type Mismatch = {
   readonly edits: readonly [Call, Call];
   readonly index: number;
   readonly differingIndex: number;
-  readonly cause: BadAppend | undefined;
+  readonly cause: BadAppend | SkippedEntry | undefined;
 };
 
 export type LostCommit = {
@@ -69,6 +70,7 @@ export type LostCommit = {
   readonly onDisk: readonly Address[];
   readonly cause:
     | BadAppend
+    | SkippedEntry
     | { readonly kind: 'deleted' | 'staleReply' | 'earlierReply' | 'badVote' | 'beyondLog'; readonly call: Call }
     | { readonly kind: 'unsaved'; readonly servers: readonly Address[]; readonly crash: Call | undefined }
     | { readonly kind: 'fewCopies'; readonly lastReply: Call | undefined }
@@ -79,7 +81,7 @@ export type DifferentCommits = {
   readonly kind: 'stateMachineSafety';
   readonly atMicros: Micros;
   readonly commits: readonly [Commit, Commit];
-  readonly cause: BadAppend | undefined;
+  readonly cause: BadAppend | SkippedEntry | undefined;
 };
 
 /** Each entry that a server has applied, in the order of time. */
@@ -110,7 +112,7 @@ export const findAddCall = (run: RaftRun, commit: Commit, server = commit.server
   );
 
 /** Compares a follower's log up to `index` with the request that it was handling, and with the sender's log. */
-function findBadAppend(run: RaftRun, moment: Call | Commit, index: number): BadAppend | undefined {
+function findBadAppend(run: RaftRun, moment: Call | Commit, index: number): BadAppend | SkippedEntry | undefined {
   const request = findSender(run, moment.eventId);
   if (request === undefined || !isAppend(request)) return undefined;
   const before = getClusterAt(run, moment.eventId)[moment.server]!.state.log;
@@ -122,7 +124,8 @@ function findBadAppend(run: RaftRun, moment: Call | Commit, index: number): BadA
   const sent = countEntries(request) > 0 ? (getBody(request).entries as readonly LogEntry[]) : [];
   if (countSharedEntries(sent, leaderLog.slice(previous + 1)) < sent.length)
     return { kind: 'misnumbered', request, index: previous };
-  if (before[previous] === undefined) return { kind: 'missingPrevious', request, index: previous };
+  if (before[previous] === undefined)
+    return findSkippedEntry(run, request) ?? { kind: 'missingPrevious', request, index: previous };
   if (!isSameEntry(before[previous], leaderLog[previous]))
     return { kind: 'differentPrevious', request, index: previous };
   const lastSent = previous + sent.length;

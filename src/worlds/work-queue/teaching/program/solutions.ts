@@ -1,3 +1,5 @@
+import { edit } from '../../../shared/programs/edits.ts';
+
 /* Each program is a small edit of the solution before it, because a phone shows it as a diff. */
 
 const inLoop = (body: string): string => `export async function worker({ queue, photos, album }) {
@@ -48,57 +50,57 @@ export const DEAD_LETTER = inLoop(`
       }
     }`);
 
-export const GIVE_UP_AT_ONCE = DEAD_LETTER.replace('job.deliveryCount >= 3', "error.name === 'ResizeFailed'");
+export const GIVE_UP_AT_ONCE = edit(DEAD_LETTER, ['job.deliveryCount >= 3', "error.name === 'ResizeFailed'"]);
 
-export const DELETE_POISON = DEAD_LETTER.replace('deadLetter(job, error.message)', 'delete(job)');
+export const DELETE_POISON = edit(DEAD_LETTER, ['deadLetter(job, error.message)', 'delete(job)']);
 
 // ————— Outage —————
 
 const withBackoff = (code: string): string =>
-  code.replace(
+  edit(code, [
     'await queue.release(job);',
     `const delayMs = 1000 * 2 ** job.deliveryCount;
         await queue.release(job, Math.min(delayMs, 20000));`,
-  );
+  ]);
 
-const OUTLAST_OUTAGE = DEAD_LETTER.replace(
+const OUTLAST_OUTAGE = edit(DEAD_LETTER, [
   'if (job.deliveryCount >= 3)',
   `const mayBePoison = error.name !== 'Unavailable';
       if (mayBePoison && job.deliveryCount >= 3)`,
-);
+]);
 
 export const BACK_OFF = withBackoff(OUTLAST_OUTAGE);
 
 export const GIVE_UP_IN_OUTAGE = withBackoff(DEAD_LETTER);
 
-export const RETRY_EACH_SECOND = OUTLAST_OUTAGE.replace('release(job)', 'release(job, 1000)');
+export const RETRY_EACH_SECOND = edit(OUTLAST_OUTAGE, ['release(job)', 'release(job, 1000)']);
 
 // ————— Duplicates —————
 
-export const IDEMPOTENT = BACK_OFF.replace('save(thumbnail)', 'save(thumbnail, job.id)');
+export const IDEMPOTENT = edit(BACK_OFF, ['save(thumbnail)', 'save(thumbnail, job.id)']);
 
-export const RANDOM_KEY = BACK_OFF.replace('save(thumbnail)', 'save(thumbnail, Math.random())');
+export const RANDOM_KEY = edit(BACK_OFF, ['save(thumbnail)', 'save(thumbnail, Math.random())']);
 
-export const CHECK_THEN_SAVE = BACK_OFF.replace(
+export const CHECK_THEN_SAVE = edit(BACK_OFF, [
   'await album.save',
   `await queue.extend(job);
       await album.save`,
-);
+]);
 
 // ————— Bad day —————
 
 const withGuard = (guard: string): string =>
-  IDEMPOTENT.replace(
+  edit(IDEMPOTENT, [
     'const mayBePoison',
     `${guard}
       const mayBePoison`,
-  );
+  ]);
 
-export const CLASSIFY_ERRORS = withGuard("if (error.name === 'ReceiptExpired') continue;").replace(
+export const CLASSIFY_ERRORS = edit(withGuard("if (error.name === 'ReceiptExpired') continue;"), [
   "!== 'Unavailable'",
   "=== 'ResizeFailed'",
-);
+]);
 
-export const TIMEOUT_MEANS_SAVED = IDEMPOTENT.replace('job.id);', 'job.id).catch(console.log);');
+export const TIMEOUT_MEANS_SAVED = edit(IDEMPOTENT, ['job.id);', 'job.id).catch(console.log);']);
 
 export const RETURN_AT_TIMEOUT = withGuard("if (error.name === 'Timeout') return;");

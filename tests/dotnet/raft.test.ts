@@ -107,3 +107,14 @@ test('a failure names the C# API', async () => {
   const { harms } = await run(edit(solution, ['state.VotedFor = from;', '']), 'one-vote');
   expect(harms.find(Boolean)?.sentence).toContain('state.VotedFor');
 });
+
+test('a broken rule gets a warning with its line and C#’s names', async () => {
+  const code = edit(solution, ['null;\n        disk.Save();', 'null;']);
+  expect((await run(code, 'restart')).warnings).toMatchObject([
+    {
+      rule: 'save-before-sending',
+      line: getLine(code, 'state.CurrentTerm = term'),
+      sentence: expect.stringContaining('disk.Save()'),
+    },
+  ]);
+});

@@ -10,6 +10,13 @@ import { findFailure } from './support.ts';
 /** `TEST_RUNS` gives the right programs all their seeds, which takes minutes. */
 const RIGHT_SEEDS = IS_FULL_SWEEP ? undefined : 2;
 
+/** Any other right program gets no warning about a rule. */
+const SAFE_BREACHES: Record<string, string> = {
+  'harmless-grants-old-term.js': 'refuse-lower-term',
+  'harmless-ignores-term-in-replies.js': 'adopt-reply-term',
+  'right-r02-forget-vote.ts': 'keep-vote',
+};
+
 describe.each(programs)('$id', (program) => {
   const folder = join(import.meta.dirname, 'cases', program.id);
   const read = (file: string) => readFileSync(join(folder, file), 'utf8');
@@ -20,8 +27,11 @@ describe.each(programs)('$id', (program) => {
   });
 
   test.each(Object.entries(expected))('%s: %j', async (file, label) => {
-    if (label === 'right')
-      return expect(await findFailure(program, read(file), program.levels, RIGHT_SEEDS)).toBeUndefined();
+    if (label === 'right') {
+      const breached = new Set<string>();
+      expect(await findFailure(program, read(file), program.levels, RIGHT_SEEDS, breached)).toBeUndefined();
+      return expect([...breached].filter((rule) => rule !== SAFE_BREACHES[file])).toEqual([]);
+    }
     const levels = program.levels.filter(({ id }) => id === label.fails);
     expect(await findFailure(program, read(file), levels)).toBeDefined();
   });

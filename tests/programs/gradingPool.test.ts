@@ -134,3 +134,12 @@ test('the watchdog ends the grading if the second worker falls silent', async ()
   vi.advanceTimersByTime(30_000);
   expect(events).toMatchObject([{ kind: 'mistake', mistake: { isTimeout: true } }, { kind: 'over' }]);
 });
+
+test('a level’s result has the warnings of its earlier batches', () => {
+  const queue = createGradingQueue([{ id: 'a', seedCount: 5 }]);
+  const [first, second] = [queue.take()!, queue.take()!];
+  const passed = { kind: 'graded', level: 'a', failedSeed: undefined } as const;
+  const warned = { ...passed, warnings: [{ rule: 'keep-vote', line: 3, sentence: '' }] };
+  queue.complete(second, passed);
+  expect(queue.complete(first, warned)).toEqual([warned, { kind: 'over' }]);
+});

@@ -38,8 +38,10 @@ describe.each(programs)('$id', (program) => {
     });
 
     test('has a solution that passes it and the levels before, without a warning', async () => {
-      expect(await findFailure(program, level.solution, [level])).toBeUndefined();
-      expect(await findFailure(program, level.solution, levels.slice(0, index), 2)).toBeUndefined();
+      const breached = new Set<string>();
+      expect(await findFailure(program, level.solution, [level], undefined, breached)).toBeUndefined();
+      expect(await findFailure(program, level.solution, levels.slice(0, index), 2, breached)).toBeUndefined();
+      expect([...breached]).toEqual([]);
       const run = await runProgram(
         program,
         level,

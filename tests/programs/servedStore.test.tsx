@@ -1,6 +1,7 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { watchFile } from '../../src/features/programs/buildClient.ts';
 import { programModules } from '../../src/features/programs/programModules.ts';
+import { listRuleWarnings } from '../../src/features/programs/programStore.ts';
 import { createServedStore } from '../../src/features/programs/servedStore.ts';
 import type { ServedFile } from '../../src/grader/programs/servedFile.ts';
 
@@ -69,4 +70,13 @@ test('only a visible tab holds a connection', () => {
     document.dispatchEvent(new Event('visibilitychange'));
     expect(getOpenRequests()).toHaveLength(isHidden ? 0 : 1);
   }
+});
+
+test('the tab has the warnings of the levels passed in order, until the next save', () => {
+  const warning = { rule: 'first', line: 3, sentence: '' };
+  const warnings = { failures: [warning], outage: [{ ...warning, rule: 'later' }] };
+  const store = openTab([{ results: { failures: 'passed', poison: 1, outage: 'passed' }, warnings }]);
+  expect(listRuleWarnings(program, store.getState())).toEqual([warning]);
+  store.update({ ...FILE, version: 2, results: { failures: 'passed' } });
+  expect(listRuleWarnings(program, store.getState())).toEqual([]);
 });

@@ -10,7 +10,7 @@ import { type Level, listPlayableLevels, type Program } from '../../worlds/share
 import { readRequestBody, sendError, sendJson } from '../live/http.ts';
 import { createLocalServer, createLongPoll } from '../live/localServer.ts';
 import type { FileGrader } from './fileGrader.ts';
-import { countGradedRuns, toResults } from './grade.ts';
+import { countGradedRuns, toResults, toWarnings } from './grade.ts';
 import type { ProgramFile } from './language.ts';
 
 const MAX_REQUEST_LENGTH = 100_000;
@@ -66,7 +66,12 @@ export function createBuildServer({ program, path }: ProgramFile, grader: FileGr
 
   function getFile(): ServedFile {
     const { grade, ...state } = grader.getState();
-    const progress = { revision: poll.getVersion(), results: toResults(grade), gradedRuns: countGradedRuns(grade) };
+    const progress = {
+      revision: poll.getVersion(),
+      results: toResults(grade),
+      warnings: toWarnings(grade),
+      gradedRuns: countGradedRuns(grade),
+    };
     return { program: program.id, name: basename(path), language, guide, workshopOrigin, ...state, ...progress };
   }
 

@@ -1,6 +1,7 @@
 import type { ProgramRun } from '../../grader/programs/levels.ts';
+import { type LevelWarnings, mergeRuleWarnings } from '../../grader/programs/ruleWarnings.ts';
 import type { LevelResults } from '../../grader/programs/servedFile.ts';
-import type { Level, Program } from '../../worlds/shared/programs/program.ts';
+import type { Level, Program, RuleWarning } from '../../worlds/shared/programs/program.ts';
 
 /** `shownRun` is the failing run, or else the first. No seed is tried after a failure. */
 export type LevelGrade = {
@@ -8,6 +9,7 @@ export type LevelGrade = {
   readonly status: 'open' | 'passed' | 'failed';
   readonly runs: number;
   readonly shownRun?: ProgramRun;
+  readonly warnings?: readonly RuleWarning[];
 };
 
 export type Grade = readonly LevelGrade[];
@@ -26,10 +28,25 @@ export const addRun = (grade: Grade, level: Level, run: ProgramRun | undefined):
     if (entry.level !== level) return entry;
     const runs = entry.runs + 1;
     if (run?.harms.some(Boolean)) return { level, status: 'failed', runs, shownRun: run };
-    return { level, status: runs === level.seedCount ? 'passed' : 'open', runs, shownRun: entry.shownRun ?? run };
+    const warnings = mergeRuleWarnings(entry.warnings, run?.warnings);
+    return {
+      level,
+      status: runs === level.seedCount ? 'passed' : 'open',
+      runs,
+      shownRun: entry.shownRun ?? run,
+      warnings,
+    };
   });
 
 export const passesAll = (grade: Grade): boolean => grade.every(({ status }) => status === 'passed');
+
+/** Leaves out the levels from the first failure on, whose rules the learner hasn't got to yet. */
+export const toWarnings = (grade: Grade): LevelWarnings =>
+  Object.fromEntries(
+    grade
+      .filter(({ warnings = [] }, index) => warnings.length > 0 && passesAll(grade.slice(0, index + 1)))
+      .map(({ level, warnings }) => [level.id, warnings]),
+  );
 
 export const countGradedRuns = (grade: Grade): number =>
   grade.reduce((sum, { level, status, runs }) => sum + (status === 'open' ? runs : level.seedCount), 0);

@@ -10,7 +10,8 @@ async function serve(port: NonNullable<typeof parentPort>, engineUrl: URL): Prom
   const engine = await loadEngine(readFileSync(engineUrl));
   for await (const [request] of on(port, 'message')) {
     const { value: event } = await handleProgramRequest(request, engine, () => {}).next();
-    port.postMessage(event?.kind === 'graded' && event.failedSeed === undefined);
+    // The main thread repeats a run with warnings, to report them.
+    port.postMessage(event?.kind === 'graded' && event.failedSeed === undefined && event.warnings === undefined);
   }
 }
 

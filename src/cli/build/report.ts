@@ -2,6 +2,7 @@ import { REAL_SERVICES } from '../../export/exportable.ts';
 import { describeFailure, type EvidenceCard, formatCard, getEvidence } from '../../grader/programs/evidenceCards.ts';
 import type { ProgramRun } from '../../grader/programs/levels.ts';
 import { formatFileAndLine, locateLine, withFileNames } from '../../grader/programs/listing.ts';
+import { describeRuleWarnings, isRuleWarning, mergeRuleWarnings } from '../../grader/programs/ruleWarnings.ts';
 import type { LevelGuide, ProgramGuide } from '../../grader/programs/servedFile.ts';
 import type { CodeError } from '../../grader/ruleCodeError.ts';
 import { MICROS_PER_SECOND, microsToMs } from '../../simulation/kernel/time.ts';
@@ -18,8 +19,7 @@ import {
   showsOnlyTable,
 } from '../../worlds/shared/programs/program.ts';
 import { indent } from '../output.ts';
-
-import { type Grade, type LevelGrade, passesAll } from './grade.ts';
+import { type Grade, type LevelGrade, passesAll, toWarnings } from './grade.ts';
 import type { ProgramFile } from './language.ts';
 
 const MAX_EVIDENCE_ROWS = 20;
@@ -50,6 +50,8 @@ function formatRules({ idea, rules = [] }: LevelGuide): readonly string[] {
   return [idea, 'Rules, with their place in the paper:', ...items, 'What happened:'];
 }
 
+const listCodeWarnings = ({ shownRun }: LevelGrade) => shownRun!.warnings.filter((warning) => !isRuleWarning(warning));
+
 /** The lines that are certain so far. Later runs only add to them. */
 export function formatGrade(program: Program, guide: ProgramGuide | undefined, grade: Grade): readonly string[] {
   const lines: string[] = [];
@@ -68,11 +70,13 @@ export function formatGrade(program: Program, guide: ProgramGuide | undefined, g
   }
   const pattern = passesAll(grade) ? grade.at(-1)!.shownRun!.pattern : undefined;
   if (pattern !== undefined) lines.push(...indent([pattern.sentence]));
-  const warnings = grade.flatMap(({ shownRun }) => shownRun!.warnings);
+  const ruleWarnings = mergeRuleWarnings(...Object.values(toWarnings(grade)));
+  const warnings = [...grade.flatMap(listCodeWarnings), ...ruleWarnings];
   const code = grade[0]?.shownRun?.scenario.code;
   lines.push(...new Set(warnings.map(({ line, sentence }) => `${withFileNames(`Line ${line}`, code)}: ${sentence}`)));
   if (passesAll(grade))
     lines.push(`Your ${getNoun(program)} passes all ${grade.length} levels, in ${countRuns(program.levels)} runs.`);
+  if (passesAll(grade) && ruleWarnings.length > 0) lines.push(describeRuleWarnings(ruleWarnings));
   return lines;
 }
 
@@ -182,7 +186,7 @@ export const toJson = (
     passed: entry.status === 'passed',
     runs: entry.runs,
     failure: toFailureJson(entry),
-    warnings: entry.shownRun!.warnings.map((warning) => ({
+    warnings: [...listCodeWarnings(entry), ...(toWarnings(grade)[entry.level.id] ?? [])].map((warning) => ({
       ...warning,
       ...locateLine(entry.shownRun!.scenario.code ?? '', warning.line),
     })),

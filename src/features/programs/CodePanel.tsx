@@ -22,6 +22,7 @@ import { showsExample } from './programStore.ts';
 import { ApiList, Reference } from './Reference.tsx';
 import { RoomBar } from './RoomBar.tsx';
 import { RulesSoFar } from './Rules.tsx';
+import { RuleWarnings } from './RuleWarnings.tsx';
 import { PatternNote, Task, useBriefFold } from './Task.tsx';
 import { useCanType } from './useCanType.ts';
 import { useIsPageScrolling } from './useIsPageScrolling.ts';
@@ -132,6 +133,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp = true, back, chi
           <CSharpLink mistake={mistake} />
         </p>
       )}
+      {!showsEnding && !hidesRules && <RuleWarnings store={store} />}
       {run && !showsEnding && <Output calls={run.calls} />}
       {hasNewCalls && sheet !== 'calls' && !fold?.isFolded && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it.

@@ -1,39 +1,49 @@
 import { type ReactNode, useEffect, useRef } from 'react';
+import { useStore } from 'zustand';
+import { describeRuleWarnings } from '../../grader/programs/ruleWarnings.ts';
 import { saveFile } from '../../state/saveFile.ts';
-import { Button, CheckIcon, DownloadIcon } from '../../ui/index.ts';
+import { Button, CheckIcon, DownloadIcon, WarningIcon } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
-import { countRuns, getNoun, type Level, type Program } from '../../worlds/shared/programs/program.ts';
+import { countRuns, getNoun, type Level } from '../../worlds/shared/programs/program.ts';
 import styles from './CodePanel.module.css';
 import { LimitsLink } from './LimitsLink.tsx';
 import { ProjectDownload } from './ProjectDownload.tsx';
-import type { ProgramStore } from './programStore.ts';
+import { listRuleWarnings, type ProgramStore } from './programStore.ts';
+import { RuleWarnings } from './RuleWarnings.tsx';
 
-type ResultProps = { readonly title: string; readonly text: string; readonly children?: ReactNode };
+type ResultProps = {
+  readonly store: ProgramStore;
+  readonly title: string;
+  readonly text: string;
+  readonly children?: ReactNode;
+};
 
-function Result({ title, text, children }: ResultProps) {
+function Result({ store, title, text, children }: ResultProps) {
+  const warnings = listRuleWarnings(store.program, useStore(store));
+  const hasWarnings = warnings.length > 0;
   const section = useRef<HTMLElement>(null);
   // On a phone, it begins below the fold.
   useEffect(() => void section.current?.scrollIntoView?.({ block: 'nearest' }), []);
   return (
     <section ref={section} className={styles.ending} aria-label="Your result">
-      <div role="status">
-        <i>
-          <CheckIcon size={24} />
-        </i>
+      <div role="status" data-warned={hasWarnings}>
+        <i>{hasWarnings ? <WarningIcon size={24} /> : <CheckIcon size={24} />}</i>
         <h2>{title}</h2>
-        <p>{text}</p>
+        <p>{hasWarnings ? describeRuleWarnings(warnings) : text}</p>
       </div>
+      <RuleWarnings store={store} />
       {children}
     </section>
   );
 }
 
 /** Takes the task's place once the code passes the levels up to a milestone. */
-export function Milestone({ program, passed }: { readonly program: Program; readonly passed: readonly Level[] }) {
+export function Milestone({ store, passed }: { readonly store: ProgramStore; readonly passed: readonly Level[] }) {
   return (
     <Result
+      store={store}
       title={passed.at(-1)!.milestone!}
-      text={`Your code passes the first ${passed.length} of ${program.levels.length} levels, in ${countRuns(passed)} runs.`}
+      text={`Your code passes the first ${passed.length} of ${store.program.levels.length} levels, in ${countRuns(passed)} runs.`}
     />
   );
 }
@@ -44,6 +54,7 @@ export function Ending({ store, download }: { readonly store: ProgramStore; read
   const { id, levels, limitations } = program;
   return (
     <Result
+      store={store}
       title={`Your ${getNoun(program)} passes all ${levels.length} levels`}
       text={`It passed every check in ${countRuns(levels)} runs. Can you find faults that break it?`}
     >

@@ -74,7 +74,10 @@ export function createBrowserStore(
       if (event.kind === 'mistake') set({ mistake: event.mistake });
       if (event.kind !== 'graded') return;
       const { failedSeed } = event;
-      store.setResults({ ...get().results, [event.level]: failedSeed ?? 'passed' });
+      store.setResults(
+        { ...get().results, [event.level]: failedSeed ?? 'passed' },
+        { ...get().warnings, [event.level]: event.warnings },
+      );
       if (isOwn) addPassedLevels(program.id, get().passedLevels);
       if (linkedRun || event.level === ownRun?.level.id || event.level !== get().level.id) return;
       if (failedSeed === undefined || get().isOpening) return;

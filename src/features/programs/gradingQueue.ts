@@ -1,4 +1,5 @@
 import type { CodeEvent, SeedBatch } from '../../grader/messages.ts';
+import { mergeRuleWarnings } from '../../grader/programs/ruleWarnings.ts';
 import type { Level } from '../../worlds/shared/programs/program.ts';
 
 /** A smaller batch waits for the main thread more often, and a larger one leaves workers idle at the end. */
@@ -24,6 +25,14 @@ export function createGradingQueue(levels: readonly GradedLevel[]) {
   const taken = new Set<SeedBatch>();
   const results = new Map<SeedBatch, BatchResult>();
 
+  /** Adds the warnings of the level's earlier batches to its last result. */
+  function withAllWarnings(last: BatchResult): BatchResult {
+    if (last.kind !== 'graded' || last.failedSeed !== undefined) return last;
+    const ofLevel = [...taken].filter(({ level }) => level === last.level).map((batch) => results.get(batch));
+    const warnings = mergeRuleWarnings(...ofLevel.map((result) => (result?.kind === 'graded' ? result.warnings : [])));
+    return warnings.length === 0 ? last : { ...last, warnings };
+  }
+
   function takeCertainEvents(): CodeEvent[] {
     const events: CodeEvent[] = [];
     while (unreported[0] !== undefined && results.has(unreported[0])) {
@@ -31,7 +40,7 @@ export function createGradingQueue(levels: readonly GradedLevel[]) {
       const result = results.get(batch)!;
       if (result.kind === 'mistake') unreported = [];
       const isLastOfLevel = unreported[0]?.level !== batch.level;
-      if (isLastOfLevel) events.push(result);
+      if (isLastOfLevel) events.push(withAllWarnings(result));
       if (unreported.length === 0) events.push({ kind: 'over' });
     }
     return events;

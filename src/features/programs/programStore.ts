@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { ProgramRun } from '../../grader/programs/levels.ts';
+import { type LevelWarnings, mergeRuleWarnings } from '../../grader/programs/ruleWarnings.ts';
 import type { LanguageId, LevelResults, ServedFile } from '../../grader/programs/servedFile.ts';
 import type { CodeError } from '../../grader/ruleCodeError.ts';
 import { createSession, type Session } from '../../playback/session.ts';
@@ -54,6 +55,8 @@ export type ProgramState = {
   readonly isMistakeDismissed?: boolean;
   /** Each *Run* or save empties it. */
   readonly results: LevelResults;
+  /** They belong to `results`. */
+  readonly warnings?: LevelWarnings | undefined;
   /** The ids of the levels that any version of the code has passed, together with all before them. It never shrinks. */
   readonly passedLevels: readonly string[];
   /** The ids of the levels whose question was answered or skipped. Without it, no level asks one. */
@@ -109,6 +112,10 @@ export function getPassedInOrder({ levels }: Program, results: LevelResults): re
   const firstOpen = ids.findIndex((id) => results[id] !== 'passed');
   return firstOpen < 0 ? ids : ids.slice(0, firstOpen);
 }
+
+/** Leaves out the levels from the first failure on, whose rules the learner hasn't got to yet. */
+export const listRuleWarnings = (program: Program, { results, warnings }: Pick<ProgramState, 'results' | 'warnings'>) =>
+  mergeRuleWarnings(...getPassedInOrder(program, results).map((id) => warnings?.[id]));
 
 export const getHarm = (run: ProgramRun | undefined): Harm | undefined => run?.harms.find((harm) => harm !== undefined);
 
@@ -323,9 +330,9 @@ export function createProgramStore(
     if (state.playing) session!.getState().lookAt(harm.atMicros, harm.sentence);
   }
 
-  function setResults(results: LevelResults): void {
+  function setResults(results: LevelResults, warnings?: LevelWarnings): void {
     const passed = getPassedInOrder(program, results);
-    set({ results, passedLevels: [...new Set([...get().passedLevels, ...passed])] });
+    set({ results, warnings, passedLevels: [...new Set([...get().passedLevels, ...passed])] });
   }
 
   /** The editor's code in the selected level. It has a tape only if the stage shows a run of just that. */

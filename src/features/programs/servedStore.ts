@@ -71,7 +71,7 @@ export function createServedStore(original: Program, levelId: string | null, fir
     if (mistake !== undefined) set({ passedLevels: [] });
     const failing = isLevelFixed ? undefined : program.levels.find(({ id }) => typeof results[id] === 'number');
     set({ file, isDisconnected: false, level: failing ?? before.level });
-    store.setResults(results);
+    store.setResults(results, file.warnings);
     if (status === 'done' && mistake === undefined) fixLevel();
     const hasOtherSeed = !before.isOpening && getShownSeed(get()) !== getShownSeed(before);
     return isOutdated || get().level !== before.level || hasOtherSeed;

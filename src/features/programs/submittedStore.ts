@@ -25,7 +25,10 @@ export function createSubmittedStore(program: Program, first: Level, code: strin
         if (event.kind === 'mistake') set({ mistake: event.mistake });
         if (event.kind !== 'graded') return;
         const seed = getShownSeed(get());
-        store.setResults({ ...get().results, [event.level]: event.failedSeed ?? 'passed' });
+        store.setResults(
+          { ...get().results, [event.level]: event.failedSeed ?? 'passed' },
+          { ...get().warnings, [event.level]: event.warnings },
+        );
         if (getShownSeed(get()) !== seed) store.showLevel(true);
       });
     },

@@ -6,7 +6,6 @@ import { setTool } from '../panels/toolStore.ts';
 import { Milestone } from './Ending.tsx';
 import { hasOpened } from './levelVisits.ts';
 import type { ProgramAction } from './nextAction.tsx';
-import { areRulesHidden } from './opening.ts';
 import type { PageStore } from './pageStore.ts';
 import { showsExample } from './programStore.ts';
 
@@ -23,7 +22,7 @@ export function useMilestone(store: PageStore) {
   const state = useStore(store);
   const [hasPlayed, setPlayed] = useState(false);
   const play = program.milestonePlay;
-  if (play === undefined || (showsExample(state) && areRulesHidden(state))) return undefined;
+  if (play === undefined || showsExample(state)) return undefined;
 
   const levels = listEarlierLevels(program, play);
   const last = levels.at(-1)!;
@@ -40,6 +39,6 @@ export function useMilestone(store: PageStore) {
   return {
     // Edited code needs *Run* first.
     action: state.code === state.ranCode ? action : undefined,
-    banner: !hasPlayed && <Milestone program={program} passed={levels} />,
+    banner: !hasPlayed && <Milestone store={store} passed={levels} />,
   };
 }

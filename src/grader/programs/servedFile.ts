@@ -2,6 +2,7 @@ import type { Scenario } from '../../simulation/scenarios/types.ts';
 import type { Harm, Level, Program } from '../../worlds/shared/programs/program.ts';
 import type { CodeError } from '../ruleCodeError.ts';
 import type { ProgramRun } from './levels.ts';
+import type { LevelWarnings } from './ruleWarnings.ts';
 
 /*
  * The protocol between `lockstep build --watch` and the page that it serves, whose `data-live` is `build-<program id>`.
@@ -44,6 +45,7 @@ export type ServedFile = {
   /** The program can't be read, compiled or run. Its status is then `done`, and it has no results. */
   readonly mistake?: CodeError | undefined;
   readonly results: LevelResults;
+  readonly warnings?: LevelWarnings;
   /** Out of each level's `seedCount`. The runs after a level's failure count as graded. */
   readonly gradedRuns: number;
 };

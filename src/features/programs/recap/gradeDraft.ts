@@ -1,10 +1,11 @@
+import { mergeRuleWarnings } from '../../../grader/programs/ruleWarnings.ts';
 import type { CodeError } from '../../../grader/ruleCodeError.ts';
 import { microsToMs } from '../../../simulation/kernel/time.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { getLoadedWorld } from '../../../state/catalogues.ts';
 import { createProgramLinks, type ProgramLinks } from '../../../state/programLink.ts';
 import { createLevelScenario } from '../../../worlds/shared/programs/levelScenario.ts';
-import type { Harm, Level, Program } from '../../../worlds/shared/programs/program.ts';
+import type { Harm, Level, Program, RuleWarning } from '../../../worlds/shared/programs/program.ts';
 import { isFreePlay } from '../../../worlds/shared/programs/program.ts';
 import { runCode } from '../../exercises/runCode.ts';
 import { gradeLevels } from '../gradingPool.ts';
@@ -23,6 +24,7 @@ export type Failure = {
 export type DraftGrade = {
   readonly passed: readonly Level[];
   readonly failures: readonly Failure[];
+  readonly warnings?: readonly RuleWarning[];
   /** It ends the grading. */
   readonly mistake?: CodeError;
   readonly isOver: boolean;
@@ -65,7 +67,8 @@ export function gradeDraft(program: Program, code: string, onChange: (grade: Dra
     if (event.kind === 'over') tryOwnFaults([...grade.passed, program.freePlay]);
     if (event.kind !== 'graded') return;
     const level = findLevel(program, event.level)!;
-    if (event.failedSeed === undefined) update({ passed: [...grade.passed, level] });
+    if (event.failedSeed === undefined)
+      update({ passed: [...grade.passed, level], warnings: mergeRuleWarnings(grade.warnings, event.warnings) });
     else addFailure(level, createLevelScenario(world, program, level, event.failedSeed), event.harm!);
   });
   return () => cancel();

@@ -1,5 +1,6 @@
 import { getLessonPath } from '../../../curriculum/lessonPath.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import { describeRuleWarnings } from '../../../grader/programs/ruleWarnings.ts';
 import type { CodeError } from '../../../grader/ruleCodeError.ts';
 import type { FileReport } from '../../../state/fileReports.ts';
 import { to } from '../../../state/route.ts';
@@ -62,11 +63,12 @@ function describeOrigin({ starter, levels }: Program, code: string): string | un
 const describeMistake = ({ line, sentence }: CodeError): string =>
   line === undefined ? capitalize(sentence) : `Line ${line}: ${sentence}`;
 
-function describeGrade({ levels }: Program, { passed, failures, mistake, isOver }: DraftGrade): string {
+function describeGrade({ levels }: Program, { passed, failures, mistake, isOver, warnings = [] }: DraftGrade): string {
   if (mistake !== undefined) return `Grading has stopped. ${describeMistake(mistake)}`;
   if (!isOver) return 'Grading hasn’t finished, so these results are incomplete.';
   if (passed.length < levels.length) return `It passes ${passed.length} of ${levels.length} levels.`;
   const all = `It passes all ${levels.length} levels, in ${countRuns(levels)} runs`;
+  if (failures.length === 0 && warnings.length > 0) return `${all}. ${describeRuleWarnings(warnings)}`;
   return failures.length > 0 ? `${all}, but fails a check with your own faults.` : `${all}.`;
 }
 

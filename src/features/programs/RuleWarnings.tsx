@@ -1,0 +1,25 @@
+import { useStore } from 'zustand';
+import { withFileNames } from '../../grader/programs/listing.ts';
+import { WarningIcon } from '../../ui/index.ts';
+import { listRuleWarnings, type ProgramStore } from './programStore.ts';
+import styles from './RuleWarnings.module.css';
+
+/** The rules that the code breaks in any graded run, whereas the editor marks only those of the run on the stage. */
+export function RuleWarnings({ store }: { readonly store: ProgramStore }) {
+  const state = useStore(store);
+  const warnings = listRuleWarnings(store.program, state);
+  if (warnings.length === 0) return null;
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it.
+    <ul className={styles.warnings} aria-label="Warnings" tabIndex={0}>
+      {warnings.map(({ rule, line, sentence }) => (
+        <li key={`${rule} ${line}`}>
+          <WarningIcon />
+          <span>
+            <b>{withFileNames(`Line ${line}`, state.ranCode)}:</b> {sentence}
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}

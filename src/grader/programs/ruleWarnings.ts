@@ -1,0 +1,21 @@
+import { formatCounted } from '../../format/format.ts';
+import type { ProgramWarning } from '../../simulation/programs/protocol.ts';
+import type { RuleWarning } from '../../worlds/shared/programs/program.ts';
+
+/** By level, from all its runs. */
+export type LevelWarnings = { readonly [level: string]: readonly RuleWarning[] | undefined };
+
+export const isRuleWarning = (warning: ProgramWarning): warning is RuleWarning => 'rule' in warning;
+
+/** Keeps the first warning for each rule and line, because one mistake shows in many runs. */
+export function mergeRuleWarnings(...lists: (readonly ProgramWarning[] | undefined)[]): readonly RuleWarning[] {
+  return lists
+    .flatMap((list) => list?.filter(isRuleWarning) ?? [])
+    .filter(
+      ({ rule, line }, index, all) => index === all.findIndex((other) => other.rule === rule && other.line === line),
+    );
+}
+
+/** Qualifies a result that would otherwise call the program correct. */
+export const describeRuleWarnings = ({ length }: readonly RuleWarning[]): string =>
+  `Your code may still be wrong, because it has ${formatCounted(length, 'warning')} about the rules.`;

@@ -6,6 +6,7 @@ import { EditChoice } from './EditChoice.tsx';
 import { hasOpened } from './levelVisits.ts';
 import { areRulesHidden } from './opening.ts';
 import type { PageStore } from './pageStore.ts';
+import { showsExample } from './programStore.ts';
 import { useCanType } from './useCanType.ts';
 
 /** Without `perform`, the user has to wait. */
@@ -34,6 +35,9 @@ export function useNextAction(store: PageStore, levels: readonly Level[]) {
   const [isChoosing, setChoosing] = useState(false);
 
   function getActionAfterPassing(): ProgramAction | undefined {
+    // The level ends with the user's own run, and what it means at work.
+    if (showsExample(state) && !areRulesHidden(state))
+      return { label: 'See my code pass', perform: () => store.showLevel(false) };
     const next = levels.find((other) => results[other.id] !== 'passed' || !hasOpened(store.program, state, other));
     if (next === undefined) return undefined;
     if (results[next.id] === undefined) return { label: `Grading ${next.title} …` };

@@ -1,9 +1,13 @@
 import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { getCSharpGuide } from '../../../src/cli/build/csharpGuide.ts';
 import { createBrowserStore } from '../../../src/features/programs/browserStore.ts';
 import { areRulesHidden } from '../../../src/features/programs/opening.ts';
 import { programModules } from '../../../src/features/programs/programModules.ts';
 import { findLevel, getHarm, getShownHarm } from '../../../src/features/programs/programStore.ts';
+import { createServedStore } from '../../../src/features/programs/servedStore.ts';
+import { RUN_PATH, type ServedFile } from '../../../src/grader/programs/servedFile.ts';
 import { edit } from '../../../src/worlds/shared/programs/edits.ts';
 import { type Level, listEarlierLevels, type Program } from '../../../src/worlds/shared/programs/program.ts';
 
@@ -49,6 +53,32 @@ describe('a level’s question', () => {
     expect(store.getState().run!.scenario.code).toBe(getPreviousSolution(restart));
     store.revealRules();
     await expect.poll(() => store.getState().run!.scenario.code).toBe(code);
+  });
+
+  test('has an example for a served file in C#, whatever its grade, until the next save', async () => {
+    const { run } = (await open(raft, raft.levels[0]!, raft.starter)).getState();
+    const fetchEngine = fetch;
+    vi.stubGlobal('fetch', async (url: string) => (url === RUN_PATH ? Response.json({ run }) : fetchEngine(url)));
+    const guide = getCSharpGuide(raft, { csharpUrl: pathToFileURL('csharp/') });
+    const file: ServedFile = {
+      revision: 1,
+      version: 1,
+      program: 'raft',
+      name: 'Raft.cs',
+      language: 'csharp',
+      code: guide.starter,
+      status: 'grading',
+      results: {},
+      gradedRuns: 0,
+      guide,
+    };
+    const store = createServedStore(raft, restart.id, file);
+    onTestFinished(store.start());
+    await expect.poll(() => store.getState().run?.question).toBeDefined();
+    store.update({ ...file, results: { restart: 2 } });
+    expect(store.getState()).toMatchObject({ isOpening: true, isExample: true });
+    store.update({ ...file, version: 2 });
+    await expect.poll(() => store.getState().isExample).toBe(false);
   });
 
   test('makes way for Run, and can be shown again', async () => {

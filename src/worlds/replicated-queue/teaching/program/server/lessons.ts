@@ -143,7 +143,7 @@ export const RESTART: Lesson = {
   goal: 'Remember your term and your vote after a crash.',
   brief:
     'A server crashes right after it votes. It restarts without its memory, and votes for another candidate in the same term.',
-  idea: 'Find every place where a server makes a promise that it must remember. After a restart, `state` already holds what you last saved.',
+  idea: 'Work out where your server needs `disk.save()`. After a restart, `state` already holds what you last saved.',
   rules: [
     {
       name: 'Save before you send',

@@ -93,7 +93,7 @@ export function findOldLogQuestion(run: RaftRun): Question | undefined {
   return {
     symptom: createHarm(
       finding.atMicros,
-      `${formatSubject(commit.server)} committed ${job}, but ${winner} now leads without it.`,
+      `${formatSubject(commit.server)} committed ${job} as entry ${commit.index}, but ${winner} now leads without it.`,
       [mark(findCommitCall(run, commit)), mark(vote), markLeader(leader)],
     ),
     text: `${formatSubject(vote.server)} voted for ${winner}, which lacks the committed ${job}. A voter should refuse a candidate that’s behind it. Which comparison protects committed jobs in every run?`,
@@ -128,7 +128,7 @@ export function findFigure8Question(run: RaftRun): Question | undefined {
   return {
     symptom: createHarm(
       finding.atMicros,
-      `${formatSubject(commit.server)} committed ${job} once ${formatServers(onDisk)} had it, but ${rival} now leads without it.`,
+      `${formatSubject(commit.server)} committed ${job} as entry ${commit.index} once ${formatServers(onDisk)} had it, but ${rival} now leads without it.`,
       [
         mark(findAddCall(run, commit), `in term ${commit.entry.term}`),
         mark(findCommitCall(run, commit), `in term ${commit.term}`),
@@ -136,11 +136,11 @@ export function findFigure8Question(run: RaftRun): Question | undefined {
         mark(leader.call, formatLogEnd(leader.call.before)),
       ],
     ),
-    text: `${formatSubject(commit.server)} took ${job} in term ${commit.entry.term}. Leading again in term ${commit.term}, it copied the job to a majority and committed it. Yet ${rival}, whose last entry is from term ${rivalTerm}, won without it. When would ${job} have been safe?`,
+    text: `${formatSubject(commit.server)} took ${job} in term ${commit.entry.term}. Leading again in term ${commit.term}, it copied the job to a majority and committed it. Yet ${rival}, whose last entry is from term ${rivalTerm}, then won an election without it. When would it have been safe to commit ${job}?`,
     answers: [
       {
         text: `Once a majority had confirmed it again in term ${commit.term}`,
-        explanation: `The copies were never in doubt. But they still carry term ${commit.entry.term}, however often they’re confirmed, so ${rival}’s entry from term ${rivalTerm} beats them in an election.`,
+        explanation: `That’s what happened here. The copies still carry term ${commit.entry.term}, however often they’re confirmed, so ${rival}’s entry from term ${rivalTerm} beats them in an election.`,
       },
       {
         text: `Once a majority also had an entry from term ${commit.term}`,
@@ -152,7 +152,7 @@ export function findFigure8Question(run: RaftRun): Question | undefined {
         explanation: `Then ${committer} would refuse ${rival}, but the others wouldn’t have that entry yet, and their votes are enough.`,
       },
       {
-        text: `It was safe, but the voters broke the “Old log” rule`,
+        text: 'It was safe, but the voters broke the “Old log” rule',
         explanation: `They followed it. That rule compares the last entries’ terms first, and ${rival}’s term ${rivalTerm} beats ${job}’s term ${commit.entry.term}.`,
       },
     ],

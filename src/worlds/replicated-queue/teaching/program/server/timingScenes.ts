@@ -33,10 +33,11 @@ export const slowVoter: Scene = function* (director, a, b, c) {
   yield { forMs: SLOW_VOTE_MS + 2 * ROUND_TRIP_MS };
 };
 
-/** One vote arrives in time, and the others during the candidate's next election, which reaches a single voter. */
+/** One vote arrives in time, and two in the next election. That one's only voter gets the old request last. */
 export const slowVoters: Scene = function* (director, a, b, c) {
   yield* director.campaign(a);
-  for (const voter of director.others(a, b)) yield* director.hold('requestVoteReply', voter, a, SLOW_VOTE_MS);
+  yield* director.hold('requestVote', a, c, SLOW_VOTE_MS);
+  for (const voter of director.others(a, b, c)) yield* director.hold('requestVoteReply', voter, a, SLOW_VOTE_MS);
   yield { forMs: ROUND_TRIP_MS };
   yield* director.campaign(a);
   for (const to of director.others(a, c)) yield { do: 'cut', from: a, to, bothWays: false };

@@ -109,11 +109,11 @@ test('a failure names the C# API', async () => {
 });
 
 test('a broken rule gets a warning with its line and C#’s names', async () => {
-  const code = edit(solution, ['null;\n        disk.Save();', 'null;']);
+  const code = edit(solution, ['me;\n        disk.Save();', 'me;']);
   expect((await run(code, 'restart')).warnings).toMatchObject([
     {
       rule: 'save-before-sending',
-      line: getLine(code, 'state.CurrentTerm = term'),
+      line: getLine(code, 'state.CurrentTerm++'),
       sentence: expect.stringContaining('disk.Save()'),
     },
   ]);

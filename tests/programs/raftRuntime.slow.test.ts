@@ -17,7 +17,7 @@ const { solution } = raft.freePlay;
 
 function play(code: string, changes: Partial<Scenario> = {}) {
   const scenario = { ...getLevelScenario(raft, raft.freePlay, 1), untilMs: 3_000, ...changes };
-  return runProgram(raft, { ...raft.freePlay, checks: [] }, scenario, compile(raft, code));
+  return runProgram(raft, { ...raft.freePlay, checks: [], listWarnings: undefined }, scenario, compile(raft, code));
 }
 
 /** `body` begins in line 1. */

@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'react';
-import { isLog } from '../../log-parser/isLog.ts';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
 import { autoplayRequest } from '../../state/autoplayRequest.ts';
 import { LOAD_FAILED_NOTICE } from '../../state/catalogues.ts';
@@ -12,9 +11,6 @@ import { useSessionStore } from '../panels/useSession.ts';
 
 const fileOpener = lazyModule(() => import('./openFile.ts'));
 
-/** A log has at least a header row and a data row, unless it is JSON on one line. */
-const mayBeFile = (text: string): boolean => /\n.*\S/.test(text.trim()) || isLog('', new TextEncoder().encode(text));
-
 /**
  * Opens a scenario file, exported picture or log that is dropped or pasted onto the player. Shows a notice if it is
  * invalid.
@@ -26,9 +22,12 @@ export function FileDropHandler() {
     const onDragOver = (event: DragEvent) => {
       if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
     };
-    const importFile = async (file: File) => {
+    const importFile = async (source: File | string) => {
       const opener = await fileOpener.load().catch(() => undefined);
       if (opener === undefined) return session.setState({ notice: LOAD_FAILED_NOTICE });
+      if (typeof source === 'string' && !opener.mayBeFile(source)) return;
+      // Pasted text may be a scenario as well as a log.
+      const file = typeof source === 'string' ? new File([source], 'pasted.txt') : source;
       const logFile = await opener.readLogFile(file);
       if (logFile !== undefined) return setLog(logFile);
       const error = await opener.openFile(file);
@@ -42,9 +41,7 @@ export function FileDropHandler() {
     };
     const onPaste = (event: ClipboardEvent) => {
       const text = event.clipboardData?.getData('text/plain') ?? '';
-      if (isTyping(event.target) || !mayBeFile(text)) return;
-      // Pasted text may be a scenario as well as a log.
-      importFile(new File([text], 'pasted.txt'));
+      if (text !== '' && !isTyping(event.target)) importFile(text);
     };
     window.addEventListener('paste', onPaste);
     window.addEventListener('dragover', onDragOver);

@@ -116,3 +116,7 @@ async function openScenario(content: Json): Promise<string | undefined> {
 
 const prefixWithFileName = (name: string, sentence: string): string =>
   sentence.startsWith(name) ? sentence : `in ${name}, ${sentence}`;
+
+/** A log has at least a header row and a data row, unless it is JSON on one line. */
+export const mayBeFile = (text: string): boolean =>
+  /\n.*\S/.test(text.trim()) || isLog('', new TextEncoder().encode(text));

@@ -1,5 +1,5 @@
 import { afterAll } from 'vitest';
-import { discardCard } from '../../src/features/panels/Cards/cardStore.ts';
+import { discardCard } from '../../src/features/panels/Cards/cardActions.ts';
 import { setOpenDetails } from '../../src/features/panels/detailsStore.ts';
 import { closeRunAnalysis } from '../../src/features/panels/RunAnalysis/runAnalysisQueries.ts';
 import { setTool } from '../../src/features/panels/toolStore.ts';

@@ -52,7 +52,7 @@ import { reloadPage } from '../../ui/reloadPage.ts';
 import { retryWithBackoff } from '../../ui/retryWithBackoff.ts';
 import { sleep } from '../../ui/sleep.ts';
 import { isObject } from '../../utils/values.ts';
-import { discardCard, openCard } from '../panels/Cards/cardStore.ts';
+import { discardCard, openCard } from '../panels/Cards/cardActions.ts';
 import { getSelectedSession } from '../panels/sides.ts';
 import { getOtherActors } from './actors.ts';
 import { createArmRequest, unpackArmed } from './armedButtons.ts';

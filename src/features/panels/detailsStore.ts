@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { discardCard } from './Cards/cardStore.ts';
+import { discardCard } from './Cards/cardActions.ts';
 
 export type DetailsTabId = 'what-if' | 'promises' | 'story' | 'charts' | 'jobs' | 'editor';
 

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import type { Session } from '../../playback/session.ts';
-import { discardCard } from '../panels/Cards/cardStore.ts';
+import { discardCard } from '../panels/Cards/cardActions.ts';
 import { setCutPreview } from '../panels/cutPreviewStore.ts';
 import { closeRunAnalysis } from '../panels/RunAnalysis/runAnalysisQueries.ts';
 import { closeWhy } from '../panels/whyStore.ts';

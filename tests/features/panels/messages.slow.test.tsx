@@ -1,7 +1,7 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { discardCard, useCardStore } from '../../../src/features/panels/Cards/cardStore.ts';
+import { discardCard } from '../../../src/features/panels/Cards/cardActions.ts';
 import Messages from '../../../src/features/panels/Messages/Messages.tsx';
 import { SessionContext } from '../../../src/features/panels/useSession.ts';
 import { getVisibleRange } from '../../../src/features/panels/visibleRangeStore.ts';
@@ -10,6 +10,7 @@ import type { Answer } from '../../../src/narration/why.ts';
 import { findMessage } from '../../../src/playback/messageHistory.ts';
 import type { Session } from '../../../src/playback/session.ts';
 import type { TraceEntry } from '../../../src/simulation/kernel/types.ts';
+import { useCardStore } from '../../../src/state/cardStore.ts';
 import { mockStageSize } from './Stage/support.ts';
 import { createTestSession, renderWithSession } from './testSession.tsx';
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { CloseIcon, IconButton } from '../../../ui/index.ts';
 import styles from './Cards.module.css';
-import { closeCard } from './cardStore.ts';
+import { closeCard } from './cardActions.ts';
 
 type CardHeadProps = { readonly title: string; readonly note: string; readonly children?: ReactNode };
 

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useCardStore } from '../../../state/cardStore.ts';
 import { useWhyQuery } from '../whyStore.ts';
-import { discardCard } from './cardStore.ts';
+import { discardCard } from './cardActions.ts';
 import { Card } from './lazyCard.ts';
 
 type FloatingCardProps = { readonly className: string | undefined; readonly isTransportShown?: boolean };

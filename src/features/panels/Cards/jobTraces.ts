@@ -40,3 +40,11 @@ export function isJobStep(session: Session, job: number, entries: readonly Trace
   const { entryIds } = getTracer(session, job);
   return entries.some(({ id }) => entryIds.has(id));
 }
+
+/** Whether the job has ended by the playhead, and nothing later is known to happen to it. */
+export function isJobOver(session: Session, job: number): boolean {
+  const { ending, rows } = readJobTrace(session, job);
+  const { entryCount } = session.getState().frame;
+  const hasLaterEntry = [...getTracer(session, job).entryIds].some((id) => id > entryCount);
+  return ending !== undefined && rows.every(({ end }) => end !== undefined) && !hasLaterEntry;
+}

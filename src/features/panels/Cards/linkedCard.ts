@@ -2,7 +2,7 @@ import { afterSeek, type Session } from '../../../playback/session.ts';
 import type { LinkView } from '../../../simulation/scenarios/linkFormat.ts';
 import { PLAYGROUND_PANEL_ID } from '../../../state/panelIds.ts';
 import { getSelectedSession } from '../sides.ts';
-import { openCard } from './cardStore.ts';
+import { openCard } from './cardActions.ts';
 
 /** Opens the card that a link names, at its step. The run must be at the link's time already. */
 export function showLinkedCard(first: Session, { card, event, selection, panel }: LinkView): void {

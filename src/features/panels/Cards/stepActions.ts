@@ -4,11 +4,13 @@ import { getOpenQuestion } from '../../../playback/openQuestion.ts';
 import type { Session } from '../../../playback/session.ts';
 import { seekStep } from '../../../playback/stepSearch.ts';
 import { readStep, type Step } from '../../../playback/steps.ts';
+import type { CardSubject } from '../../../simulation/scenarios/cardSubject.ts';
 import { getJobNoun } from '../../../simulation/scenarios/names.ts';
+import { useCardStore } from '../../../state/cardStore.ts';
 import { formatTime } from '../../../ui/index.ts';
 import { getSelectedSession } from '../sides.ts';
-import { type CardSubject, discardCard, openCard, useCardStore } from './cardStore.ts';
-import { isJobStep } from './jobTraces.ts';
+import { discardCard, openCard } from './cardActions.ts';
+import { isJobOver, isJobStep } from './jobTraces.ts';
 import { useStepStore } from './stepStore.ts';
 import { getWorldCards, loadWorldCards } from './worldCards.ts';
 
@@ -26,7 +28,7 @@ export function findStepInView(session: Session): Step | undefined {
     : undefined;
 }
 
-/** Goes to the next or previous step. With a job's card open, that is the job's own next step. */
+/** Goes to the next or previous step. With a job's card open, that is the job's own next step, until the job is over. */
 export async function step(pageSession: Session, direction: 1 | -1): Promise<void> {
   // Only the page's own session shows notices, whichever side is selected.
   if (refuseBeforeBet(pageSession)) return;
@@ -35,7 +37,7 @@ export async function step(pageSession: Session, direction: 1 | -1): Promise<voi
   const session = card?.session ?? getSelectedSession(pageSession);
   // The user may have opened another world meanwhile.
   if (getWorldCards(session.getState().world.id) === undefined) return;
-  if (card?.kind === 'job')
+  if (card?.kind === 'job' && (direction < 0 || !isJobOver(session, card.id)))
     return stepUntil(
       session,
       direction,

@@ -3,7 +3,7 @@ import { Button } from '../../../ui/index.ts';
 import { findSubmission } from '../../../worlds/replicated-queue/picture/entryFate.ts';
 import { getRaftView } from '../../../worlds/replicated-queue/picture/raftView.ts';
 import styles from '../Cards/Cards.module.css';
-import { openCard } from '../Cards/cardStore.ts';
+import { openCard } from '../Cards/cardActions.ts';
 import { useSessionStore } from '../useSession.ts';
 import { EntryFacts } from './EntryFacts.tsx';
 

@@ -10,7 +10,7 @@ import {
   planLogGrid,
 } from '../../../worlds/replicated-queue/picture/logGrid.ts';
 import { getRaftView } from '../../../worlds/replicated-queue/picture/raftView.ts';
-import { openCard } from '../Cards/cardStore.ts';
+import { openCard } from '../Cards/cardActions.ts';
 import { useElementSize } from '../parts/useElementSize.ts';
 import { useFrame, useSession, useSessionStore } from '../useSession.ts';
 import { COLUMN_REM, getColumnOffsetRem, getVisibleColumns } from './columns.ts';

@@ -1,8 +1,8 @@
 import { type CSSProperties, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
+import { useCardStore } from '../../../state/cardStore.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
 import { cx, Lazy, VisuallyHidden } from '../../../ui/index.ts';
-import { useCardStore } from '../Cards/cardStore.ts';
 import { useStepStore } from '../Cards/stepStore.ts';
 import type { SceneController } from '../Stage/index.ts';
 import { createStyleResolver, onThemeOrFontChange } from '../Stage/styleResolver.ts';

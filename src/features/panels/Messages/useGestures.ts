@@ -4,7 +4,7 @@ import type { Point } from '../../../scene/parts/box.ts';
 import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import type { DiagramTarget } from '../../../scene/spaceTime/navigation.ts';
 import { createTimeWindow, getWindowWidth, type TimeWindow, zoomWindow } from '../../../scene/spaceTime/timeWindow.ts';
-import { openCard } from '../Cards/cardStore.ts';
+import { openCard } from '../Cards/cardActions.ts';
 import { askWhy, closeWhy } from '../whyStore.ts';
 import { describeDiagramEntry } from './describeDiagramEntry.ts';
 import type { DiagramController } from './diagramController.ts';

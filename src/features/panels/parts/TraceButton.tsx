@@ -1,7 +1,7 @@
 import { getJobNoun } from '../../../simulation/scenarios/names.ts';
 import type { SideName } from '../../../simulation/scenarios/types.ts';
 import { Button } from '../../../ui/index.ts';
-import { openCard } from '../Cards/cardStore.ts';
+import { openCard } from '../Cards/cardActions.ts';
 import { getSideSession } from '../sides.ts';
 import { useSession, useSessionStore } from '../useSession.ts';
 

@@ -2,7 +2,7 @@ import type { CloserLook } from '../../../curriculum/step.ts';
 import { afterSeek } from '../../../playback/session.ts';
 import { useCardStore } from '../../../state/cardStore.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
-import { openCard } from '../../panels/Cards/cardStore.ts';
+import { openCard } from '../../panels/Cards/cardActions.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
 import { PanelLink } from '../guide/PanelLink.tsx';
 import styles from '../guide/text.module.css';

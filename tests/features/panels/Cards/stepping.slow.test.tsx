@@ -2,7 +2,7 @@ import { act, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import Card from '../../../../src/features/panels/Cards/Card.tsx';
-import { discardCard, openCard, useCardStore } from '../../../../src/features/panels/Cards/cardStore.ts';
+import { discardCard, openCard } from '../../../../src/features/panels/Cards/cardActions.ts';
 import { readJobTrace } from '../../../../src/features/panels/Cards/jobTraces.ts';
 import { showLinkedCard } from '../../../../src/features/panels/Cards/linkedCard.ts';
 import { MessageFields } from '../../../../src/features/panels/Cards/MessageFields.tsx';
@@ -18,7 +18,7 @@ import { followPresenter } from '../../../../src/playback/followPresenter.ts';
 import { findMessage } from '../../../../src/playback/messageHistory.ts';
 import type { Session } from '../../../../src/playback/session.ts';
 import type { SideName } from '../../../../src/simulation/scenarios/types.ts';
-import { getCardKeys } from '../../../../src/state/cardStore.ts';
+import { getCardKeys, useCardStore } from '../../../../src/state/cardStore.ts';
 import { catalogue } from '../../../../src/worlds/registry/library.ts';
 import { getPreset, openSession } from '../../../support/librarySession.ts';
 
@@ -98,6 +98,16 @@ describe.each([
 });
 
 describe('Step', () => {
+  it('follows an open job to its end, and then goes on with the rest of the run', async () => {
+    const session = openSession('exponential');
+    session.getState().seek(1_000_000);
+    openCard(session, { kind: 'job', id: 1 });
+    for (let left = 20; left > 0 && useCardStore.getState().card?.kind === 'job'; left--) await walk(session, 1);
+    expect(readJobTrace(session, 1).ending?.kind).toBe('done');
+    // Job 1 is acknowledged at 2.3 s, and job 4 is created at 2.7 s.
+    expect(session.getState().viewMicros).toBeLessThan(3_000_000);
+  });
+
   it('gets through an election in a dozen steps, without the client’s retries', async () => {
     const kinds = (await walk(openAfterCrash('sandbox-raft', 'leader'), 12)).flatMap((place) => place.kinds);
     expect(kinds).toContain('leaderElected');

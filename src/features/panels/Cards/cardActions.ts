@@ -4,8 +4,6 @@ import type { CardSubject } from '../../../simulation/scenarios/cardSubject.ts';
 import { useCardStore } from '../../../state/cardStore.ts';
 import { closeWhy } from '../whyStore.ts';
 
-export { type CardSubject, useCardStore };
-
 let unsubscribe: (() => void) | undefined;
 /** Whether a card has paused the run, and the user hasn't moved it since. */
 let resumesOnClose = false;

@@ -14,8 +14,9 @@ import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { Counts } from './Counts.tsx';
 import styles from './Evidence.module.css';
 import { ExampleNotice } from './LevelQuestion.tsx';
-import { getShownTask } from './opening.ts';
-import { type ProgramStore, showsExample } from './programStore.ts';
+import { areRulesHidden, getShownTask } from './opening.ts';
+import type { RunStore } from './pageStore.ts';
+import { findStagedQuestion, showsExample } from './programStore.ts';
 import { AllStepsButton, StepList } from './StepList.tsx';
 import { keepUnitsAttached } from './units.ts';
 import { listOwnMoments, useEvidence } from './useEvidence.ts';
@@ -33,7 +34,7 @@ const describeSelection = (world: World, { kind, id }: Selection): string =>
   kind === 'item' ? `Calls about job ${id}` : `Calls made by ${withDisplayNames(world, id)}`;
 
 /** The verdict on the run, with the calls that were measured for it. `children` stand between the two. */
-export function Evidence({ store, children }: { readonly store: ProgramStore; readonly children: ReactNode }) {
+export function Evidence({ store, children }: { readonly store: RunStore; readonly children: ReactNode }) {
   const { world, select } = useSessionStore().getState();
   const state = useStore(store);
   const isPageScrolling = useIsPageScrolling(store);
@@ -54,8 +55,11 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
   const hasRegression = verdict.kind === 'passed' && verdict.regression !== undefined && ownFaultCount === 0;
   const status = selection ? 'open' : hasRegression ? 'failed' : verdict.kind;
   const showsForecast = ownFaultCount > 0 && !selection && isRunCurrent(state) && !state.isActionPending;
+  const isAsking = areRulesHidden(state) && findStagedQuestion(state) !== undefined && ownFaultCount === 0;
   function getSummary(): string {
     if (harm !== undefined) return describeFailure(harm.sentence, evidence?.crash);
+    if (isAsking && verdict.kind === 'open' && !isPageScrolling)
+      return 'Watch the run. A question follows when it fails.';
     const summary = describeVerdict(verdict, state.level, ownFaultCount, !hasHandlers);
     if (!isPageScrolling) return summary;
     // The task and the pattern can be below the fold.
@@ -107,7 +111,7 @@ export function Evidence({ store, children }: { readonly store: ProgramStore; re
           <p className={styles.empty}>{noCalls}</p>
         )}
       </div>
-      {evidence === undefined && !showsExample(state) && <KillInstruction hasHandlers={hasHandlers} />}
+      {evidence === undefined && !showsExample(state) && !isAsking && <KillInstruction hasHandlers={hasHandlers} />}
     </section>
   );
 }

@@ -4,6 +4,7 @@ import { keepGuard } from '../../grader/programs/csharpGuard.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Button, Dialog, PopoverButton } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
+import { isFreePlay, listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import { Editor } from '../exercises/lazyEditor.ts';
 import type { BrowserStore } from './browserStore.ts';
 import styles from './CodePanel.module.css';
@@ -42,9 +43,12 @@ function HintButton({ hint, actions, actionTitle }: HintButtonProps) {
 }
 
 export function EditorHint({ store }: { readonly store: BrowserStore }) {
-  const { hint, solution } = useStore(store, (state) => state.level);
+  const level = useStore(store, (state) => state.level);
+  const { hint, solution } = level;
+  const previous = isFreePlay(level) ? undefined : listEarlierLevels(store.program, level).at(-1);
   const actions = {
-    'Use a solution': () => store.replaceCode(solution),
+    ...(previous && { 'Use the previous level’s solution': () => store.replaceCode(previous.solution) }),
+    'Use this level’s solution': () => store.replaceCode(solution),
     'Start over': () => store.replaceCode(store.program.starter),
   };
   return <HintButton hint={hint} actions={actions} actionTitle="You can get your own code back from “Versions”." />;

@@ -4,6 +4,7 @@ import { AnswerButtons } from '../../ui/AnswerButtons.tsx';
 import { Button, Dialog } from '../../ui/index.ts';
 import { listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import styles from './LevelQuestion.module.css';
+import type { RunStore } from './pageStore.ts';
 import { findStagedQuestion, type GivenAnswer, type ProgramStore } from './programStore.ts';
 import { keepUnitsAttached } from './units.ts';
 
@@ -26,6 +27,7 @@ export function LevelQuestion({ store, onReveal }: Props & { readonly onReveal: 
         <Button kind="plain" size="small" onClick={() => onReveal()}>
           Show the rule
         </Button>
+        {question && <small>To look again, select a step below the picture, or use “Step back”.</small>}
       </footer>
     </section>
   );
@@ -39,7 +41,7 @@ export function AnswerResult({ answer: { question, index } }: { readonly answer:
     <section className={styles.result} aria-label="Your answer">
       {chosen !== right && (
         <p data-right="false">
-          <b>Not quite.</b> {keepUnitsAttached(chosen.explanation)}
+          <b>Not quite: “{chosen.text}”.</b> {keepUnitsAttached(chosen.explanation)}
         </p>
       )}
       <p data-right="true">
@@ -71,7 +73,7 @@ export function AnswerResult({ answer: { question, index } }: { readonly answer:
 }
 
 /** Says that the stage doesn't show the learner's code, and why. */
-export function ExampleNotice({ store }: Props) {
+export function ExampleNotice({ store }: { readonly store: RunStore }) {
   const { level, results, mistake } = useStore(store);
   const previous = listEarlierLevels(store.program, level).at(-1)!;
   function describeOwnCode(): string {
@@ -86,6 +88,15 @@ export function ExampleNotice({ store }: Props) {
         <button type="button" className={styles.link} onClick={() => store.showLevel(false)}>
           Show my run
         </button>
+      )}{' '}
+      {store.kind === 'browser' && results[level.id] !== 'passed' && (
+        <Button
+          size="small"
+          title="You can get your own code back from “Versions”."
+          onClick={() => store.replaceCode(previous.solution)}
+        >
+          Start from that solution
+        </Button>
       )}
     </p>
   );

@@ -38,6 +38,7 @@ const FAULT_LEAD_IN_MS = 1_000;
 export type GivenAnswer = {
   readonly level: Level;
   readonly ranCode: string | undefined;
+  readonly run: ProgramRun | undefined;
   readonly question: Question;
   readonly index: number;
 };
@@ -125,9 +126,9 @@ export const findStagedQuestion = ({ run, level, stagedLevel }: ProgramState): Q
 export const showsExample = ({ isExample = false, level, stagedLevel }: ProgramState): boolean =>
   isExample && stagedLevel === level;
 
-/** The run's harm, without its cause while the level asks for that. */
+/** The run's harm, without its cause while the level asks for that or the answer explains it. */
 export function getShownHarm(state: ProgramState): Harm | undefined {
-  const question = areRulesHidden(state) ? findStagedQuestion(state) : undefined;
+  const question = areRulesHidden(state) || state.answer?.run === state.run ? findStagedQuestion(state) : undefined;
   return question?.symptom ?? getHarm(state.run);
 }
 
@@ -247,9 +248,9 @@ export function createProgramStore(
 
   /** Without the index of an answer, it skips the question. */
   function revealRules(index?: number): void {
-    const { level, ranCode, revealedLevels = [], savesRevealed, isOpening, isExample } = get();
+    const { level, ranCode, run, revealedLevels = [], savesRevealed, isOpening, isExample } = get();
     const question = findStagedQuestion(get());
-    const answer = question && index !== undefined ? { level, ranCode, question, index } : undefined;
+    const answer = question && index !== undefined ? { level, ranCode, run, question, index } : undefined;
     set({ answer, revealedLevels: [...revealedLevels, level.id] });
     if (savesRevealed) addRevealedLevel(program.id, level.id);
     // An explanation is about the run on the stage, so only skipping leaves the example.

@@ -32,7 +32,7 @@ async function open(program: Program, level: Level, code: string) {
 }
 
 describe('a level’s question', () => {
-  test.each(['split-vote', 'restart', 'old-log', 'figure-8'])('%s hides the cause until it’s answered', async (id) => {
+  test.each(['split-vote', 'restart', 'old-log', 'figure-8'])('%s hides the cause until the next run', async (id) => {
     const level = findLevel(raft, id)!;
     const store = await open(raft, level, getPreviousSolution(level));
     const { run, isExample } = store.getState();
@@ -40,7 +40,9 @@ describe('a level’s question', () => {
     expect(run!.question!.answers.filter(({ isRight }) => isRight)).toHaveLength(1);
     expect(getShownHarm(store.getState())).toEqual(run!.question!.symptom);
     store.revealRules(0);
-    expect(getShownHarm(store.getState())).toBe(getHarm(run));
+    expect(getShownHarm(store.getState())).toEqual(run!.question!.symptom);
+    store.run();
+    await expect.poll(() => getShownHarm(store.getState())).toEqual(getHarm(run));
     expect(areRulesHidden(createBrowserStore(raft, id, undefined).getState())).toBe(false);
   });
 

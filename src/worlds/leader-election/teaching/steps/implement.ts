@@ -151,7 +151,7 @@ export const implement: readonly Step<LeaderElectionPresetId>[] = [
     say: 'Give your leader a deadline for renewing its lease.',
     notes:
       'This is the hardest level. A flag that is set in a `catch` comes too late, because the renewal hangs for 30 s. Keep a deadline, and check it between the plan and the write. The sentence to hear from somebody: “the lease counts from when I *asked*, not from when I was answered”.',
-    ifRunningLate: 'Read the hint aloud immediately. After six minutes, everyone presses *Use a solution*.',
+    ifRunningLate: 'Read the hint aloud immediately. After six minutes, everyone uses the hint’s solution.',
     sections: [],
   },
 ];

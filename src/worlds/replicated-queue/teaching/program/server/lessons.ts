@@ -129,7 +129,8 @@ export const RESTART: Lesson = {
   title: 'Restart',
   opening: {
     goal: 'Keep to one leader per term, even with crashes.',
-    brief: 'A server crashes during an election, and comes straight back. Watch who becomes leader.',
+    brief:
+      'Two candidates are cut off from each other. The third server votes, crashes and comes straight back. Watch who becomes leader.',
     findQuestion: questions.findRestartQuestion,
   },
   atWork: {
@@ -274,7 +275,7 @@ export const OLD_LOG: Lesson = {
     },
     {
       name: 'Keep your timer running',
-      text: 'A higher term alone doesn’t reset your timer, or a candidate that you keep refusing could block every election. A leader that steps down needs a running timer too.',
+      text: 'Don’t reset your timer just because you see a higher term. Otherwise, a candidate that you keep refusing could block every election. A leader that steps down needs a running timer too.',
       section: 'Figure 2',
     },
   ],

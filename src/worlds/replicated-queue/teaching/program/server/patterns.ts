@@ -87,7 +87,7 @@ export const currentTermCommit = createPattern(
   'Commit in your own term',
   'reads-wait-for-commit',
   (run) =>
-    `Your log is committed up to entry ${getCommitIndex(run)}. Once a majority has an entry from the leader’s own term, no server without it can win.`,
+    `Your log is committed up to entry ${getCommitIndex(run)}. Once a majority has an entry from the leader’s own term, no server without it can win. An uncommitted job may still vanish, which is fine: its client never got an OK.`,
 );
 
 export const idempotentAppend = createPattern(

@@ -4,6 +4,7 @@ import type { RaftRun } from '../../../model/types.ts';
 import { findTwoLeaders } from './findings/elections.ts';
 import { findNoLeader } from './findings/leadership.ts';
 import { findAddCall, findCommitCall, findLogViolation } from './findings/logs.ts';
+import { getClusterAt } from './history.ts';
 import { createHarm, formatLogEnd, formatServers, formatSubject, mark, markAll, markLeader } from './report.ts';
 import { formatEntry } from './state.ts';
 
@@ -90,13 +91,18 @@ export function findOldLogQuestion(run: RaftRun): Question | undefined {
   const vote = finding.cause.call;
   const job = formatEntry(commit.entry);
   const winner = formatAddress(leader.server);
+  const voterState = getClusterAt(run, vote.entryId)[vote.server]!.state;
+  const unheardCommit =
+    voterState.commitIndex < commit.index
+      ? ` ${formatSubject(vote.server)} doesn’t know of that commit, so its copy isn’t filled in.`
+      : '';
   return {
     symptom: createHarm(
       finding.atMicros,
-      `${formatSubject(commit.server)} committed ${job} as entry ${commit.index}, but ${winner} now leads without it.`,
+      `${formatSubject(commit.server)} committed ${job} as entry ${commit.index}, but ${winner} now leads without it.${unheardCommit}`,
       [mark(findCommitCall(run, commit)), mark(vote), markLeader(leader)],
     ),
-    text: `${formatSubject(vote.server)} voted for ${winner}, which lacks the committed ${job}. A voter should refuse a candidate that’s behind it. Which comparison protects committed jobs in every run?`,
+    text: `${formatSubject(vote.server)} voted for ${winner}, which lacks the committed ${job}. In other runs, a cut-off leader keeps adding jobs in its old term, while a new leader commits others. What should a voter compare to tell that a candidate is behind?`,
     answers: [
       {
         text: 'The last entry’s term, and if that’s equal, the log’s length',
@@ -120,7 +126,9 @@ export function findFigure8Question(run: RaftRun): Question | undefined {
   const finding = findLogViolation(run);
   if (finding?.kind !== 'leaderCompleteness' || finding.cause.kind !== 'oldTerm') return undefined;
   const { commit, leader, onDisk } = finding;
-  const rivalTerm = leader.call.before.log.at(-1)!.term;
+  const rivalLog = leader.call.before.log;
+  const rivalEnd = { index: rivalLog.length - 1, entry: rivalLog.at(-1)! };
+  const rivalTerm = rivalEnd.entry.term;
   if (rivalTerm <= commit.entry.term || rivalTerm >= commit.term) return undefined;
   const job = formatEntry(commit.entry);
   const committer = formatAddress(commit.server);
@@ -131,6 +139,7 @@ export function findFigure8Question(run: RaftRun): Question | undefined {
       `${formatSubject(commit.server)} committed ${job} as entry ${commit.index} once ${formatServers(onDisk)} had it, but ${rival} now leads without it.`,
       [
         mark(findAddCall(run, commit), `in term ${commit.entry.term}`),
+        mark(findAddCall(run, { ...commit, ...rivalEnd }, leader.server), `in term ${rivalTerm}`),
         mark(findCommitCall(run, commit), `in term ${commit.term}`),
         ...leader.votes.map((vote) => mark(vote, formatLogEnd(vote.before))),
         mark(leader.call, formatLogEnd(leader.call.before)),

@@ -29,7 +29,7 @@ export type Fields = { [key: PropertyKey]: unknown };
 /** A line of the learner's code, and the line that called the helper function around it. */
 export type Place = { readonly line: number; caller?: number };
 
-export type Signal = {
+type Signal = {
   readonly aborted: boolean;
   readonly reason: unknown;
   addEventListener(type: 'abort', listener: () => void): void;

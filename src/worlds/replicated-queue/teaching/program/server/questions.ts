@@ -94,7 +94,7 @@ export function findOldLogQuestion(run: RaftRun): Question | undefined {
   const voterState = getClusterAt(run, vote.entryId)[vote.server]!.state;
   const unheardCommit =
     voterState.commitIndex < commit.index
-      ? ` ${formatSubject(vote.server)} doesn’t know of that commit, so its copy isn’t filled in.`
+      ? ` ${formatSubject(vote.server)} doesn’t know of that commit, so its copy is dashed.`
       : '';
   return {
     symptom: createHarm(
@@ -141,7 +141,7 @@ export function findFigure8Question(run: RaftRun): Question | undefined {
         mark(findAddCall(run, commit), `in term ${commit.entry.term}`),
         mark(findAddCall(run, { ...commit, ...rivalEnd }, leader.server), `in term ${rivalTerm}`),
         mark(findCommitCall(run, commit), `in term ${commit.term}`),
-        ...leader.votes.map((vote) => mark(vote, formatLogEnd(vote.before))),
+        ...leader.votes.map((vote) => mark(vote, `own ${formatLogEnd(vote.before)}`)),
         mark(leader.call, formatLogEnd(leader.call.before)),
       ],
     ),

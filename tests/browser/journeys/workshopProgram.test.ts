@@ -6,7 +6,6 @@ import {
   findAccessibilityViolations,
   LAPTOP,
   menuItem,
-  node,
   pressProcess,
   primaryButton,
   test,
@@ -55,7 +54,7 @@ test('a workshop carries the learner’s code from step to step, but not to the 
   await page.keyboard.press('k');
   await evidence(page).getByText('2 actions').waitFor();
   expect(page.url()).not.toContain('do=');
-  await node(page, 'photo-store').click();
+  await pressProcess(page, 'photo-store');
   await evidence(page).getByText('This run fails a check').waitFor();
   await goTo(page, 'recap');
   await page.getByRole('link', { name: 'Free play, with your own faults' }).click();

@@ -153,7 +153,7 @@ describe('leases', () => {
     ['defaults-event-hubs', 'partition'],
   ])('leave only the names and the checkpoint in the logs of %s', (id, noun) => {
     const texts = getNodeTexts(drawAt(id, 7_000), 'broker');
-    expect(texts).toEqual([...[0, 1, 2, 3].map((number) => `${noun} ${number}`), 'checkpoint']);
+    expect(texts).toEqual([...[0, 1, 2, 3].map((number) => `${noun} ${number}`), 'broker', 'checkpoint']);
   });
 
   it('number the record that the user follows', () => {

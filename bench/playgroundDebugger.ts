@@ -17,6 +17,8 @@ export function measureStepsAndCards(
   function readCard(): void {
     const event = session.getViewEventCount();
     const entries = event ? readStep(session, rules, event).entries : [];
+    // In a broken system, all steps may be timeouts or losses, which deliver nothing.
+    for (const { id } of session.getState().frame.view.inFlight().slice(0, 1)) messageIds.add(id);
     for (const { kind, causeId } of entries) if (kind === 'messageDelivered') messageIds.add(causeId);
   }
   const measureSteps = (direction: 1 | -1) =>
@@ -24,7 +26,7 @@ export function measureStepsAndCards(
       measure(() => seekStep(session, { direction, rules, matches: ({ isNotable }) => isNotable }, readCard)),
     );
   const forward = measureSteps(1);
-  // These messages have arrived, so their cards need a replay.
+  // Most of these messages have arrived, so their cards need a replay.
   const messages = [...messageIds].map((id) => measure(() => findMessage(session, id)));
   const jobIds = session
     .getState()

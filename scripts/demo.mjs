@@ -122,7 +122,8 @@ async function captureProgram(browser, url) {
   await evidence.locator('[data-status="failed"]').waitFor();
   const editor = page.getByRole('textbox', { name: 'Your program' });
   await editor.waitFor();
-  for (const name of ['Hint', 'Use a solution', 'Next: One vote']) await page.getByRole('button', { name }).click();
+  for (const name of ['Hint', 'Use this level’s solution', 'Next: One vote'])
+    await page.getByRole('button', { name }).click();
   await evidence.getByText('Election Safety').first().waitFor();
   await page.getByRole('button', { name: 'Details' }).first().click();
   await evidence.getByRole('list', { name: 'Calls' }).getByRole('button').last().click();

@@ -1,8 +1,8 @@
-// A worker that retries and times out with Polly 8. Copy it and Lockstep's package into an empty folder, and run:
+// A worker that retries and times out with Polly 8. Copy it into an empty folder, and run:
 //
-//     npx --no-audit --prefix . ./lockstep-1.8.0.tgz build worker PollyWorker.cs    (reports that Polly is missing)
+//     lockstep build worker PollyWorker.cs    (reports that Polly is missing)
 //     dotnet add package Polly.Core
-//     npx --no-audit --prefix . ./lockstep-1.8.0.tgz build worker PollyWorker.cs
+//     lockstep build worker PollyWorker.cs
 using Polly;
 using Polly.Retry;
 using Polly.Timeout;

@@ -4,10 +4,8 @@ import { copyFileSync, createWriteStream, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { parseArgs } from 'node:util';
-import { median, ROOT, startSide, withCommit } from './sides.mjs';
+import { LAST_RELEASE, median, ROOT, startSide, withCommit } from './sides.mjs';
 
-/** Version 1.6.0. */
-const BASELINE = '81062cd7';
 const PROGRAM = 'bench/logImport.ts';
 const JOB_COUNT = 500_000;
 const WORKER_COUNT = 16;
@@ -61,7 +59,7 @@ export async function benchLogs(args) {
     allowPositionals: true,
     options: { pairs: { type: 'string', default: '3' } },
   });
-  const [revision = BASELINE] = positionals;
+  const [revision = LAST_RELEASE.commit] = positionals;
   const pairCount = Number(values.pairs);
   if (!Number.isInteger(pairCount) || pairCount < 1) {
     console.error(`--pairs is "${values.pairs}": expected a whole number of at least 1.`);
@@ -70,7 +68,7 @@ export async function benchLogs(args) {
   return withCommit(revision, async (before, folder) => {
     const file = join(folder, 'jobs.csv');
     await pipeline(generateRows(), createWriteStream(file));
-    // The baseline is older than this benchmark.
+    // The baseline may be older than this benchmark.
     copyFileSync(join(ROOT, PROGRAM), join(before, PROGRAM));
     /** @param {string} tree @returns {Promise<ImportCost>} */
     const measure = async (tree) => {

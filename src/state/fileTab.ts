@@ -38,6 +38,8 @@ type FileTabState = {
   readonly relaysRuns: boolean;
   /** The last report since this page was loaded. A room gets only these, and not a stored file from another day. */
   readonly report?: FileReport | undefined;
+  /** The user has pressed *Disconnect* in this tab, and so has chosen the page's own code. */
+  readonly prefersDraft?: boolean;
   /** The last level that the workshop's steps have introduced. */
   readonly reachedLevel?: string | undefined;
 };
@@ -130,7 +132,7 @@ export function openFileTab(port: number): boolean {
   if (window.open(origin, 'lockstep-file') === null) return false;
   saveFileTabOrigin(origin);
   listenToFileTab(origin);
-  set({ status: 'closed' });
+  set({ status: 'closed', prefersDraft: false });
   return true;
 }
 
@@ -146,5 +148,5 @@ export function disconnectFileTab(): void {
   tab = undefined;
   saveFileTabOrigin(undefined);
   writeTabValue(PROGRAM_KEY, undefined);
-  set({ status: 'closed', relaysRuns: false }, true);
+  set({ status: 'closed', relaysRuns: false, prefersDraft: true }, true);
 }

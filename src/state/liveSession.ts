@@ -49,6 +49,8 @@ export type ParticipantSession = LiveSessionBase & {
   readonly reportAttack: (exerciseId: string, result: StressTestProgress) => void;
   /** Reports the participant's own code, once it runs, and the levels that it passes. */
   readonly reportProgram: (program: SubmittedProgram) => void;
+  /** The latest report from any of this browser's tabs. */
+  readonly findSentProgram: (programId: string) => SubmittedProgram | undefined;
   /** Stands in for `FollowingBar` beside a program. With `programId`, it says where the participant's code goes. */
   readonly ProgramBar: ComponentType<{ readonly programId: string | undefined }>;
   /** Replaces the transport while the participant is following. */

@@ -86,6 +86,7 @@ function createParticipantSession(client: ParticipantClient): ParticipantSession
       if (tried?.exercise === exercise) client.submit({ tried: { ...tried, held, runs } });
     },
     reportProgram: client.submitProgram,
+    findSentProgram: client.findSentProgram,
     ProgramBar,
     Badge: FollowButton,
     FollowingBar,

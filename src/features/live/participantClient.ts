@@ -110,6 +110,7 @@ export type ParticipantClient = {
   /** Updates the store and sends the change to the server. */
   readonly submit: (change: Partial<Pick<ParticipantState, 'name' | 'sentences' | 'tried'>>) => void;
   readonly submitProgram: (program: SubmittedProgram) => void;
+  readonly findSentProgram: (programId: string) => SubmittedProgram | undefined;
   readonly vote: (number: number, isGranted: boolean) => void;
   readonly startFollowing: () => void;
   readonly stopFollowing: () => void;
@@ -362,8 +363,10 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     );
   }
 
+  const findSentProgram = (programId: string) => findSubmittedProgram(submitter.read(), programId);
+
   function submitProgram(program: SubmittedProgram): void {
-    const sent = findSubmittedProgram(submitter.read(), program.program);
+    const sent = findSentProgram(program.program);
     const isNew =
       sent?.code !== program.code ||
       sent?.link !== program.link ||
@@ -552,6 +555,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       store.setState({ ...change, sentences: submitter.read().sentences ?? {} });
     },
     submitProgram,
+    findSentProgram,
     vote,
     stopFollowing,
     startFollowing,

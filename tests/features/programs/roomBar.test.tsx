@@ -1,0 +1,41 @@
+import { render } from '@testing-library/react';
+import { afterEach, expect, test, vi } from 'vitest';
+import { createBrowserStore } from '../../../src/features/programs/browserStore.ts';
+import { RoomBar } from '../../../src/features/programs/RoomBar.tsx';
+import { saveFileReport } from '../../../src/state/fileReports.ts';
+import { disconnectFileTab, fileTabStore } from '../../../src/state/fileTab.ts';
+import { LiveSessionContext, type ParticipantSession } from '../../../src/state/liveSession.ts';
+import { workerProgram } from '../../../src/worlds/work-queue/teaching/program/program.ts';
+
+const FILE = '// file';
+const DRAFT = '// draft';
+
+afterEach(() => localStorage.clear());
+
+test.each([
+  { name: 'another tab has sent the file', sent: { code: FILE }, isSubmitted: false },
+  { name: 'the file was too long to send', sent: {}, isSubmitted: false },
+  { name: 'the user has edited the draft', sent: { code: FILE }, ranCode: '// edited', isSubmitted: true },
+  { name: 'the user has disconnected', sent: { code: FILE }, disconnects: true, isSubmitted: true },
+  { name: 'the room has an earlier draft', sent: { code: '// earlier' }, isSubmitted: true },
+  { name: 'the file is from another day', sent: undefined, isSubmitted: true },
+])('submits a graded draft if $name: $isSubmitted', ({ sent, ranCode = DRAFT, disconnects, isSubmitted }) => {
+  fileTabStore.setState(fileTabStore.getInitialState(), true);
+  saveFileReport({ program: 'worker', name: 'Worker.cs', language: 'csharp', code: FILE, results: {} });
+  if (disconnects) disconnectFileTab();
+  const participant: Partial<ParticipantSession> = {
+    role: 'participant',
+    reportProgram: vi.fn(),
+    findSentProgram: (program) => sent && { program, passed: [], ...sent },
+    ProgramBar: () => null,
+  };
+  const store = createBrowserStore(workerProgram, null, undefined);
+  store.setState({ code: DRAFT });
+  render(
+    <LiveSessionContext value={participant as ParticipantSession}>
+      <RoomBar store={store} />
+    </LiveSessionContext>,
+  );
+  store.setState({ ranCode, results: { failures: 1 } });
+  expect(participant.reportProgram).toHaveBeenCalledTimes(isSubmitted ? 1 : 0);
+});

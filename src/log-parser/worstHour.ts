@@ -89,20 +89,21 @@ function cutHour(log: QueueLog, from: number, zeroMs: number): Excerpt {
   const endMs = Math.min(log.lengthMs, zeroMs + HOUR_MS, fullMs);
   const lengthMs = Math.max(0, endMs - zeroMs);
   const reachesZero = ({ startMs, workMs }: RecordedAttempt) => startMs + workMs > zeroMs || startMs >= zeroMs;
-  const jobs = log.jobs.flatMap((job, index) => {
+  const clippedJobs = log.jobs.flatMap((job, index) => {
     if (index >= from + MAX_JOBS || job.arrivedMs > zeroMs + lengthMs) return [];
     if (index < from && !job.attempts.some(reachesZero)) return [];
     const clipped = job.attempts.filter(reachesZero).map((attempt) => clipAttempt(attempt, zeroMs));
     const { unseen, hasOmittedAttempt, ...kept } = job;
     const arrivedMs = index < from ? clipped[0]!.startMs : job.arrivedMs - zeroMs;
-    return [{ ...kept, arrivedMs, attempts: clipped }];
+    return [{ numberInLog: index + 1, job: { ...kept, arrivedMs, attempts: clipped } }];
   });
+  const played = clippedJobs.sort((a, b) => a.job.arrivedMs - b.job.arrivedMs).slice(0, MAX_JOBS);
   const excerpt: QueueLog = {
     ...log,
     clock: log.clock && { ...log.clock, zeroMs: log.clock.zeroMs + zeroMs },
     lengthMs,
     bursts: undefined,
-    jobs: jobs.sort((a, b) => a.arrivedMs - b.arrivedMs).slice(0, MAX_JOBS),
+    jobs: played.map(({ job }) => job),
     outages: log.outages
       .filter((item) => item.toMs > zeroMs && item.fromMs < endMs)
       .map((outage) => ({
@@ -119,7 +120,8 @@ function cutHour(log: QueueLog, from: number, zeroMs: number): Excerpt {
       })),
   };
   const findings = log.findings?.map(({ exampleJob, ...finding }) => {
-    const index = excerpt.jobs.findIndex(({ name }) => name === finding.exampleId);
+    // Its id can't identify the example, because ids may be reused.
+    const index = played.findIndex(({ numberInLog }) => numberInLog === exampleJob);
     return index < 0 ? finding : { ...finding, exampleJob: index + 1 };
   });
   return { log: { ...excerpt, findings }, fromMs: zeroMs };

@@ -200,6 +200,12 @@ describe('a log that is cut', () => {
     expect(played.findings).toMatchObject([{ exampleId: 'a', exampleJob: 2 }]);
   });
 
+  test('doesn’t take another job with the same id for the example', () => {
+    const { played } = read([HEADER, ...retried(0), row('a', 10, 11), ...twice]);
+    expect(played.findings).toMatchObject([{ kind: 'completedTwice', exampleId: 'a' }]);
+    expect(played.findings![0]).not.toHaveProperty('exampleJob');
+  });
+
   test('doesn’t blame a class that succeeds outside the part that plays', () => {
     const rows = [...labels('too wide'), row('m', 15, 16), row('l', LATER, LATER + 1, '', 'Label')];
     expect(read([HEADER, ...rows]).overview.findings).toEqual([]);

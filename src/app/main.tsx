@@ -29,10 +29,16 @@ reportPendingWork((kinds) => document.documentElement.setAttribute('data-busy', 
 
 function Root({ children }: { readonly children: ReactNode }) {
   useEffect(endStart, []);
-  return <StrictMode>{children}</StrictMode>;
+  return children;
 }
 
-const render = (page: ReactNode) => root && createRoot(root).render(<Root>{page}</Root>);
+const render = (page: ReactNode) =>
+  root &&
+  createRoot(root).render(
+    <StrictMode>
+      <Root>{page}</Root>
+    </StrictMode>,
+  );
 
 restoreHistoryEntry();
 resumeFromStaticPage();

@@ -34,7 +34,7 @@ export function inferAttemptLimit(
   timeline: readonly TimelineAttempt[],
   backoffFactor: number,
 ): AttemptLimit {
-  const retries = timeline.filter(({ retry, isCutOff }) => retry > 0 && !isCutOff);
+  const retries = timeline.filter(({ retry, isBackoffUnknown }) => retry > 0 && !isBackoffUnknown);
   const longestPauseMs = maxOf(retries.map(({ startMs, readyMs }) => startMs - readyMs));
   // A pending retry shows that the limit allows one more attempt.
   const mostAttempts = maxOf(log.jobs.map((job) => countAttempts(job) + (awaitsRetry(job) ? 1 : 0)));

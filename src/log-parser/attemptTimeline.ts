@@ -7,7 +7,7 @@ export type TimelineAttempt = RecordedAttempt & {
   /** When its job arrived, or the previous attempt ended. */
   readonly readyMs: number;
   /** The previous attempt is missing from the file or didn't fail by itself, so the wait since `readyMs` is no backoff. */
-  readonly isCutOff: boolean;
+  readonly isBackoffUnknown: boolean;
   readonly endMs: number;
   readonly hasSameWorker: boolean;
   /** For how long its worker had been without a job. */
@@ -22,7 +22,7 @@ export function buildAttemptTimeline({ jobs }: QueueLog): readonly TimelineAttem
       return {
         retry: index + unseen,
         readyMs: previous === undefined ? arrivedMs : previous.startMs + previous.workMs,
-        isCutOff:
+        isBackoffUnknown:
           previous === undefined ? unseen > 0 : previous.end === 'repeated' || previous.end === 'failedAtShutdown',
         endMs: attempt.startMs + attempt.workMs,
         hasSameWorker: previous?.worker === attempt.worker,

@@ -67,7 +67,7 @@ const percentile20 = (waits: readonly number[]): number => quantile(waits, 0.2);
 /** The waits before the nth retries that hold no queueing time. */
 const getExactDelays = (retry: number, attempts: readonly TimelineAttempt[], betweenMs: number): readonly number[] =>
   attempts
-    .filter((attempt) => attempt.retry === retry && !attempt.isCutOff && foundIdleWorker(attempt, betweenMs))
+    .filter((attempt) => attempt.retry === retry && !attempt.isBackoffUnknown && foundIdleWorker(attempt, betweenMs))
     .map(({ startMs, readyMs }) => startMs - readyMs);
 
 /** The first and last deciles are in a ratio of 0.11 with full jitter, and of 0.58 with equal jitter. */
@@ -88,7 +88,9 @@ function estimateRetryDelayMs(
   const firstAttempts = attempts.filter((attempt) => attempt.retry === 0);
   const waits = attempts.flatMap((attempt) => {
     const joined =
-      attempt.retry === retry && !attempt.isCutOff ? estimateRejoinTime(attempt, firstAttempts, betweenMs) : undefined;
+      attempt.retry === retry && !attempt.isBackoffUnknown
+        ? estimateRejoinTime(attempt, firstAttempts, betweenMs)
+        : undefined;
     return joined === undefined ? [] : [joined.map((ms) => ms - attempt.readyMs) as [earliest: number, latest: number]];
   });
   if (waits.length < MIN_SAMPLES) {

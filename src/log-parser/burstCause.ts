@@ -20,12 +20,12 @@ export const hasRecovered = ({ job }: StartedAttempt, jobs: Groups<StartedAttemp
   jobs.getLast(job)!.end === 'done';
 
 /** The few failures in a burst that a retry cured, if their errors differ from all others. They prove nothing about those. */
-export function findBystanders(
+export function listUnrelatedFailures(
   failed: readonly StartedAttempt[],
   jobs: Groups<StartedAttempt>,
 ): readonly StartedAttempt[] {
   const recovered = failed.filter((attempt) => hasRecovered(attempt, jobs));
-  if (recovered.length === 0 || 2 * recovered.length >= failed.length) return [];
+  if (recovered.length === 0 || recovered.length >= failed.length / 2) return [];
   const errors = failed.filter((attempt) => !hasRecovered(attempt, jobs)).map(({ error }) => error);
   // One outage can cause several transient errors, such as a refused connection and a timeout.
   if (errors.some((error) => error === undefined || looksTransient(error))) return [];

@@ -21,6 +21,15 @@ export type ImportReport = {
   readonly unusedFailures: { readonly count: number; readonly firstLine: number } | undefined;
 };
 
+export const UNMATCHED_FAILURE = 'look like failures outside any attempt that we know';
+export const UNENDED_FAILURE = 'look like failures of an attempt that hadn’t ended';
+
+/** The reasons that already tell the reader about possible failures, each with its singular. */
+const FAILURE_REASONS = new Map([
+  [UNMATCHED_FAILURE, 'looks like a failure outside any attempt that we know'],
+  [UNENDED_FAILURE, 'looks like a failure of an attempt that hadn’t ended'],
+]);
+
 /** Sentences that account for every line, row or span of the file. */
 export function describeReport({
   format,
@@ -42,8 +51,8 @@ export function describeReport({
     ),
   ];
   if (unusedFailures === undefined) return sentences;
-  const saysFailure = skipped.filter(({ reason }) => reason.startsWith('look like failures'));
-  if (sumBy(saysFailure, ({ count }) => count) === unusedFailures.count) return sentences;
+  const reportedFailures = skipped.filter(({ reason }) => FAILURE_REASONS.has(reason));
+  if (sumBy(reportedFailures, ({ count }) => count) === unusedFailures.count) return sentences;
   const failures = formatCounted(
     unusedFailures.count,
     `unused ${unit} looks like a failure`,
@@ -65,6 +74,5 @@ const IRREGULAR_VERBS = new Map([
 
 /** Conjugates the verb that a reason begins with. */
 const toSingular = (reason: string): string =>
-  reason
-    .replace('like failures', 'like a failure')
-    .replace(/^\S+/, (verb) => IRREGULAR_VERBS.get(verb) ?? (/(?:ch|sh|s)$/.test(verb) ? `${verb}es` : `${verb}s`));
+  FAILURE_REASONS.get(reason) ??
+  reason.replace(/^\S+/, (verb) => IRREGULAR_VERBS.get(verb) ?? (/(?:ch|sh|s)$/.test(verb) ? `${verb}es` : `${verb}s`));

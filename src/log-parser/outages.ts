@@ -1,6 +1,6 @@
 import { log } from '../simulation/kernel/mathematics.ts';
 import { clamp, sum, sumBy } from '../utils/math.ts';
-import { type BurstCause, classifyBurst, findBystanders, hasRecovered } from './burstCause.ts';
+import { type BurstCause, classifyBurst, hasRecovered, listUnrelatedFailures } from './burstCause.ts';
 import { type BurstEvidence, isSilence, measureBurst } from './burstEvidence.ts';
 import type { Groups } from './groups.ts';
 import { median } from './median.ts';
@@ -127,7 +127,7 @@ function toBurst(
   precisionMs: number,
 ): FailureBurst {
   const candidates = attempts.slice(from, to);
-  for (const bystander of findBystanders(getFailures(candidates), jobs)) bystander.hasOwnCause = true;
+  for (const failure of listUnrelatedFailures(getFailures(candidates), jobs)) failure.hasOwnCause = true;
   const inside = candidates.filter(({ hasOwnCause }) => !hasOwnCause);
   const failed = getFailures(inside);
   const fromMs = inside[0]!.startMs;
@@ -150,7 +150,7 @@ function toBurst(
 
 /**
  * Detects bursts of failures among ended attempts, sorted by start. Candidates are confirmed against the failure rate
- * outside them. `jobs` holds each job's attempts. Marks a burst's bystanders with `hasOwnCause`.
+ * outside them. `jobs` holds each job's attempts. Marks the unrelated failures in a burst with `hasOwnCause`.
  */
 export function detectBursts(
   attempts: readonly StartedAttempt[],

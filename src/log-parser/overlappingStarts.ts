@@ -32,7 +32,8 @@ export function findOverlappingStarts<Event>(
     if (boundary === undefined) continue;
     const { endCount = 0, next } = unmatched.get(boundary.job) ?? {};
     if (boundary.type !== 'started') {
-      unmatched.set(boundary.job, { endCount: endCount + (next && isSameEnd(boundary, next) ? 0 : 1), next: boundary });
+      const isCounted = next !== undefined && isSameEnd(boundary, next);
+      unmatched.set(boundary.job, { endCount: isCounted ? endCount : endCount + 1, next: boundary });
       continue;
     }
     const beganEarlier = next?.type === 'done' && next.atMs - (next.durationMs ?? 0) < boundary.atMs - SAME_END_MS;

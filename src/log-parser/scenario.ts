@@ -3,7 +3,7 @@ import { DAY_MS, MAX_JOB_MS } from '../simulation/scenarios/commands.ts';
 import type { Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
 import { clamp, maxOf } from '../utils/math.ts';
 import { encodeRecord } from './encodeRecord.ts';
-import { withoutQuotes } from './findings/withoutNames.ts';
+import { withoutNames } from './findings/withoutNames.ts';
 import type { LostWorker, QueueLog, RecordedJob } from './log.ts';
 import { median } from './median.ts';
 import type { LoggedOutage } from './outages.ts';
@@ -105,7 +105,7 @@ export function createScenarioFromLog(
     script: script.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.atMs - b.atMs),
     start: {
       record: encodeRecord(log, keepNames),
-      ...(log.findings && { findings: keepNames ? log.findings : log.findings.map(withoutQuotes) }),
+      ...(log.findings && { findings: keepNames ? log.findings : log.findings.map(withoutNames) }),
     },
   };
 }

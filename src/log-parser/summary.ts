@@ -34,10 +34,11 @@ function estimatePoisonJobs(log: QueueLog): number {
   return Math.round(sumBy(suspects, ({ failures }) => poisonProbability(failures)));
 }
 
-const describePoisonJobs = (poison: number, lost: number, hasFailingClass: boolean): string =>
-  poison >= lost
-    ? 'Another attempt probably wouldn’t help, so look at what is in them.'
-    : `We estimate that another attempt wouldn’t help ${poison} of them, so look at what is in them.${hasFailingClass ? '' : ' It might have saved the others.'}`;
+function describePoisonJobs(poison: number, lost: number, hasFailingClass: boolean): string {
+  if (poison >= lost) return 'Another attempt probably wouldn’t help, so look at what is in them.';
+  const estimate = `We estimate that another attempt wouldn’t help ${poison} of them, so look at what is in them.`;
+  return hasFailingClass ? estimate : `${estimate} It might have saved the others.`;
+}
 
 /** Summarises a log in a few sentences. */
 export function summarizeLog(log: QueueLog, report?: ImportReport): string {
@@ -50,6 +51,7 @@ export function summarizeLog(log: QueueLog, report?: ImportReport): string {
   const count = (wanted: NextRetry) => countWhere(jobs, ({ nextRetry }) => nextRetry === wanted);
   const [announced, assumed] = [count('announced'), count('assumed')];
   const hasSuccess = jobs.some(({ attempts }) => attempts.at(-1)?.end === 'done');
+  const hasFailingClass = jobs.some((job) => job.hasFailingClass);
   const unused = report?.unusedFailures;
   return [
     `${formatCounted(jobs.length, 'job')} and ${formatCounted(workers.length, 'worker')} in ${formatDuration(lengthMs * 1_000)}.`,
@@ -60,15 +62,7 @@ export function summarizeLog(log: QueueLog, report?: ImportReport): string {
     ...(lost + announced + assumed > 1 && !hasSuccess
       ? ['No attempt succeeded, so look first for a cause that all jobs share.']
       : []),
-    ...(poison > 0
-      ? [
-          describePoisonJobs(
-            poison,
-            lost,
-            jobs.some((job) => job.hasFailingClass),
-          ),
-        ]
-      : []),
+    ...(poison > 0 ? [describePoisonJobs(poison, lost, hasFailingClass)] : []),
     ...(announced > 0
       ? [`${formatCounted(announced, 'job was', 'jobs were')} waiting for a retry when the log ended.`]
       : []),

@@ -14,7 +14,7 @@ it('says what healing a partition has restored', () => {
   );
   expect(readScore(player).win).toMatchObject({
     kind: 'restored',
-    standing: { outcome: { id: 'leadersNow' }, withChange: 1, without: 2 },
+    interimResult: { outcome: { id: 'leadersNow' }, withChange: 1, without: 2 },
   });
 });
 
@@ -24,7 +24,7 @@ it('gives the figures of autoscaling, and forecasts the end of the timeouts inst
   );
   expect(readScore(player).win).toMatchObject({
     kind: 'undecided',
-    standing: { outcome: { id: 'gaveUp' }, withChange: player.metric('gaveUp') },
+    interimResult: { outcome: { id: 'gaveUp' }, withChange: player.metric('gaveUp') },
   });
   const { help, offers } = askWhatHelps(player);
   expect(offers).toEqual([]);

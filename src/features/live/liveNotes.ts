@@ -16,7 +16,7 @@ import { isFromLink, readLessons } from '../../state/savedLessons.ts';
 import { CAST_VOTE } from '../../worlds/replicated-queue/model/protocol/rules.ts';
 import { openCard } from '../authoring/lessons/customCards.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
-import type { ReadProgram } from '../presenter/notesProtocol.ts';
+import type { ProgramInNotes } from '../presenter/notesProtocol.ts';
 import { showProgram } from '../presenter/shownProgram.ts';
 import type { PresenterState } from './presenterState.ts';
 import { savePresenterSummary } from './presenterSummary.ts';
@@ -48,11 +48,11 @@ export function createLiveNotes(
       showProgram(session, { programId, author, code, passed, failure, link });
   }
 
-  function findReadProgram(): ReadProgram | undefined {
-    const { readEntry } = store.getState();
-    if (readEntry === undefined) return undefined;
-    const submitted = findSubmittedProgram(recorder.read().submissions[readEntry.id], readEntry.program);
-    return submitted && { ...readEntry, code: submitted.code, failure: submitted.failure };
+  function findProgramInNotes(): ProgramInNotes | undefined {
+    const { entryInNotes } = store.getState();
+    if (entryInNotes === undefined) return undefined;
+    const submitted = findSubmittedProgram(recorder.read().submissions[entryInNotes.id], entryInNotes.program);
+    return submitted && { ...entryInNotes, code: submitted.code, failure: submitted.failure };
   }
 
   function openLesson(id: string): void {
@@ -86,7 +86,7 @@ export function createLiveNotes(
         sentences,
         board,
         programBoard,
-        readProgram: findReadProgram(),
+        programInNotes: findProgramInNotes(),
         areBetsShown: revealedQuestion !== undefined && revealedQuestion === getCurrentQuestion(),
         shown: shownSentences,
         lessons: readLessons()
@@ -109,7 +109,7 @@ export function createLiveNotes(
         case 'showProgram':
           return openProgram(command.id, command.program);
         case 'readProgram':
-          return store.setState({ readEntry: command.entry });
+          return store.setState({ entryInNotes: command.entry });
         case 'goTo':
           return openLesson(command.lesson);
         case 'keep':

@@ -29,7 +29,7 @@ export type PresenterState = {
   readonly programs: readonly SubmittedProgram[];
   readonly programBoard: readonly ProgramBoardEntry[];
   /** The entry whose code is open in the notes. */
-  readonly readEntry?: Pick<ProgramBoardEntry, 'id' | 'program'> | undefined;
+  readonly entryInNotes?: Pick<ProgramBoardEntry, 'id' | 'program'> | undefined;
   /** Participants may act on the presenter's run. */
   readonly areActionsAllowed: boolean;
   /** What the participants were told: actions are allowed, and the open run takes them. */

@@ -1,9 +1,9 @@
 import { splitListing } from '../../grader/programs/listing.ts';
 import type { ProgramListing } from '../../worlds/registry/workshops/programList.prepared.ts';
 import styles from './LiveControls.module.css';
-import type { ReadProgram } from './notesProtocol.ts';
+import type { ProgramInNotes } from './notesProtocol.ts';
 
-type Props = { readonly author: string; readonly program: ProgramListing; readonly read: ReadProgram };
+type Props = { readonly author: string; readonly program: ProgramListing; readonly submitted: ProgramInNotes };
 
 /** Each file counts its lines from 1, as a failure does. */
 const numberLines = (code: string): string =>
@@ -15,7 +15,7 @@ const numberLines = (code: string): string =>
     .join('\n');
 
 /** A participant's code and its first failure, as plain text in the notes. */
-export function ProgramReader({ author, program, read: { code, failure } }: Props) {
+export function ProgramReader({ author, program, submitted: { code, failure } }: Props) {
   const level = program.levels.find(({ id }) => id === failure?.level);
   return (
     <section className={styles.reader} aria-label={`${author}’s code`}>

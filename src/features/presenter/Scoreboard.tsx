@@ -18,7 +18,7 @@ type ScoreboardProps = {
 
 /** Each participant's progress with the program and the exercises, for the notes. */
 export function Scoreboard({
-  liveStatus: { board, programBoard = [], readProgram },
+  liveStatus: { board, programBoard = [], programInNotes },
   program,
   sendCommand,
 }: ScoreboardProps) {
@@ -31,14 +31,14 @@ export function Scoreboard({
     return { name, note, score: formatScore(entry), command: { do: 'watch', link } };
   });
   function renderReader({ id, name, program: programId }: ProgramBoardEntry): ReactNode {
-    const isOpen = readProgram?.id === id && readProgram.program === programId;
+    const isOpen = programInNotes?.id === id && programInNotes.program === programId;
     const entry = isOpen ? undefined : { id, program: programId };
     return (
       <>
         <Button size="small" aria-expanded={isOpen} onClick={() => onCommand({ do: 'readProgram', entry })}>
           Read here
         </Button>
-        {isOpen && program && <ProgramReader author={name} program={program} read={readProgram} />}
+        {isOpen && program && <ProgramReader author={name} program={program} submitted={programInNotes} />}
       </>
     );
   }

@@ -28,7 +28,7 @@ export type NotesRun = NotesBet & {
 };
 
 /** The program of the participant with this `id`. */
-export type ReadProgram = Pick<SubmittedProgram, 'program' | 'code' | 'failure'> & { readonly id: string };
+export type ProgramInNotes = Pick<SubmittedProgram, 'program' | 'code' | 'failure'> & { readonly id: string };
 
 /** The state of a live session, as the notes show it. */
 export type LiveSessionStatus = {
@@ -49,7 +49,7 @@ export type LiveSessionStatus = {
   /** The participants' progress with their programs. A wall of 1.6.0 sends none. */
   readonly programBoard?: readonly ProgramBoardEntry[] | undefined;
   /** The one program that the trainer is reading. */
-  readonly readProgram?: ReadProgram | undefined;
+  readonly programInNotes?: ProgramInNotes | undefined;
   /** The custom lessons saved in the presenter's browser. */
   readonly lessons: readonly { readonly id: string; readonly title: string }[];
   /** The URL that opens these notes on the presenter's phone. */

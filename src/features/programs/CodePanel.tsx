@@ -91,6 +91,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp: wantsLevelHelp =
   const allCalls = file?.guide?.api ?? [...program.api, ...GLOBALS];
   const introduced = allCalls.filter((entry) => level.introduces.includes(getApiName(entry)));
   const hasNewCalls = canEdit && hasLevelHelp && hasRoomForCalls && !isDone && !hidesRules && introduced.length > 0;
+  const hasHint = isOwnCode && hasLevelHelp && !hidesRules;
   // Otherwise *All calls* or the ending has it.
   const needsLimitsLink = editor !== undefined && !canEdit && !showsEnding;
   return (
@@ -165,10 +166,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp: wantsLevelHelp =
         <RoomBar store={store} />
         {back}
         {file && <GradingProgress store={store} file={file} />}
-        {isOwnCode &&
-          hasLevelHelp &&
-          !hidesRules &&
-          (editor ? <EditorHint store={editor} /> : <FileHint store={store} />)}
+        {hasHint && (editor ? <EditorHint store={editor} /> : <FileHint store={store} />)}
         {canEdit && (
           <Button kind="plain" {...getSheetToggle('calls')}>
             All calls

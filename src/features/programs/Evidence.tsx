@@ -6,7 +6,7 @@ import type { Selection } from '../../playback/types.ts';
 import { withDisplayNames } from '../../simulation/scenarios/names.ts';
 import type { World } from '../../simulation/scenarios/types.ts';
 import { Button, CheckIcon, WarningIcon } from '../../ui/index.ts';
-import { isFreePlay, showsOnlyTable } from '../../worlds/shared/programs/program.ts';
+import { type Harm, isFreePlay, type Program, showsOnlyTable } from '../../worlds/shared/programs/program.ts';
 import { highlightStore } from '../panels/highlightStore.ts';
 import { useClickVerb } from '../panels/ToolPicker/useToolInstruction.ts';
 import { useTool } from '../panels/toolStore.ts';
@@ -16,7 +16,7 @@ import styles from './Evidence.module.css';
 import { ExampleNotice } from './LevelQuestion.tsx';
 import { areRulesHidden, getShownTask } from './opening.ts';
 import type { RunStore } from './pageStore.ts';
-import { findStagedQuestion, showsExample } from './programStore.ts';
+import { findStagedQuestion, type ProgramState, showsExample } from './programStore.ts';
 import { AllStepsButton, StepList } from './StepList.tsx';
 import { keepUnitsAttached } from './units.ts';
 import { listOwnMoments, useEvidence } from './useEvidence.ts';
@@ -28,10 +28,23 @@ import {
   getVerdict,
   getWaitingVerdict,
   isRunCurrent,
+  type Verdict,
 } from './verdict.ts';
 
 const describeSelection = (world: World, { kind, id }: Selection): string =>
   kind === 'item' ? `Calls about job ${id}` : `Calls made by ${withDisplayNames(world, id)}`;
+
+/** The old recording can't say how the run ends after a new action. A failure stays, so that its steps don't flicker. */
+function getShownVerdict(program: Program, state: ProgramState): Verdict {
+  const recorded = getVerdict(program, state);
+  return state.isActionPending && recorded.kind !== 'failed' ? getWaitingVerdict(state) : recorded;
+}
+
+/** A graded run that passes still shows as failed if the code fails an earlier level. */
+function getStatus(verdict: Verdict, ownFaultCount: number): Verdict['kind'] {
+  const hasRegression = verdict.kind === 'passed' && verdict.regression !== undefined;
+  return hasRegression && ownFaultCount === 0 ? 'failed' : verdict.kind;
+}
 
 /** The verdict on the run, with the calls that were measured for it. `children` stand between the two. */
 export function Evidence({ store, children }: { readonly store: RunStore; readonly children: ReactNode }) {
@@ -40,9 +53,7 @@ export function Evidence({ store, children }: { readonly store: RunStore; readon
   const isPageScrolling = useIsPageScrolling(store);
   const hasHandlers = store.program.library !== undefined;
   const { scenario } = state.run!;
-  const recorded = getVerdict(store.program, state);
-  // The old recording can't say how the run ends after a new action. A failure stays, so that its steps don't flicker.
-  const verdict = state.isActionPending && recorded.kind !== 'failed' ? getWaitingVerdict(state) : recorded;
+  const verdict = getShownVerdict(store.program, state);
   const harm = verdict.kind === 'failed' ? verdict.harm : undefined;
   const selection = useSession((session) => session.selection);
   const ownFaultCount = useSession((session) => listOwnMoments(session).length);
@@ -52,8 +63,7 @@ export function Evidence({ store, children }: { readonly store: RunStore; readon
     return () => highlightStore.setState({ caption: undefined });
   }, [harm]);
 
-  const hasRegression = verdict.kind === 'passed' && verdict.regression !== undefined && ownFaultCount === 0;
-  const status = selection ? 'open' : hasRegression ? 'failed' : verdict.kind;
+  const status = selection ? 'open' : getStatus(verdict, ownFaultCount);
   const showsForecast = ownFaultCount > 0 && !selection && isRunCurrent(state) && !state.isActionPending;
   const isAsking = areRulesHidden(state) && findStagedQuestion(state) !== undefined && ownFaultCount === 0;
   function getSummary(): string {
@@ -68,13 +78,6 @@ export function Evidence({ store, children }: { readonly store: RunStore; readon
     return pattern?.name === undefined ? summary : `${summary} Pattern: ${pattern.name}.`;
   }
   const sentence = selection ? describeSelection(world, selection) : getSummary();
-  const shownHarm = evidence?.harmMicros === undefined ? undefined : harm;
-  const subject = shownHarm?.subject;
-  const showsCalls = shownHarm === undefined || !showsOnlyTable(shownHarm);
-  const noCalls =
-    subject && !hasHandlers
-      ? `Up to this point, the program hadn’t made any calls about ${subject}.`
-      : 'There are no calls to show.';
   const canKill = state.ranCode !== undefined && !state.isDisconnected;
   const hasSteps = evidence !== undefined && evidence.cards.length > 0;
   return (
@@ -102,20 +105,44 @@ export function Evidence({ store, children }: { readonly store: RunStore; readon
         )}
       </div>
       {children}
-      {showsCalls && evidence?.fromMicros !== undefined && (
-        <p className={styles.since}>Since your action at {formatPlaybackClock(evidence.fromMicros, 1)}:</p>
-      )}
-      <div className={styles.body}>
-        {shownHarm?.table && <Counts table={shownHarm.table} />}
-        {showsCalls && hasSteps && <StepList steps={evidence} />}
-        {showsCalls && evidence?.cards.length === 0 && !state.isActionPending && (
-          <p className={styles.empty}>{noCalls}</p>
-        )}
-      </div>
+      <Calls
+        evidence={evidence}
+        harm={evidence?.harmMicros === undefined ? undefined : harm}
+        hasHandlers={hasHandlers}
+        isActionPending={state.isActionPending}
+      />
       {evidence === undefined && !showsExample(state) && !isAsking && canKill && (
         <KillInstruction hasHandlers={hasHandlers} />
       )}
     </section>
+  );
+}
+
+type CallsProps = {
+  readonly evidence: ReturnType<typeof useEvidence>;
+  /** Set if the evidence is about it, and not about the user's selection or action. */
+  readonly harm: Harm | undefined;
+  readonly hasHandlers: boolean;
+  readonly isActionPending: boolean | undefined;
+};
+
+function Calls({ evidence, harm, hasHandlers, isActionPending }: CallsProps) {
+  const steps = harm && showsOnlyTable(harm) ? undefined : evidence;
+  const noCalls =
+    harm?.subject && !hasHandlers
+      ? `Up to this point, the program hadn’t made any calls about ${harm.subject}.`
+      : 'There are no calls to show.';
+  return (
+    <>
+      {steps?.fromMicros !== undefined && (
+        <p className={styles.since}>Since your action at {formatPlaybackClock(steps.fromMicros, 1)}:</p>
+      )}
+      <div className={styles.body}>
+        {harm?.table && <Counts table={harm.table} />}
+        {steps && steps.cards.length > 0 && <StepList steps={steps} />}
+        {steps?.cards.length === 0 && !isActionPending && <p className={styles.empty}>{noCalls}</p>}
+      </div>
+    </>
   );
 }
 

@@ -4,16 +4,16 @@ import { saveOpenLevel } from '../../state/programProgress.ts';
 import { isFreePlay, type Program } from '../../worlds/shared/programs/program.ts';
 import { createServedStore, type ServedStore } from './servedStore.ts';
 
-const getFileKey = (programId: string, { file, relaysRuns } = fileTabStore.getState()): string | undefined =>
+const findFileKey = (programId: string, { file, relaysRuns } = fileTabStore.getState()): string | undefined =>
   file?.program === programId ? `${file.name} ${relaysRuns}` : undefined;
 
 /** Undefined unless this tab is connected to a file of the program. Another key needs another store. */
 export const useConnectedFileKey = (programId: string): string | undefined =>
-  useStore(fileTabStore, (state) => getFileKey(programId, state));
+  useStore(fileTabStore, (state) => findFileKey(programId, state));
 
 /** Shows the connected file in the workshop's tab. It leaves the page's own draft alone. Undefined without such a file. */
 export function createConnectedStore(program: Program, levelId: string | null): ServedStore | undefined {
-  const key = getFileKey(program.id);
+  const key = findFileKey(program.id);
   if (key === undefined) return undefined;
   const first = fileTabStore.getState();
   const store = createServedStore(program, levelId, first.file!, requestRun);
@@ -23,7 +23,7 @@ export function createConnectedStore(program: Program, levelId: string | null): 
   function follow(): void {
     const { file, status, relaysRuns } = fileTabStore.getState();
     const shown = store.getState();
-    if (getFileKey(program.id) !== key || (file === shown.file && status === shown.fileTab?.status)) return;
+    if (findFileKey(program.id) !== key || (file === shown.file && status === shown.fileTab?.status)) return;
     store.setState({ fileTab: { status, relaysRuns } });
     store.update(status === 'connected' ? file : undefined);
   }

@@ -135,8 +135,9 @@ export const showsExample = ({ isExample = false, level, stagedLevel }: ProgramS
 
 /** The run's harm, without its cause while the level asks for that or the answer explains it. */
 export function getShownHarm(state: ProgramState): Harm | undefined {
-  const question = areRulesHidden(state) || state.answer?.run === state.run ? findStagedQuestion(state) : undefined;
-  return question?.symptom ?? getHarm(state.run);
+  const hidesCause = areRulesHidden(state) || state.answer?.run === state.run;
+  const symptom = hidesCause ? findStagedQuestion(state)?.symptom : undefined;
+  return symptom ?? getHarm(state.run);
 }
 
 /** The code that was last run had a mistake, so no more runs or grades are on their way. */
@@ -147,7 +148,10 @@ const mayAutoplay = (): boolean => !window.matchMedia?.('(prefers-reduced-motion
 
 const withoutTape = ({ rule: _, ...scenario }: Scenario): Scenario => scenario;
 
-/** Keeps the levels' results, the run on the stage and the user's clicks in step, wherever the code runs. `original` has the solutions in TypeScript. */
+/**
+ * Keeps the levels' results, the run on the stage and the user's clicks in step, wherever the code runs.
+ * If `program` has been adapted for C#, `original` still has the TypeScript solutions, which the browser can run.
+ */
 export function createProgramStore(
   program: Program,
   record: Recorder,

@@ -60,9 +60,9 @@ export function createServedStore(original: Program, levelId: string | null, fir
   function applyFile(file: ServedFile): boolean {
     const { code, mistake, results, status, version } = file;
     const before = get();
+    const hasOrHadMistake = mistake !== undefined || before.file?.mistake !== undefined;
     // Further files are added to the code while its version compiles.
-    const isOutdated =
-      version !== before.file?.version || code !== before.file.code || (mistake ?? before.file.mistake) !== undefined;
+    const isOutdated = version !== before.file?.version || code !== before.file.code || hasOrHadMistake;
     if (isOutdated) {
       allowCode(code);
       before.session?.getState().pause();

@@ -23,8 +23,11 @@ function readRecording(program: Program, link: string, code: string): Checked<Li
 /** `passed` includes the levels of earlier versions, so the latest failure ends it. */
 function listStillPassed({ levels }: Program, { passed, failure }: ShownProgram): readonly string[] {
   const ids = levels.map(({ id }) => id);
-  const end = failure === undefined ? ids.length : Math.max(0, ids.indexOf(failure.level ?? ''));
-  return ids.slice(0, end).filter((id) => passed.includes(id));
+  if (failure === undefined) return ids.filter((id) => passed.includes(id));
+  // A failure without a level is an error in the code, which then passes nothing.
+  if (failure.level === undefined) return [];
+  const failedIndex = ids.indexOf(failure.level);
+  return ids.filter((id, index) => index < failedIndex && passed.includes(id));
 }
 
 /**

@@ -84,13 +84,11 @@ class Merge {
       case 'revealed':
       case 'dares':
         return this.addIds(kind, key, value);
-      case 'outsideWorkshops':
+      case 'outsideWorkshops': {
         // It says where the file's work began, which doesn't apply to work that the browser already has.
-        return this.addIds(
-          kind,
-          key,
-          value.filter((listed) => !this.stored.has(listed)),
-        );
+        const newKeys = value.filter((listed) => !this.stored.has(listed));
+        return this.addIds(kind, key, newKeys);
+      }
       case 'guess':
         return this.addIfMissing(entry, value);
       case 'file':
@@ -131,11 +129,8 @@ class Merge {
 
   private addIds(kind: EntryKind, key: string, ids: readonly string[]): void {
     const own = new Set(this.readList(key));
-    this.append(
-      kind,
-      key,
-      [...new Set(ids)].filter((id) => !own.has(id)),
-    );
+    const missing = [...new Set(ids)].filter((id) => !own.has(id));
+    this.append(kind, key, missing);
   }
 
   private addProgram(key: string, code: string): void {
@@ -152,11 +147,8 @@ class Merge {
   private addVersions(key: string, versions: EntryValue<'versions'>): void {
     const known = new Set(this.read<'versions'>(key)?.map(({ code }) => code));
     const byCode = new Map(versions.map((version) => [version.code, { ...version, keptFrom: 'file' }]));
-    this.append(
-      'versions',
-      key,
-      [...byCode.values()].filter(({ code }) => !known.has(code)),
-    );
+    const missing = [...byCode.values()].filter(({ code }) => !known.has(code));
+    this.append('versions', key, missing);
   }
 
   private addRule(key: string, rule: EntryValue<'rule'>): void {
@@ -183,11 +175,8 @@ class Merge {
     const known = new Set(this.read<'lessons'>(key)?.map(identifyLesson));
     const taken = new Set(this.readList(key).map((saved) => saved?.key));
     const missing = lessons.filter((saved) => !known.has(identifyLesson(saved)));
-    this.append(
-      'lessons',
-      key,
-      missing.map((saved) => ({ ...saved, key: claimKey(saved.key, taken), isKept: true })),
-    );
+    const withFreeKeys = missing.map((saved) => ({ ...saved, key: claimKey(saved.key, taken), isKept: true }));
+    this.append('lessons', key, withFreeKeys);
   }
 
   /** Drafts become copies, because the list of drafts evicts its oldest. */

@@ -19,31 +19,32 @@ export type InputFile = Pick<File, 'name' | 'size' | 'arrayBuffer'> & {
   slice(start: number, end: number): Pick<Blob, 'arrayBuffer'>;
 };
 
-function checkSize(bytes: number, values: readonly unknown[], name: string): Checked<true> {
-  if (bytes > MAX_WORK_BYTES)
-    return refuse('size', `${name} is ${Math.ceil(bytes / 1e6)} MB: expected at most ${MAX_WORK_BYTES / 1e6} MB`);
+function checkBytes(bytes: number, name: string): Checked<true> {
+  if (bytes <= MAX_WORK_BYTES) return accept(true);
+  return refuse('size', `${name} is ${Math.ceil(bytes / 1e6)} MB: expected at most ${MAX_WORK_BYTES / 1e6} MB`);
+}
+
+function checkItemCount(values: readonly unknown[], name: string): Checked<true> {
   const count = values.reduce<number>((sum, value) => sum + 1 + (Array.isArray(value) ? value.length : 0), 0);
-  return count > MAX_WORK_ITEMS
-    ? refuse('size', `${name} has ${count} items: expected at most ${MAX_WORK_ITEMS}`)
-    : accept(true);
+  if (count <= MAX_WORK_ITEMS) return accept(true);
+  return refuse('size', `${name} has ${count} items: expected at most ${MAX_WORK_ITEMS}`);
 }
 
 /** Writes one entry on each line. It refuses work that `readWorkFile` would refuse. */
 export function formatWorkFile(entries: readonly Entry[]): Checked<string> {
   const lines = entries.map(({ key, value }) => `    ${JSON.stringify(key)}: ${JSON.stringify(value)}`);
   const text = `{\n  "format": "${WORK_FORMAT}",\n  "version": ${WORK_VERSION},\n  "work": {\n${lines.join(',\n')}\n  }\n}\n`;
-  const size = checkSize(
-    new TextEncoder().encode(text).length,
-    entries.map(({ value }) => value),
-    'your work',
-  );
-  return size.ok ? accept(text) : size;
+  const size = checkBytes(new TextEncoder().encode(text).length, 'your work');
+  if (!size.ok) return size;
+  const values = entries.map(({ value }) => value);
+  const count = checkItemCount(values, 'your work');
+  return count.ok ? accept(text) : count;
 }
 
 /** Accepts all of a file's entries, or none. Never throws. */
 export async function readWorkFile(file: InputFile): Promise<Checked<readonly Entry[]>> {
   const name = `the file ${file.name}`;
-  const size = checkSize(file.size, [], name);
+  const size = checkBytes(file.size, name);
   if (!size.ok) return size;
   const buffer = await file.arrayBuffer().catch(() => undefined);
   if (buffer === undefined) return refuse('file', `${name} could not be read: choose it again`);
@@ -77,8 +78,8 @@ function parseWork(text: string, name: string): Checked<readonly Entry[]> {
   if (version !== WORK_VERSION)
     return refuseDamage('version', `Its version is ${describeValue(version)}: expected ${WORK_VERSION}`);
   if (!isObject(work)) return refuseDamage('work', `Its field “work” is ${describeValue(work)}: expected an object`);
-  const size = checkSize(0, Object.values(work), name);
-  if (!size.ok) return size;
+  const count = checkItemCount(Object.values(work), name);
+  if (!count.ok) return count;
 
   const entries: Entry[] = [];
   for (const [key, value] of Object.entries(work)) {

@@ -29,7 +29,7 @@ export default function createRuleGuest(randomError: string, print: (line: strin
   globals.require = refuse('A rule can’t import modules.');
 
   // A field that the question doesn't have gives a sentence instead of undefined.
-  const named = (name: string, value: unknown) => {
+  const withStrictFields = (name: string, value: unknown) => {
     if (value === null || typeof value !== 'object' || isArray(value)) return value;
     const fields = keys(value)
       .map((field) => `${name}.${field}`)
@@ -42,7 +42,7 @@ export default function createRuleGuest(randomError: string, print: (line: strin
   };
 
   // JSON has no word for these.
-  const readable = (_: string, value: unknown) =>
+  const toJsonValue = (_: string, value: unknown) =>
     typeof value === 'bigint'
       ? `${value}n`
       : typeof value === 'number' && !Number.isFinite(value)
@@ -50,21 +50,21 @@ export default function createRuleGuest(randomError: string, print: (line: strin
         : value;
 
   // JSON would print all of these as {}.
-  const printable = (key: string, value: unknown) => {
+  const toPrintableValue = (key: string, value: unknown) => {
     if (value instanceof Map || value instanceof Set) return [...value];
-    return value instanceof Error || value instanceof RegExp ? asText(value) : readable(key, value);
+    return value instanceof Error || value instanceof RegExp ? asText(value) : toJsonValue(key, value);
   };
-  const shown = (value: unknown) => {
+  const formatValue = (value: unknown) => {
     try {
       const isData = typeof value === 'object' && !(value instanceof Error);
-      return (isData && stringify(value, printable)) || asText(value);
+      return (isData && stringify(value, toPrintableValue)) || asText(value);
     } catch {
       return '(no text)';
     }
   };
   const log = (...values: unknown[]) => {
     let line = '';
-    for (let at = 0; at < values.length; at++) line += (at > 0 ? ' ' : '') + shown(values[at]);
+    for (let at = 0; at < values.length; at++) line += (at > 0 ? ' ' : '') + formatValue(values[at]);
     print(apply(slice, line, [0, MAX_PRINTED_LINE_LENGTH]));
   };
   globals.console = Object.fromEntries(CONSOLE_METHODS.map((name) => [name, log]));
@@ -72,10 +72,10 @@ export default function createRuleGuest(randomError: string, print: (line: strin
 
   return (rule: Method) => (text: string) => {
     const question: Fields = parse(text);
-    const decision = rule(...keys(question).map((name) => named(name, question[name])));
+    const decision = rule(...keys(question).map((name) => withStrictFields(name, question[name])));
     if (typeof decision === 'function') return 'function';
     if (typeof decision === 'object' && decision !== null && typeof (decision as Fields).then === 'function')
       return 'promise';
-    return stringify(decision, readable);
+    return stringify(decision, toJsonValue);
   };
 }

@@ -9,11 +9,10 @@ export const isRuleWarning = (warning: ProgramWarning): warning is RuleWarning =
 
 /** Keeps the first warning for each rule and line, because one mistake shows in many runs. */
 export function mergeRuleWarnings(...lists: (readonly ProgramWarning[] | undefined)[]): readonly RuleWarning[] {
-  return lists
-    .flatMap((list) => list?.filter(isRuleWarning) ?? [])
-    .filter(
-      ({ rule, line }, index, all) => index === all.findIndex((other) => other.rule === rule && other.line === line),
-    );
+  const merged: RuleWarning[] = [];
+  for (const warning of lists.flatMap((list) => list ?? []).filter(isRuleWarning))
+    if (!merged.some(({ rule, line }) => rule === warning.rule && line === warning.line)) merged.push(warning);
+  return merged;
 }
 
 /** Qualifies a result that would otherwise call the program correct. */

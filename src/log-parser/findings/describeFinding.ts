@@ -34,7 +34,7 @@ function describeRepeats(finding: RepeatFinding): FindingText {
   const what = kind === 'completedTwice' ? `completed ${times}` : 'started again without having failed';
   const fact = `In your log, ${formatCounted(jobCount, 'job was', 'jobs were')} ${what}${formatExample(finding)}.`;
   const idempotency = 'A log can’t show whether a job is idempotent, so check for duplicate effects.';
-  if (2 * overlapCount < jobCount)
+  if (overlapCount < jobCount / 2)
     return {
       failureId: 'redelivery',
       fact,
@@ -59,7 +59,7 @@ function describeClass(finding: ClassFinding): FindingText {
   const name = jobClass === undefined ? 'one job class' : quote(jobClass);
   const sameError = error === undefined ? '' : `The error was always ${quote(error)}. `;
   const fact = `In your log, ${name} never succeeds. It failed all ${formatCounted(attemptCount, 'attempt')} at ${formatCounted(jobCount, 'job')}${formatExample(finding)}.`;
-  if (2 * expiredLockCount > attemptCount)
+  if (expiredLockCount > attemptCount / 2)
     return {
       failureId: 'visibility-too-short',
       fact,

@@ -16,8 +16,11 @@ type Job = { readonly index: number; readonly attempts: readonly ParsedAttempt[]
 const MIN_OVERLAP_MS = 2_000;
 /** Runs that start closer together are two copies of a message, because no visibility timeout is this short. */
 const MIN_TIMEOUT_MS = 1_000;
-/** Less says more about single jobs than about their class. `chance`: of failing every time at the others' rate. */
-const FAILING_CLASS = { jobs: 2, failures: 3, chance: 0.01 };
+/** With fewer than these, the fault may lie with single jobs instead of their class. */
+const MIN_CLASS_JOBS = 2;
+const MIN_CLASS_FAILURES = 3;
+/** A class is blamed only if, at the other classes' failure rate, failing every time is less likely than this. */
+const SIGNIFICANCE_LEVEL = 0.01;
 /** Each candidate takes a pass over the log, so only those with the most failures are checked. */
 const MAX_CLASSES = 10;
 /** The worker's own shutdown. That of a database or a connection is an ordinary failure. */
@@ -32,10 +35,16 @@ export const isInterrupted = ({ end, isRequeued, error }: ParsedAttempt): boolea
 const isFailure = (attempt: ParsedAttempt): boolean =>
   attempt.end === 'failed' && !attempt.isEndAssumed && !isInterrupted(attempt);
 
-const getClass = (attempts: readonly ParsedAttempt[]): string | undefined =>
+/** An end without an outcome may be a success. */
+function mayHaveSucceeded(attempts: readonly ParsedAttempt[]): boolean {
+  const last = attempts.at(-1);
+  return attempts.some(isDone) || (last?.endedMs !== undefined && last.end !== 'failed');
+}
+
+const findClass = (attempts: readonly ParsedAttempt[]): string | undefined =>
   attempts.find(({ jobType }) => jobType !== undefined)?.jobType;
 
-const countJobs = (jobs: readonly Job[], example = jobs[0]!) => ({
+const summarizeJobs = (jobs: readonly Job[], example = jobs[0]!) => ({
   jobCount: jobs.length,
   exampleJob: example.index + 1,
   exampleId: example.attempts[0]!.job,
@@ -60,7 +69,7 @@ function toRepeatFinding(kind: RepeatFinding['kind'], jobs: readonly Job[]): rea
   const range = restartsMs.length > 0 && { minRestartMs: restartsMs[0]!, maxRestartMs: restartsMs.at(-1)! };
   const maxDoneCount = maxOf(jobs.map(({ attempts }) => countWhere(attempts, isDone)));
   const completions = maxDoneCount > 2 && { maxDoneCount };
-  return [{ kind, ...countJobs(jobs, overlapping[0]), overlapCount: overlapping.length, ...range, ...completions }];
+  return [{ kind, ...summarizeJobs(jobs, overlapping[0]), overlapCount: overlapping.length, ...range, ...completions }];
 }
 
 function detectRepeats(jobs: readonly Job[], precisionMs: number): readonly RepeatFinding[] {
@@ -74,8 +83,8 @@ function detectRepeats(jobs: readonly Job[], precisionMs: number): readonly Repe
   ];
 }
 
-function detectShutdowns(troubled: readonly Job[]): readonly ShutdownFinding[] {
-  const jobs = troubled.filter(({ attempts }) => attempts.some(isInterrupted));
+function detectShutdowns(failedOrRepeated: readonly Job[]): readonly ShutdownFinding[] {
+  const jobs = failedOrRepeated.filter(({ attempts }) => attempts.some(isInterrupted));
   if (jobs.length === 0) return [];
   const attempts = jobs.flatMap((job) => job.attempts);
   const graceMs = attempts.find((attempt) => attempt.graceMs !== undefined)?.graceMs;
@@ -83,7 +92,7 @@ function detectShutdowns(troubled: readonly Job[]): readonly ShutdownFinding[] {
   return [
     {
       kind: 'interruptedByShutdown',
-      ...countJobs(jobs),
+      ...summarizeJobs(jobs),
       ...(graceMs !== undefined && { graceMs: Math.round(graceMs) }),
       ...(durations.length > 0 && { neededMs: Math.round(maxOf(durations)) }),
     },
@@ -102,25 +111,25 @@ function failsAlone(jobs: readonly Job[], all: readonly ParsedAttempt[]): boolea
   const failedCount = countWhere(all, (attempt) => isMeanwhile(attempt) && isFailure(attempt)) - failures.length;
   if (doneCount + failedCount === 0)
     return failures.every(({ error }) => error !== undefined && !looksTransient(error));
-  return power(failedCount / (doneCount + failedCount), failures.length) < FAILING_CLASS.chance;
+  return power(failedCount / (doneCount + failedCount), failures.length) < SIGNIFICANCE_LEVEL;
 }
 
 /** The failed jobs of each class that never succeeds. */
-function findFailingClasses(
-  troubled: readonly Job[],
+function listFailingClasses(
+  failedOrRepeated: readonly Job[],
   doneClasses: ReadonlySet<string | undefined>,
   all: readonly ParsedAttempt[],
 ): readonly (readonly Job[])[] {
   if (doneClasses.size === 0) return [];
   const byClass = new Map<string, Job[]>();
-  for (const job of troubled) {
-    const jobClass = getClass(job.attempts);
+  for (const job of failedOrRepeated) {
+    const jobClass = findClass(job.attempts);
     if (jobClass === undefined || doneClasses.has(jobClass) || !job.attempts.some(isFailure)) continue;
     if (!byClass.has(jobClass)) byClass.set(jobClass, []);
     byClass.get(jobClass)!.push(job);
   }
   return [...byClass.values()]
-    .filter((jobs) => jobs.length >= FAILING_CLASS.jobs && listFailures(jobs).length >= FAILING_CLASS.failures)
+    .filter((jobs) => jobs.length >= MIN_CLASS_JOBS && listFailures(jobs).length >= MIN_CLASS_FAILURES)
     .sort((a, b) => b.length - a.length)
     .slice(0, MAX_CLASSES)
     .filter((jobs) => failsAlone(jobs, all));
@@ -132,11 +141,11 @@ function toClassFinding(jobs: readonly Job[], otherDoneCount: number): ClassFind
   const expiredLockCount = countWhere(failures, hasExpiredLock);
   return {
     kind: 'classNeverSucceeds',
-    ...countJobs(jobs),
+    ...summarizeJobs(jobs),
     attemptCount: failures.length,
     otherDoneCount,
     ...(expiredLockCount > 0 && { expiredLockCount }),
-    jobClass: getClass(jobs[0]!.attempts)!,
+    jobClass: findClass(jobs[0]!.attempts)!,
     ...(error !== undefined && otherErrors.length === 0 && { error }),
   };
 }
@@ -153,24 +162,22 @@ export function detectFindings(
   order: readonly number[],
   precisionMs: number,
 ): DetectedFindings {
-  const troubled: Job[] = [];
+  const failedOrRepeated: Job[] = [];
   const doneClasses = new Set<string | undefined>();
   let doneCount = 0;
   order.forEach((group, index) => {
     const attempts = keepWhere(jobs.get(group), hasStarted);
-    if (attempts.length > 1 || attempts[0]?.end === 'failed') troubled.push({ index, attempts });
-    // An end without an outcome may be a success.
-    const last = attempts.at(-1);
-    if (!attempts.some(isDone) && (last?.endedMs === undefined || last.end === 'failed')) return;
-    doneClasses.add(getClass(attempts));
+    if (attempts.length > 1 || attempts[0]?.end === 'failed') failedOrRepeated.push({ index, attempts });
+    if (!mayHaveSucceeded(attempts)) return;
+    doneClasses.add(findClass(attempts));
     doneCount++;
   });
-  const classes = findFailingClasses(troubled, doneClasses, jobs.items);
+  const classes = listFailingClasses(failedOrRepeated, doneClasses, jobs.items);
   return {
     findings: [
-      ...detectRepeats(troubled, precisionMs),
+      ...detectRepeats(failedOrRepeated, precisionMs),
       ...classes.map((failed) => toClassFinding(failed, doneCount)),
-      ...detectShutdowns(troubled),
+      ...detectShutdowns(failedOrRepeated),
     ],
     failingClassJobs: new Set(classes.flat().map(({ index }) => index)),
   };

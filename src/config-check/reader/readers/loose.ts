@@ -103,16 +103,16 @@ function findGroups(entries: readonly FileEntry[], stack: StackKeys): Group[] {
     const owner = isKafka(stack.id) || stack.id === 'client-go' ? entry.owner : undefined;
     const locate = (name: string, row: VendorRow) => {
       const words = normalized.endsWith(normalizeKey(name)) ? getPrefix(entry.key, name) : undefined;
-      const getId = (prefix: readonly string[]) => {
+      const findId = (prefix: readonly string[]) => {
         const client = stack.getClient(prefix, entry.key, row);
         return client === undefined ? undefined : `${owner} ${client}`;
       };
-      const id = words && getId(words);
-      return id === undefined ? undefined : { id, words: words!, getId };
+      const id = words && findId(words);
+      return id === undefined ? undefined : { id, words: words!, findId };
     };
-    const join = ({ id, words, getId }: NonNullable<ReturnType<typeof locate>>): Group => {
+    const join = ({ id, words, findId }: NonNullable<ReturnType<typeof locate>>): Group => {
       if (!groups.has(id)) {
-        const enclosingIds = words.flatMap((_, length) => getId(words.slice(0, length)) ?? []).toReversed();
+        const enclosingIds = words.flatMap((_, length) => findId(words.slice(0, length)) ?? []).toReversed();
         groups.set(id, {
           id,
           enclosingIds,
@@ -172,7 +172,7 @@ const INHERITED = { why: 'this group shares the settings of the block that it’
  * The blocks whose settings a consumer shares, the nearest first: `kafka.replay-group.id` is in the block `kafka`.
  * A consumer with its own brokers is configured separately.
  */
-function findEnclosingBlocks(group: Group, groupsById: ReadonlyMap<string, Group>): readonly Group[] {
+function listEnclosingBlocks(group: Group, groupsById: ReadonlyMap<string, Group>): readonly Group[] {
   if (group.groupId === undefined || group.hasBrokers) return [];
   const blocks = group.enclosingIds.flatMap((id) => groupsById.get(id) ?? []).filter((block) => block !== group);
   const outermost = blocks.findIndex(({ hasBrokers }) => hasBrokers);
@@ -204,7 +204,7 @@ export function readEntries(
 
   return (clients.length > 0 ? clients : groups).map((group): Subject => {
     const { first, prefix, groupId } = group;
-    const blocks = findEnclosingBlocks(group, clientsById);
+    const blocks = listEnclosingBlocks(group, clientsById);
     const protocol = [group, ...blocks].find((block) => block.protocol)?.protocol;
     // Only a properties file is handed to the client as it is.
     const isPropertiesFile = prefix === '' && /\.properties$/i.test(first.file) && !first.isEmbedded;

@@ -1,8 +1,7 @@
 import type { Message } from '../../../simulation/kernel/types.ts';
-import { cx, formatCounted } from '../../../ui/index.ts';
+import { formatCounted } from '../../../ui/index.ts';
 import { useSessionStore } from '../useSession.ts';
-import shared from './Cards.module.css';
-import styles from './MessageFields.module.css';
+import styles from './Cards.module.css';
 import { getStepRules } from './stepActions.ts';
 
 /* A learner's program can send anything, so these limit what is rendered. */
@@ -23,11 +22,11 @@ const truncate = (text: string): string =>
 /** A message's fields under their real names, with the bookkeeping folded. */
 export function MessageFields({ message }: { readonly message: Message }) {
   const { bookkeepingFields, findProgramFields } = getStepRules(useSessionStore());
-  const own = findProgramFields?.(message);
-  const fields = own ? listFields(own) : listFields(message).filter(([name]) => name !== 'kind');
-  const folded = own ? [] : fields.filter(([name]) => bookkeepingFields.includes(name));
+  const programFields = findProgramFields?.(message);
+  const fields = programFields ? listFields(programFields) : listFields(message).filter(([name]) => name !== 'kind');
+  const folded = programFields ? [] : fields.filter(([name]) => bookkeepingFields.includes(name));
   return (
-    <div className={cx(shared.fields, styles.values)}>
+    <div className={styles.fields}>
       <Fields fields={fields.filter((field) => !folded.includes(field))} depth={0} />
       {folded.length > 0 && (
         <details>

@@ -7,7 +7,12 @@ import { getWorldCards } from './worldCards.ts';
 
 /* These functions need the world's cards to be loaded. */
 
-type CachedTracer = { readonly job: number; readonly truncations: number; readonly tracer: JobTracer; read: number };
+type CachedTracer = {
+  readonly job: number;
+  readonly truncations: number;
+  readonly tracer: JobTracer;
+  readCount: number;
+};
 
 /** Each run's latest traced job, so that playing and stepping read only the new entries. */
 const cache = new WeakMap<History, CachedTracer>();
@@ -19,19 +24,20 @@ function getTracer(session: Session, job: number): JobTracer {
   let cached = cache.get(history);
   if (cached?.job !== job || cached.truncations !== truncations) {
     const { world, frame } = session.getState();
-    const tracer = new JobTracer(getWorldCards(world.id)!.jobTracing, job, frame.view.parameters);
-    cached = { job, truncations, tracer, read: 0 };
+    const tracer = new JobTracer(getWorldCards(world.id).jobTracing, job, frame.view.parameters);
+    cached = { job, truncations, tracer, readCount: 0 };
     cache.set(history, cached);
   }
   const { entries } = history.eventLog;
-  for (; cached.read < entries.length; cached.read++) cached.tracer.addEntry(entries[cached.read]!);
+  for (const entry of entries.slice(cached.readCount)) cached.tracer.addEntry(entry);
+  cached.readCount = entries.length;
   return cached.tracer;
 }
 
 /** A job's trace up to the playhead. */
 export function readJobTrace(session: Session, job: number): JobTrace {
   const { world, frame, viewMicros } = session.getState();
-  const ending = getWorldCards(world.id)!.jobTracing.findEnding(job, (id) => frame.fold(id));
+  const ending = getWorldCards(world.id).jobTracing.findEnding(job, (id) => frame.fold(id));
   return getTraceAt(getTracer(session, job).spans, { id: frame.entryCount, atMicros: viewMicros }, ending);
 }
 

@@ -12,20 +12,20 @@ import { getSelectedSession } from '../sides.ts';
 import { discardCard, openCard } from './cardActions.ts';
 import { isJobOver, isJobStep } from './jobTraces.ts';
 import { useStepStore } from './stepStore.ts';
-import { getWorldCards, loadWorldCards } from './worldCards.ts';
+import { getWorldCards, getWorldCardsModule, loadWorldCards } from './worldCards.ts';
 
 /** The caption has room for this many sentences. */
 const CAPTION_SENTENCES = 2;
 
 /** For an open card, whose world's code has loaded. */
-export const getStepRules = (session: Session): StepRules => getWorldCards(session.getState().world.id)!.stepRules;
+export const getStepRules = (session: Session): StepRules => getWorldCards(session.getState().world.id).stepRules;
 
 /** Undefined while the playhead is between two events. */
 export function findStepInView(session: Session): Step | undefined {
   const event = session.getViewEventCount();
-  return event && session.getState().pendingSeekMicros === undefined
-    ? readStep(session, getStepRules(session), event)
-    : undefined;
+  const isSeeking = session.getState().pendingSeekMicros !== undefined;
+  if (!event || isSeeking) return undefined;
+  return readStep(session, getStepRules(session), event);
 }
 
 /** Goes to the next or previous step. With a job's card open, that is the job's own next step, until the job is over. */
@@ -36,14 +36,11 @@ export async function step(pageSession: Session, direction: 1 | -1): Promise<voi
   const { card } = useCardStore.getState();
   const session = card?.session ?? getSelectedSession(pageSession);
   // The user may have opened another world meanwhile.
-  if (getWorldCards(session.getState().world.id) === undefined) return;
-  if (card?.kind === 'job' && (direction < 0 || !isJobOver(session, card.id)))
-    return stepUntil(
-      session,
-      direction,
-      ({ entries }) => isJobStep(session, card.id, entries),
-      () => card,
-    );
+  if (getWorldCardsModule(session.getState().world.id).get() === undefined) return;
+  if (card?.kind === 'job' && (direction < 0 || !isJobOver(session, card.id))) {
+    const isAboutJob = ({ entries }: Step) => isJobStep(session, card.id, entries);
+    return stepUntil(session, direction, isAboutJob, () => card);
+  }
   const { includesRoutine } = useStepStore.getState();
   const matches = ({ entries, isNotable }: Step) => (includesRoutine ? entries.length > 0 : isNotable);
   stepUntil(session, direction, matches, () => (card?.kind === 'logEntry' ? card : { kind: 'step' }));

@@ -7,5 +7,5 @@ export const getWorldCardsModule = (worldId: string): LazyModule<WorldCards> => 
 
 export const loadWorldCards = (worldId: string): Promise<WorldCards> => getWorldCardsModule(worldId).load();
 
-/** Undefined until `loadWorldCards` has finished. */
-export const getWorldCards = (worldId: string): WorldCards | undefined => getWorldCardsModule(worldId).get();
+/** Call it only after `loadWorldCards` has finished. */
+export const getWorldCards = (worldId: string): WorldCards => getWorldCardsModule(worldId).get()!;

@@ -5,7 +5,7 @@ import { TabList } from '../../../ui/TabList.tsx';
 import { BreakControls, ControlGroup, RepairButtons } from '../../controls/Controls.tsx';
 import { FixControls } from '../../controls/FixControls.tsx';
 import { usePlayground } from '../../controls/usePlayground.ts';
-import { StepButtons } from '../../panels/Cards/StepButton.tsx';
+import { StepButtons } from '../../panels/Cards/StepButtons.tsx';
 import { PlayButton, UndoButton } from '../../panels/Transport/index.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { hasDares } from '../dares/hasDares.ts';

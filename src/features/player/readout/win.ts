@@ -12,7 +12,7 @@ import type { World } from '../../../simulation/scenarios/types.ts';
 import { sumBy } from '../../../utils/math.ts';
 import { capitalize } from '../../../utils/text.ts';
 import type { Outcome } from '../../../worlds/shared/picture/outcome.ts';
-import { describeStanding, readStanding, type Standing } from './standing.ts';
+import { describeInterimResult, type InterimResult, readInterimResult } from './interimResult.ts';
 
 /** What the latest fix or repair has done, compared with the same run without it. */
 type Verdict =
@@ -23,7 +23,7 @@ type Verdict =
       readonly kind: 'undecided' | 'restored';
       readonly gain?: never;
       readonly cost?: never;
-      readonly standing: Standing;
+      readonly interimResult: InterimResult;
     };
 
 type WinText = {
@@ -79,7 +79,7 @@ function judge(twin: TwinResult, { harm, all, isFresh }: Situation): Verdict {
   if (worst && !isEarlyCost && (gain === undefined || sumBy(weighed, weigh) < 0))
     return { kind: 'hurt', gain, cost: worst };
   if (gain) return { kind: 'helped', gain, cost };
-  return { kind: isRepair ? 'restored' : 'undecided', standing: readStanding(twin, harm, all) };
+  return { kind: isRepair ? 'restored' : 'undecided', interimResult: readInterimResult(twin, harm, all) };
 }
 
 function describe(verdict: Verdict, change: FixChange, world: World, view: WorldView): WinText {
@@ -101,11 +101,11 @@ function describe(verdict: Verdict, change: FixChange, world: World, view: World
       };
     case 'restored': {
       const headline = describeRepair(change, world, view);
-      const { full, short } = describeStanding(verdict.standing, 'the repair');
+      const { full, short } = describeInterimResult(verdict.interimResult, 'the repair');
       return { headline, briefs: [`${headline} ${capitalize(short)}.`, headline], detail: `${capitalize(full)}.` };
     }
     case 'undecided':
-      return describeUndecided(verdict.standing, change, subject);
+      return describeUndecided(verdict.interimResult, change, subject);
   }
 }
 
@@ -117,19 +117,23 @@ function findTarget({ row, option, isCapacity }: Gesture): string | undefined {
   return option?.improves && option !== row!.options[0] ? row!.against : undefined;
 }
 
-function describeUndecided(standing: Standing, change: FixChange, { text: name, isPlural }: Subject): WinText {
-  const { outcome } = standing;
+function describeUndecided(
+  interimResult: InterimResult,
+  change: FixChange,
+  { text: name, isPlural }: Subject,
+): WinText {
+  const { outcome } = interimResult;
   const aimedFix = findFixFor(outcome, change);
   const fix = aimedFix ?? change.gestures.findLast(getPurpose);
   const target = fix && findTarget(fix);
-  const figures = describeStanding(standing, isPlural ? 'them' : 'it');
+  const figures = describeInterimResult(interimResult, isPlural ? 'them' : 'it');
   const headline = `${name}: ${figures.full}.`;
   const detail = fix && getPurpose(fix);
-  const singular = describeStanding(standing, 'it');
+  const singular = describeInterimResult(interimResult, 'it');
   const unnamed =
     aimedFix && outcome.kind !== 'done'
       ? `Fix for ${getOutcomeName(outcome)}: ${singular.bare}.`
-      : `${capitalize(describeStanding(standing, 'the change').short)}.`;
+      : `${capitalize(describeInterimResult(interimResult, 'the change').short)}.`;
   if (target === undefined) return { headline, detail, briefs: [headline, unnamed] };
   const aim = `${name} ${isPlural ? 'are' : 'is'} for ${target}`;
   const briefs = [

@@ -235,7 +235,7 @@ describe('the win', () => {
     { name: 'what a fix was for, once it is off', script: 'retries=1@1 retries=0@50', id: 'lost', figure: 0 },
   ])('without a verdict, compares $name', ({ script, id, figure }) => {
     const { win } = read(createFakeRun(script, always({ late: 1 })));
-    expect(win).toMatchObject({ standing: { outcome: { id }, withChange: figure, without: figure } });
+    expect(win).toMatchObject({ interimResult: { outcome: { id }, withChange: figure, without: figure } });
   });
 
   it('says what a fix is for if it makes no difference', () => {

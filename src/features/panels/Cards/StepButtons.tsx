@@ -1,6 +1,6 @@
 import { Button, IconButton, StepIcon } from '../../../ui/index.ts';
 import { useSessionStore } from '../useSession.ts';
-import styles from './StepButton.module.css';
+import styles from './StepButtons.module.css';
 import { takeStep } from './stepping.ts';
 
 /** *Step back* and *Step*. */

@@ -3,23 +3,25 @@ import { describeFigure, formatOutcome, isFelt, type Period, readFigure } from '
 import type { Outcome } from '../../../worlds/shared/picture/outcome.ts';
 
 /** One meter's figure with the latest change and without it. It stands in for a verdict until there is one. */
-export type Standing = { readonly outcome: Outcome; readonly withChange: number; readonly without: number };
+export type InterimResult = { readonly outcome: Outcome; readonly withChange: number; readonly without: number };
 
-/**
- * A fix is measured by what it's meant to change, and anything else by what it has changed. `harm` is the clients' worst
- * trouble, and `all` is the period that the meters count.
- */
-export function readStanding(twin: TwinResult, harm: Outcome | undefined, all: Period): Standing {
+/** A fix is measured by what it's meant to change, and anything else by what it has changed. */
+function listCandidates({ differences }: TwinResult, harm: Outcome | undefined): TwinResult['differences'] {
+  const aims = differences.filter(({ isAim }) => isAim);
+  if (aims.length === 0) return differences.filter(({ isKnownCost, gain }) => isKnownCost || gain > 0);
+  const feltByClients = aims.filter(({ outcome }) => isFelt(outcome));
+  return harm || feltByClients.length > 0 ? feltByClients : aims;
+}
+
+/** `harm` is the clients' worst trouble, and `all` is the period that the meters count. */
+export function readInterimResult(twin: TwinResult, harm: Outcome | undefined, all: Period): InterimResult {
   const { differences, samples, twinSamples } = twin;
-  const read = ({ outcome }: { readonly outcome: Outcome }): Standing => ({
+  const read = ({ outcome }: { readonly outcome: Outcome }): InterimResult => ({
     outcome,
     withChange: readFigure(outcome, { ...all, to: samples.at(-1)! }),
     without: readFigure(outcome, { ...all, to: twinSamples.at(-1)! }),
   });
-  const aims = differences.filter(({ isAim }) => isAim);
-  const felt = aims.filter(({ outcome }) => isFelt(outcome));
-  const others = differences.filter(({ isKnownCost, gain }) => isKnownCost || gain > 0);
-  const candidates = (aims.length === 0 ? others : harm || felt.length > 0 ? felt : aims).map(read);
+  const candidates = listCandidates(twin, harm).map(read);
   return (
     candidates.find(({ outcome }) => outcome === harm) ??
     candidates.find(({ withChange, without }) => withChange + without > 0) ??
@@ -30,7 +32,7 @@ export function readStanding(twin: TwinResult, harm: Outcome | undefined, all: P
 }
 
 /** "so far, 12 timeouts with it and 12 without", and two shorter forms. `change` is the "it". */
-export function describeStanding({ outcome, withChange, without }: Standing, change: string) {
+export function describeInterimResult({ outcome, withChange, without }: InterimResult, change: string) {
   const own = `${describeFigure(outcome, withChange)} with ${change}`;
   const other = `${formatOutcome(outcome, without)} without`;
   const when = outcome.limit === undefined ? 'so far' : 'right now';

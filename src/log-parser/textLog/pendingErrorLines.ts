@@ -1,4 +1,5 @@
 import { formatCount, formatCounted } from '../../format/format.ts';
+import { UNENDED_FAILURE } from '../importReport.ts';
 import type { LineCounter } from './lineCounter.ts';
 import type { UnwrappedLine } from './lines.ts';
 import type { JobEvent } from './types.ts';
@@ -8,7 +9,7 @@ const ID = /\b(?:jid|(?:job|task)(?:[_ ]?id)?)["=:#\- ]{1,3}([\w-]{1,7})(?![\w-]
 const MAX_SEARCHED_LENGTH = 2_000;
 
 /** Holds the error lines that name a running job, until the job's end shows what they meant. */
-export class OwnErrors {
+export class PendingErrorLines {
   private readonly linesByRunningId = new Map<string, number[] | undefined>();
   private readonly finishedIds = new Set<string>();
   private firstFinishedLine = Number.POSITIVE_INFINITY;
@@ -18,7 +19,8 @@ export class OwnErrors {
   /** Returns false if the line names no running job. */
   claim({ number, message, fields }: UnwrappedLine): boolean {
     const text = `${message.slice(0, MAX_SEARCHED_LENGTH)} ${JSON.stringify(fields ?? '').slice(0, MAX_SEARCHED_LENGTH)}`;
-    for (const [, shortId, id = shortId!] of text.matchAll(ID)) {
+    for (const [, shortId, longId] of text.matchAll(ID)) {
+      const id = longId ?? shortId!;
       if (!this.linesByRunningId.has(id)) continue;
       const lines = this.linesByRunningId.get(id) ?? [];
       lines.push(number);
@@ -54,7 +56,6 @@ export class OwnErrors {
   }
 
   private countUnended(id: string): void {
-    for (const line of this.linesByRunningId.get(id) ?? [])
-      this.counter.skipFailure(line, 'look like failures of an attempt that hadn’t ended');
+    for (const line of this.linesByRunningId.get(id) ?? []) this.counter.skipFailure(line, UNENDED_FAILURE);
   }
 }

@@ -7,26 +7,33 @@ import { isList } from './json.ts';
 import { withDisplayNames } from './names.ts';
 import type { World } from './types.ts';
 
-/** A short label for a command, used on the timeline and in the script: "Kill worker 2", "Failure rate: 50%". */
-export function formatCommand(command: Command, world: World): string {
+/**
+ * A short label for a command, used on the timeline and in the script: "Kill worker 2", "Failure rate: 50%". A spoken
+ * label is for screen readers, so it has words in place of symbols.
+ */
+export function formatCommand(command: Command, world: World, { isSpoken = false } = {}): string {
   if (isKernelCommand(command) && command.do === 'set') {
     const parameter = world.parameters.find(({ name }) => name === command.parameter);
-    if (parameter?.kind === 'numbers' && isList(command.value) && command.value.length > 0)
-      return `${parameter.verb} ${formatParameterValue(parameter, command.value)}`;
-    if (parameter !== undefined) return `${parameter.label}: ${formatParameterValue(parameter, command.value)}`;
+    if (parameter !== undefined) {
+      const value = formatParameterValue(parameter, command.value);
+      if (parameter.kind === 'numbers' && isList(command.value) && command.value.length > 0)
+        return `${parameter.verb} ${value}`;
+      return isSpoken ? `Set “${parameter.label}” to ${value}` : `${parameter.label}: ${value}`;
+    }
   }
   const label = getCommandLabel(command, world);
   const parts: string[] = [];
   if (typeof command.target === 'string') parts.push(formatTarget(command.target, world));
   if (typeof command.kind === 'string') parts.push(command.kind);
   const ends = [command.from, command.to].map((end) => (typeof end === 'string' ? end : 'anyone'));
-  if (ends.some((end) => end !== 'anyone')) parts.push(withDisplayNames(world, ends.join(' – ')));
+  const hasEnds = ends.some((end) => end !== 'anyone');
+  if (hasEnds) parts.push(withDisplayNames(world, isSpoken ? `between ${ends.join(' and ')}` : ends.join(' – ')));
   const { sides } = command;
   if (isList(sides) && sides.every(isList))
-    parts.push(withDisplayNames(world, sides.map((side) => side.join(', ')).join(' | ')));
+    parts.push(withDisplayNames(world, sides.map((side) => side.join(', ')).join(isSpoken ? ' apart from ' : ' | ')));
   if (typeof command.item === 'number') parts.push(`job ${command.item}`);
   if (typeof command.ratePerSecond === 'number') parts.push(formatRate(command.ratePerSecond));
-  if (typeof command.factor === 'number') parts.push(`× ${command.factor}`);
+  if (typeof command.factor === 'number') parts.push(`${isSpoken ? 'by a factor of' : '×'} ${command.factor}`);
   if (typeof command.forMs === 'number') parts.push(`for ${formatExactMs(command.forMs)}`);
   const waits = [
     ...(typeof command.downMs === 'number' ? [`each stopped for ${formatExactMs(command.downMs)}`] : []),
@@ -34,7 +41,9 @@ export function formatCommand(command: Command, world: World): string {
   ];
   if (waits.length > 0) return `${label}: ${waits.join(', ')}`;
   if (parts.length === 0) return label;
-  return `${label}${label.includes(' ') ? ':' : ''} ${parts.join(' ')}`;
+  const readsAsPhrase = isSpoken && (command.do === 'slow' || (hasEnds && !command.kind));
+  if (readsAsPhrase || !label.includes(' ')) return `${label} ${parts.join(' ')}`;
+  return `${label}${isSpoken && command.target ? ' on' : ':'} ${parts.join(' ')}`;
 }
 
 /** Formats an address or role: "worker 2", "the leader", "any worker". */

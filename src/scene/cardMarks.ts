@@ -17,7 +17,8 @@ const SKULL = 'M-6.5 -1a6.5 6 0 0 1 13 0q0 3 -2.7 4v4h-7.6v-4q-2.7 -1 -2.7 -4Z';
 const EYES = 'M-4.7 -0.7a2 2 0 0 0 4 0a2 2 0 0 0 -4 0M0.7 -0.7a2 2 0 0 0 4 0a2 2 0 0 0 -4 0';
 const TEETH = 'M-1.8 4h1v3h-1ZM0.8 4h1v3h-1Z';
 /** The same in both themes, like a hazard label. */
-const POISON_COLOURS = { ground: '#16181d', bone: '#fff' } as const;
+const POISON_BLACK = '#16181d';
+const POISON_WHITE = '#fff';
 
 const placeAt = ({ x, y }: Point, scale: number) => ({
   transform: `translate(${round1(x)} ${round1(y)}) scale(${round1(scale)})`,
@@ -41,8 +42,8 @@ export function drawFailureTab(count: number, topLeft: Point, scale: number, pai
 /** A skull on a disc, which is 20 units wide. */
 export function drawPoisonMark(centre: Point, scale: number, painter: CardPainter): void {
   painter.group('poison', placeAt(centre, scale), () => {
-    painter.path(DISC, { fill: POISON_COLOURS.ground, stroke: 'var(--state-failed)', strokeWidth: 1.5 });
-    painter.path(SKULL, { fill: POISON_COLOURS.bone });
-    painter.path(EYES + TEETH, { fill: POISON_COLOURS.ground });
+    painter.path(DISC, { fill: POISON_BLACK, stroke: 'var(--state-failed)', strokeWidth: 1.5 });
+    painter.path(SKULL, { fill: POISON_WHITE });
+    painter.path(EYES + TEETH, { fill: POISON_BLACK });
   });
 }

@@ -9,7 +9,7 @@ import { MIN_CHANGE } from './trial.ts';
 
 /* What an imported log shows outranks what its replay does. */
 
-/** They have advice instead of fixes, because the simulation can't test a fix for what it leaves out. */
+/** These diagnoses have advice instead of fixes, because the simulation can't test a fix for what it leaves out. */
 export const diagnoseFindings = (scenario: Scenario): readonly Diagnosis[] =>
   getLogFindings(scenario)
     .map(describeFinding)

@@ -4,7 +4,7 @@ import type { Outcome } from '../../worlds/shared/picture/outcome.ts';
 import type { Topic } from './offers.ts';
 import type { Trial } from './trials.ts';
 
-/** The resolution of the time that users are told. */
+/** How often a forecast is sampled, which limits the precision of the recovery time. */
 const SAMPLE_COUNT = 30;
 /** The rest of the forecast has to be free of trouble, which shows that the harm has ended and not just paused. */
 const MAX_TROUBLED_SHARE = 0.5;

@@ -40,6 +40,12 @@ export class PersistentDeque<T> implements Iterable<T> {
     return this.middle[this.offset];
   }
 
+  /** The last item; undefined if the queue is empty. It is never in `head`, which is popped before `middle`. */
+  get back(): T | undefined {
+    if (this.tail !== undefined) return this.tail.value;
+    return this.middle.at(-1);
+  }
+
   pushBack(value: T): PersistentDeque<T> {
     if (this.size === 0) return new PersistentDeque(1, undefined, [value], 0, undefined);
     return new PersistentDeque(this.size + 1, this.head, this.middle, this.offset, { value, next: this.tail });

@@ -47,6 +47,7 @@ describe('PersistentDeque', () => {
           } else [deque, model] = versions[s.which % versions.length]!;
           expect(deque.size).toBe(model.length);
           expect(deque.front).toBe(model[0]);
+          expect(deque.back).toBe(model.at(-1));
           versions.push([deque, model]);
         }
         for (const [version, content] of versions) {

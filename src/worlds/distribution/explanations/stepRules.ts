@@ -6,7 +6,7 @@ import type { Distribution, Entry } from '../model/types.ts';
 
 type Context = StepContext<Distribution>;
 
-function findDispatchReason(
+function getDispatchReason(
   { policy, to, had, looked, connection }: Entry<'jobDispatched'>['data'],
   { name }: Context,
 ): string {
@@ -15,9 +15,13 @@ function findDispatchReason(
       return `no worker in rotation has fewer unfinished jobs (it has ${had})`;
     case 'sharedQueue':
       return `${name(to)} is free and this job is next in the queue`;
-    case 'twoChoices':
+    case 'twoChoices': {
       if (looked === undefined) return 'no other worker is in rotation';
-      return `of two random picks, ${looked.map(({ worker, unfinished }) => `worker ${worker} has ${formatCounted(unfinished, 'unfinished job')}`).join(' and ')}`;
+      const picks = looked.map(
+        ({ worker, unfinished }) => `worker ${worker} has ${formatCounted(unfinished, 'unfinished job')}`,
+      );
+      return `of two random picks, ${picks.join(' and ')}`;
+    }
     case 'leastAllocated':
     case 'mostAllocated':
       return `no node with room for it has ${policy === 'leastAllocated' ? 'more' : 'fewer'} free CPUs`;
@@ -35,7 +39,7 @@ function findDispatchReason(
   }
 }
 
-function findAdmissionReason({ open, limit }: Entry<'jobHeldBack'>['data'], { hasCustomRule }: Context): string {
+function getAdmissionReason({ open, limit }: Entry<'jobHeldBack'>['data'], { hasCustomRule }: Context): string {
   const load = `it has ${formatCounted(open, 'unfinished job')}`;
   // A learner's rule may replace the limit.
   return hasCustomRule || limit === 0 ? load : `${load} and its limit is ${limit}`;
@@ -46,13 +50,16 @@ export const stepRules: StepRules<Distribution> = {
     const { name, entries, view } = context;
     switch (kind) {
       case 'jobDispatched':
-        return `job ${data.itemId} goes to ${name(data.to)}, because ${findDispatchReason(data, context)}`;
+        return `job ${data.itemId} goes to ${name(data.to)}, because ${getDispatchReason(data, context)}`;
       case 'jobRefused':
-        return `${name(address)} rejects job ${data.itemId}, because ${data.hasNoWorker ? 'no worker is ready' : findAdmissionReason(data, context)}`;
+        return `${name(address)} rejects job ${data.itemId}, because ${data.hasNoWorker ? 'no worker is ready' : getAdmissionReason(data, context)}`;
       case 'jobHeldBack':
-        return `${name(address)} makes job ${data.itemId} wait outside, because ${findAdmissionReason(data, context)}`;
-      case 'breakerOpened':
-        return `the circuit breaker takes ${name(data.worker)} out of rotation, because ${data.isAgain ? 'its test job has failed' : `it has reached the limit of ${formatCounted(view.parameters.breakerFailures, 'failure')} in a row`}`;
+        return `${name(address)} makes job ${data.itemId} wait outside, because ${getAdmissionReason(data, context)}`;
+      case 'breakerOpened': {
+        const limit = formatCounted(view.parameters.breakerFailures, 'failure');
+        const reason = data.isAgain ? 'its test job has failed' : `it has reached the limit of ${limit} in a row`;
+        return `the circuit breaker takes ${name(data.worker)} out of rotation, because ${reason}`;
+      }
       case 'breakerClosed':
         return `the circuit breaker of ${name(data.worker)} closes, because its test job has succeeded`;
       case 'clientGaveUp':

@@ -32,7 +32,7 @@ export function countDeadAttempts({ view, fold }: Pick<Context, 'view' | 'fold'>
 }
 
 /** What the autoscaler counts, the load that this makes, and the number of workers that follows from it. */
-export function getAutoscalerProps(context: Context): LoadGaugeProps {
+export function getAutoscalerProps(context: Context): LoadGaugeProps & { readonly spoken?: string } {
   const { view, fold, isBetOpen } = context;
   const { status, data } = getProcess(view, DISPATCHER)!;
   if (status !== 'up' || data === undefined) return { name: NAME, ratio: 0, labels: [status] };
@@ -60,7 +60,8 @@ export function getAutoscalerProps(context: Context): LoadGaugeProps {
       `${short}: wants ${desired}`,
       short,
     ];
-    return { ...gauge, labels: [`${counted} in flight · ${long}: ${fullDecision}`, ...brief] };
+    const spoken = `${counted} in flight, ${long}, so it ${fullDecision}`;
+    return { ...gauge, spoken, labels: [`${counted} in flight · ${long}: ${fullDecision}`, ...brief] };
   }
   const including = `${counted} in flight, including ${dead}`;
   // The load alone would seem to contradict the idle workers, so this count is the last thing to go.
@@ -75,6 +76,12 @@ export function getAutoscalerProps(context: Context): LoadGaugeProps {
     `counts ${data.open.size} (${dead})`,
   ];
   return { ...gauge, labels };
+}
+
+/** For screen readers. */
+export function describeAutoscaler(context: Context): string {
+  const { labels, spoken } = getAutoscalerProps(context);
+  return `autoscaler ${spoken ?? labels[0]}`;
 }
 
 function describeDeadAttempts({ lost, done }: ReturnType<typeof countDeadAttempts>): string | undefined {

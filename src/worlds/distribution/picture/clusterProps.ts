@@ -26,7 +26,7 @@ function getPending(view: View): { readonly jobs: readonly Job[]; readonly count
   const data = getProcess(view, DISPATCHER)?.data;
   if (data === undefined) return { jobs: [], count: 0 };
   const { waiting, outside } = data;
-  return { jobs: abridgeQueue([...waiting, ...outside]), count: waiting.size + outside.size };
+  return { jobs: [...abridgeQueue(waiting), ...abridgeQueue(outside)], count: waiting.size + outside.size };
 }
 
 /** A scheduler that has crashed forgets its pods, and may then place more on a node than fit. */

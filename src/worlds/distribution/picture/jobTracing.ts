@@ -49,9 +49,10 @@ function createReader(job: number, tracer: JobTracer) {
     const { message, from } = entry.data;
     if ('itemId' in message && message.itemId === job) traceDrop(tracer, entry);
     for (const { id, attempt } of getCarriedJobs(message)) {
-      if (id === job) droppedAttempts.add(attempt ?? 1);
+      if (id !== job) continue;
+      droppedAttempts.add(attempt ?? 1);
       const holder = message.kind === 'take' ? from : entry.address;
-      if (id === job && !tracer.end(getTrack(holder, attempt), 'never arrived', 'failed')) traceDrop(tracer, entry);
+      if (!tracer.end(getTrack(holder, attempt), 'never arrived', 'failed')) traceDrop(tracer, entry);
     }
   }
 
@@ -82,13 +83,8 @@ function createReader(job: number, tracer: JobTracer) {
         }
         const { outcome, ending } = CLIENT_FAILURES[kind];
         tracer.end(CLIENT_TRACK, outcome, 'failed');
-        tracer.addInstant(
-          `The client stops trying${data.isOverBudget ? ': the retry budget is used up' : ''}`,
-          'failed',
-          {
-            ending,
-          },
-        );
+        const reason = data.isOverBudget ? ': the retry budget is used up' : '';
+        tracer.addInstant(`The client stops trying${reason}`, 'failed', { ending });
         break;
       }
       case 'jobRefused':

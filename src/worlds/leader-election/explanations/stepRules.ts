@@ -4,7 +4,18 @@ import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../shared/explana
 import { isJudgedByService } from '../model/protocol/timing.ts';
 import type { LeaderElection } from '../model/types.ts';
 
-function findDenialReason(holder: Address | null, to: Address, { name, view }: StepContext<LeaderElection>): string {
+/** This world is about who may assign a job, so the rest of a job's way is routine. */
+const ROUTINE_KINDS = [
+  'itemCreated',
+  'itemAcknowledged',
+  'jobAdded',
+  'jobAssigned',
+  'workStarted',
+  'workSucceeded',
+  'leaseRenewed',
+];
+
+function getDenialReason(holder: Address | null, to: Address, { name, view }: StepContext<LeaderElection>): string {
   // This is a compare-and-set, which succeeds even while another coordinator holds the lease.
   if (!isJudgedByService(view.parameters))
     return `the lease has changed since ${name(to)} read it${holder ? `. Now ${name(holder)} holds it` : ''}`;
@@ -18,7 +29,7 @@ export const stepRules: StepRules<LeaderElection> = {
     const { message, to } = data;
     switch (message.kind) {
       case 'denied':
-        return `${name(address)} refuses ${name(to)} the lease, because ${findDenialReason(message.holder, to, context)}`;
+        return `${name(address)} refuses ${name(to)} the lease, because ${getDenialReason(message.holder, to, context)}`;
       case 'renewed':
         return `${name(address)} renews the lease of ${name(to)} (revision ${message.revision})`;
       case 'lost':
@@ -46,19 +57,7 @@ export const stepRules: StepRules<LeaderElection> = {
       ? 'nobody else holds it'
       : `the lease hasn’t changed since ${name(data.holder)} read it`;
   },
-  // This world is about who may assign a job, so the rest of a job's way is routine.
-  isRoutine: ({ kind, data }) =>
-    kind === 'effectApplied'
-      ? data.times === 1
-      : [
-          'itemCreated',
-          'itemAcknowledged',
-          'jobAdded',
-          'jobAssigned',
-          'workStarted',
-          'workSucceeded',
-          'leaseRenewed',
-        ].includes(kind),
+  isRoutine: ({ kind, data }) => (kind === 'effectApplied' ? data.times === 1 : ROUTINE_KINDS.includes(kind)),
   counters: [...SHARED_COUNTERS, 'Writes accepted', 'Writes refused', 'Submitted', 'Assigned'],
   bookkeepingFields: [...SHARED_BOOKKEEPING_FIELDS, 'number', 'sentAt'],
 };

@@ -3,6 +3,7 @@ import { getTermHue } from '../../../scene/parts/hue.ts';
 import type { Tone } from '../../../scene/scene.ts';
 import type { NodeDescription } from '../../../scene/sceneDescription.ts';
 import type { CoordinatorProps } from '../../../scene/shapes/coordinator.ts';
+import { formatAddress } from '../../../simulation/kernel/addresses.ts';
 import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
 import type { Address, ProcessOf } from '../../../simulation/kernel/types.ts';
 import { getPendingCalls } from '../../../simulation/programs/protocol.ts';
@@ -68,7 +69,8 @@ export function describeCoordinator(process: CoordinatorProcess, context: Contex
       holds,
     };
   }
-  const conflict = findConflict(process, context);
+  if (process.status === 'up' && process.data?.role === 'standingBy') return { state: 'on standby', role, holds };
+  const conflict = findConflict(process, context, formatAddress);
   if (conflict === undefined) return { state: role, role, holds };
   const { label, note } = getConflictLabels(process, conflict);
   return { state: withToken(`${label[0]}, ${note[0]}`), role, holds };
@@ -82,7 +84,11 @@ const getToken = ({ data }: CoordinatorProcess) =>
   data?.role === 'leading' || data?.role === 'steppedDown' ? data.token : undefined;
 
 /** What contradicts a coordinator's crown, in words from longest to shortest. The coordinator itself can't know this. */
-function findConflict({ address, data }: CoordinatorProcess, { view, isBetOpen }: Context): Texts | undefined {
+function findConflict(
+  { address, data }: CoordinatorProcess,
+  { view, isBetOpen }: Context,
+  formatName = getShortName,
+): Texts | undefined {
   if (data?.role !== 'leading' || isBetOpen) return undefined;
   if (hasLockService(view.parameters.strategy)) {
     const grant = getGrantName(view);
@@ -90,7 +96,7 @@ function findConflict({ address, data }: CoordinatorProcess, { view, isBetOpen }
   }
   // A paused leader is no rival until it resumes.
   const rival = listBelievers(view).find((other) => other.address !== address && other.status === 'up');
-  return rival && [`so does ${getShortName(rival.address)}`];
+  return rival && [`so does ${formatName(rival.address)}`];
 }
 
 type Texts = readonly string[];

@@ -3,7 +3,11 @@ import type { LeaderElectionPresetId } from '../library/index.ts';
 
 export const FAULTS = ['crash', 'down', 'pause', 'partition', 'linkFault'];
 
-export const show = (point: string, title: string, kinds: readonly string[]): Evidence<LeaderElectionPresetId> => ({
+export const showLanes = (
+  point: string,
+  title: string,
+  kinds: readonly string[],
+): Evidence<LeaderElectionPresetId> => ({
   form: 'lanes',
   rows: 'process',
   kinds: [...FAULTS, ...kinds],
@@ -11,16 +15,17 @@ export const show = (point: string, title: string, kinds: readonly string[]): Ev
   title,
 });
 
-export const showGap = (...kinds: string[]) => show('leaderless', 'There was always a leader.', ['leader', ...kinds]);
+export const showGap = (...kinds: string[]) =>
+  showLanes('leaderless', 'There was always a leader.', ['leader', ...kinds]);
 export const showOverlap = (...kinds: string[]) =>
-  show('twoLeaders', 'There were never two leaders.', ['leader', ...kinds]);
+  showLanes('twoLeaders', 'There were never two leaders.', ['leader', ...kinds]);
 export const showFailover = (...kinds: string[]) =>
   showGap('stepDown', 'renewal', 'expiry', 'unnoticedExpiry', 'lockDelay', ...kinds);
 export const showDuplicates = (...kinds: string[]) =>
-  show('secondAssignment', 'No job was assigned twice.', ['leader', 'assignment', 'staleWrite', ...kinds]);
+  showLanes('secondAssignment', 'No job was assigned twice.', ['leader', 'assignment', 'staleWrite', ...kinds]);
 export const showStaleWrite = (...kinds: string[]) =>
-  show('staleWrite', 'No stale write reached storage.', ['leader', 'assignment', 'slowWrite', ...kinds]);
-export const showTokens = (point: string, title: string) => show(point, title, ['leaderWithToken', 'token']);
+  showLanes('staleWrite', 'No stale write reached storage.', ['leader', 'assignment', 'slowWrite', ...kinds]);
+export const showTokens = (point: string, title: string) => showLanes(point, title, ['leaderWithToken', 'token']);
 /** Leaves out the crash, whose cross would crowd the tokens. */
 export const withRestart = (evidence: Evidence<LeaderElectionPresetId>): Evidence<LeaderElectionPresetId> => ({
   ...evidence,

@@ -11,22 +11,22 @@ import type { RaftEntryKind, RaftTraceEntry, ReplicatedQueue } from '../model/ty
 
 type Context = StepContext<ReplicatedQueue>;
 
-/** A server that has just handled an event. */
-type Handler = Context & { readonly address: Address; readonly before: Server; readonly after: Server };
+/** An event, with the server that handled it as it was before and after. */
+type ServerStep = Context & { readonly address: Address; readonly before: Server; readonly after: Server };
 
-function findHandler(address: Address, context: Context): Handler | undefined {
+function findServerStep(address: Address, context: Context): ServerStep | undefined {
   const after = getProcess(context.view, 'server', address)?.data;
   const before = context.getDataBefore(address) as Server | undefined;
   return before && after && { ...context, address, before, after };
 }
 
-const has = ({ entries }: Context, kind: RaftEntryKind): boolean => entries.some((entry) => entry.kind === kind);
+const hasEntry = ({ entries }: Context, kind: RaftEntryKind): boolean => entries.some((entry) => entry.kind === kind);
 
-const hasBegunWrite = ({ before, after }: Handler): boolean => after.writes.length > before.writes.length;
+const hasBegunWrite = ({ before, after }: ServerStep): boolean => after.writes.length > before.writes.length;
 
 const formatEntries = (from: number, to: number): string => (from === to ? `entry ${to}` : `entries ${from} to ${to}`);
 
-function findLeaderObjection({ before, view, address }: Handler): string | undefined {
+function findLeaderObjection({ before, view, address }: ServerStep): string | undefined {
   if (before.leadership !== undefined) return 'it is the leader itself';
   const silentMicros = readElapsed(view.process(address)!.clock, view.nowMicros) - before.leaderHeardMicros;
   return silentMicros < msToMicros(view.parameters.electionTimeoutMinMs)
@@ -34,12 +34,12 @@ function findLeaderObjection({ before, view, address }: Handler): string | undef
     : undefined;
 }
 
-function findLogObjection({ before, view }: Handler, request: RaftMessageOf<'preVote' | 'requestVote'>) {
+function findLogObjection({ before, view }: ServerStep, request: RaftMessageOf<'preVote' | 'requestVote'>) {
   const isBehind = !isUpToDate(before.disk.log, request.lastLogIndex, request.lastLogTerm);
   return view.parameters.checksLogUpToDate && isBehind ? 'its own log is newer' : undefined;
 }
 
-function describePreVote(voter: Handler, request: RaftMessageOf<'preVote'>, candidate: string): string {
+function describePreVote(voter: ServerStep, request: RaftMessageOf<'preVote'>, candidate: string): string {
   const { currentTerm } = voter.before.disk;
   const objection =
     request.term <= currentTerm
@@ -50,19 +50,19 @@ function describePreVote(voter: Handler, request: RaftMessageOf<'preVote'>, cand
     : `wouldn’t vote for ${candidate}, because ${objection}`;
 }
 
-function describeVote(voter: Handler, request: RaftMessageOf<'requestVote'>, from: Address): string {
+function describeVote(voter: ServerStep, request: RaftMessageOf<'requestVote'>, from: Address): string {
   const { name, address, after, view, hasCustomRule } = voter;
   const { currentTerm, votedFor } = after.disk;
   const candidate = name(from);
-  const isGranted = has(voter, 'voteGranted');
+  const isGranted = hasEntry(voter, 'voteGranted');
   // A learner's handler may await its disk before it answers.
-  if ('body' in request && !has(voter, 'messageSent')) return `gets ${candidate}’s request for a vote`;
+  if ('body' in request && !hasEntry(voter, 'messageSent')) return `gets ${candidate}’s request for a vote`;
   if (hasCustomRule) return `${isGranted ? 'votes' : 'doesn’t vote'} for ${candidate} in term ${request.term}`;
   if (isGranted) {
     const logs = view.parameters.checksLogUpToDate ? ' and its own log isn’t newer' : '';
     return `votes for ${candidate}, because it has cast no other vote in term ${currentTerm}${logs}`;
   }
-  if (!has(voter, 'messageSent') && !hasBegunWrite(voter))
+  if (!hasEntry(voter, 'messageSent') && !hasBegunWrite(voter))
     return `ignores ${candidate}’s request for a vote, because ${findLeaderObjection(voter)}`;
   const refusal = `refuses to vote for ${candidate}, because`;
   if (request.term < currentTerm) return `${refusal} it is already in term ${currentTerm}`;
@@ -72,16 +72,20 @@ function describeVote(voter: Handler, request: RaftMessageOf<'requestVote'>, fro
 }
 
 /** Only for a vote that counts and doesn't decide the election. */
-function describeTally(candidate: Handler, vote: string, from: Address): string | undefined {
+function describeTally(candidate: ServerStep, vote: string, from: Address): string | undefined {
   const { before, after, name } = candidate;
   if (!after.candidacy?.granted.includes(from) || before.candidacy?.granted.includes(from)) return undefined;
-  if (has(candidate, 'leaderElected')) return undefined;
+  if (hasEntry(candidate, 'leaderElected')) return undefined;
   const { voters, outgoing } = after.configuration;
   const needed = outgoing ? 'a majority of both the old and the new members' : getMajoritySize(voters.length);
   return `gets ${name(from)}’s ${vote}. It has ${after.candidacy.granted.length} now, and needs ${needed}`;
 }
 
-function describeAppend(follower: Handler, request: RaftMessageOf<'appendEntries'>, from: Address): string | undefined {
+function describeAppend(
+  follower: ServerStep,
+  request: RaftMessageOf<'appendEntries'>,
+  from: Address,
+): string | undefined {
   const { before, after, name, hasCustomRule } = follower;
   const { log, currentTerm } = after.disk;
   const [first] = request.entries;
@@ -96,7 +100,7 @@ function describeAppend(follower: Handler, request: RaftMessageOf<'appendEntries
   return before.leaderId === after.leaderId ? undefined : `follows ${name(from)}, the leader of term ${currentTerm}`;
 }
 
-function describeDelivery(server: Handler, { message, from }: RaftTraceEntry<'messageDelivered'>['data']) {
+function describeDelivery(server: ServerStep, { message, from }: RaftTraceEntry<'messageDelivered'>['data']) {
   switch (message.kind) {
     case 'preVote':
       return describePreVote(server, message, server.name(from));
@@ -114,7 +118,7 @@ function describeDelivery(server: Handler, { message, from }: RaftTraceEntry<'me
 }
 
 /** What the server does, as a sentence's predicate. */
-function describeDecision(server: Handler, { kind, data }: RaftTraceEntry): string | undefined {
+function describeDecision(server: ServerStep, { kind, data }: RaftTraceEntry): string | undefined {
   if (kind === 'messageDelivered') return describeDelivery(server, data);
   if (server.hasCustomRule) return undefined;
   switch (kind) {
@@ -122,7 +126,7 @@ function describeDecision(server: Handler, { kind, data }: RaftTraceEntry): stri
       if (data.isTransfer) return undefined;
       if (data.isPreVote) return `times out without a leader, so it asks who would vote for it in term ${data.term}`;
       const cause =
-        server.view.parameters.preVote && !has(server, 'commanded')
+        server.view.parameters.preVote && !hasEntry(server, 'commanded')
           ? 'wins the pre-vote'
           : 'times out without a leader';
       return `${cause}, so it starts term ${data.term} and asks for votes`;
@@ -145,7 +149,7 @@ function describeDecision(server: Handler, { kind, data }: RaftTraceEntry): stri
 
 export const stepRules: StepRules<ReplicatedQueue> = {
   describe(entry, context) {
-    const server = findHandler(entry.address, context);
+    const server = findServerStep(entry.address, context);
     const decision = server && describeDecision(server, entry);
     return decision && `${context.name(entry.address)} ${decision}`;
   },
@@ -161,16 +165,16 @@ export const stepRules: StepRules<ReplicatedQueue> = {
     // A learner's server makes several calls for every heartbeat.
     if (kind.startsWith('program')) return server !== undefined;
     // The request's arrival already says how the server votes.
-    if (kind === 'voteGranted') return has(context, 'messageDelivered');
+    if (kind === 'voteGranted') return hasEntry(context, 'messageDelivered');
     return kind === 'operationRetried';
   },
 
   findDeferredMessage(context) {
     const { kind, address, data } =
       context.entries.find((entry) => context.view.process(entry.address)) ?? context.entries[0]!;
-    const server = findHandler(address, context);
-    if (server === undefined || !hasBegunWrite(server) || has(context, 'messageSent')) return undefined;
-    if (has(context, 'electionStarted') && server.after.disk.currentTerm === server.after.candidacy?.term)
+    const server = findServerStep(address, context);
+    if (server === undefined || !hasBegunWrite(server) || hasEntry(context, 'messageSent')) return undefined;
+    if (hasEntry(context, 'electionStarted') && server.after.disk.currentTerm === server.after.candidacy?.term)
       return 'requestVote';
     if (kind !== 'messageDelivered') return undefined;
     const request = data.message.kind;

@@ -5,7 +5,6 @@ import type { Address } from '../../../simulation/kernel/types.ts';
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
-import { toProgressive } from '../../shared/picture/progressive.ts';
 import {
   describeProcessStatus,
   formatAlbumJobs,
@@ -76,7 +75,7 @@ export function describeNode(address: Address, context: Context): NodeDescriptio
     default: {
       const { status, lines, job, badge } = getAppProps(address, context);
       const current = lines.find(({ state }) => state === 'current');
-      const state = `${toProgressive(status.texts[0]!)}${current ? `, at the statement “${current.code[0]}”` : ''}`;
+      const state = `${status.spoken ?? status.texts[0]}${current ? `, at the statement “${current.code[0]}”` : ''}`;
       const holds = job ? `job ${job.id}${badge ? ` with its ${badge.texts[0]}` : ''}` : '';
       return { name: applyTerms(context, getDisplayName(address)), state, holds, jobId: job?.id };
     }

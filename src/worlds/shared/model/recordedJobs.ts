@@ -66,6 +66,7 @@ const END_BY_SYMBOL: { readonly [symbol: string]: RecordedEnd } = {
   '!': 'failed',
   '~': 'failedInOutage',
   '^': 'failedAtShutdown',
+  // No outcome was logged, so the failure is assumed.
   '*': 'failed',
   '=': 'repeated',
   '?': 'unknown',

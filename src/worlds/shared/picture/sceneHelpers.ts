@@ -4,6 +4,7 @@ import type { JobAppearance, MessageAppearance } from '../../../scene/scene.ts';
 import type { SceneContext, SideLabel, SideStatus } from '../../../scene/sceneDescription.ts';
 import { formatAddress, parseAddress } from '../../../simulation/kernel/addresses.ts';
 import { areConnected } from '../../../simulation/kernel/network.ts';
+import type { PersistentDeque } from '../../../simulation/kernel/persistentDeque.ts';
 import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address, ProcessView, RunningTimer, WorldView } from '../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../utils/text.ts';
@@ -38,9 +39,12 @@ export function getTimerProgress(process: ProcessView, timer: RunningTimer | und
 export const MAX_SHOWN_JOBS = 60;
 
 /** A queue's first jobs, and its last one, which a click on the queue opens. */
-export function abridgeQueue<Job>(queue: Iterable<Job>): readonly Job[] {
-  const jobs = [...queue];
-  jobs.splice(MAX_SHOWN_JOBS, jobs.length - MAX_SHOWN_JOBS - 1);
+export function abridgeQueue<Job>(queue: PersistentDeque<Job>): readonly Job[] {
+  const jobs: Job[] = [];
+  for (const job of queue) {
+    if (jobs.length === MAX_SHOWN_JOBS) return [...jobs, queue.back!];
+    jobs.push(job);
+  }
   return jobs;
 }
 

@@ -5,13 +5,13 @@ import type { SceneContext } from '../../../scene/sceneDescription.ts';
 import { formatRate } from './playgroundControls.ts';
 import { getAddressesOfKind } from './sceneHelpers.ts';
 
-type Pipeline = {
+type NoticeOptions = {
   /** The kind of process at which jobs enter the picture. */
   readonly source: string;
   readonly workerKinds: readonly string[];
   readonly jobNoun?: string;
   /** For a world that has no parameter `arrivalRatePerSecond`. */
-  readonly loadChange?: Change;
+  readonly loadChange?: Change | undefined;
   /** The parameter with which users set the number of workers, and what one is called. */
   readonly pool?: { readonly parameter: string; readonly noun: string } | undefined;
 };
@@ -37,7 +37,7 @@ const getTone = (addsStrain: boolean) => (addsStrain ? 'suspect' : 'active');
  */
 export function getSettingNotices(
   context: SceneContext,
-  { source, workerKinds, jobNoun = 'job', loadChange, pool }: Pipeline,
+  { source, workerKinds, jobNoun = 'job', loadChange, pool }: NoticeOptions,
 ): Notice[] {
   if (!context.isPlayground) return [];
   const getWorkers = () => workerKinds.flatMap((kind) => getAddressesOfKind(context.view, kind));

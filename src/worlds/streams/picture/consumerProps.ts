@@ -79,9 +79,10 @@ export function getGroupProps(view: View): Omit<ConsumerGroupProps, 'framePx'> {
   return { ...of(['rebalancing'], 'suspect'), summary: [...waits, 'rebalancing'] };
 }
 
-type Activity = Pick<ConsumerProps, 'labels' | 'tone'>;
+/** `spoken` is for screen readers, if the first label won't do. */
+type Activity = Pick<ConsumerProps, 'labels' | 'tone'> & { readonly spoken?: string };
 
-function getActivity(consumer: Consumer, view: View): Activity {
+export function getActivity(consumer: Consumer, view: View): Activity {
   const { state, data, status } = consumer;
   if (status !== 'up' || data === undefined)
     return { labels: [getStatusLabel(consumer)], tone: getStatusTone(consumer) };
@@ -90,22 +91,24 @@ function getActivity(consumer: Consumer, view: View): Activity {
   const tone = isMember(consumer, getGroup(view)) ? 'working' : 'failed';
   switch (state) {
     case 'working':
-      return { labels: ['works'], tone };
+      return { labels: ['works'], spoken: 'working', tone };
     case 'storing':
-      return { labels: ['stores'], tone };
+      return { labels: ['stores'], spoken: 'storing', tone };
     case 'forwarding':
-      return { labels: ['forwards', 'fails'], tone: 'failed' };
+      return { labels: ['forwards', 'fails'], spoken: 'forwarding', tone: 'failed' };
     case 'committing':
-      return { labels: ['commits', 'saves'], tone: 'active' };
+      return { labels: ['commits', 'saves'], spoken: 'committing', tone: 'active' };
     case 'joining':
-      return { labels: [data.generation === undefined ? 'joins' : 'rejoins'], tone: 'suspect' };
+      return data.generation === undefined
+        ? { labels: ['joins'], spoken: 'joining', tone: 'suspect' }
+        : { labels: ['rejoins'], spoken: 'rejoining', tone: 'suspect' };
     case 'polling':
       if (data.partitions.length === 0) return { labels: ['idle'], tone: undefined };
       return data.partitions.every(({ isPaused }) => isPaused)
         ? { labels: ['blocked'], tone: 'suspect' }
-        : { labels: ['polls'], tone: undefined };
+        : { labels: ['polls'], spoken: 'polling', tone: undefined };
     default:
-      return { labels: ['stops'], tone: undefined };
+      return { labels: ['stops'], spoken: 'stopping', tone: undefined };
   }
 }
 

@@ -7,7 +7,6 @@ import { capitalize } from '../../../utils/text.ts';
 import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
 import { getSourceName, getStoreName } from '../../shared/model/plainJobs.ts';
 import { getAlbumPile, toAlbumNote } from '../../shared/picture/album.ts';
-import { toProgressive } from '../../shared/picture/progressive.ts';
 import {
   describeProcessStatus,
   formatAlbumJobs,
@@ -20,7 +19,7 @@ import { getCommittedOffset } from '../model/protocol/coordinator.ts';
 import { formatPartition } from '../model/protocol/records.ts';
 import { getGroup, getLag, getTopics } from '../model/queries.ts';
 import { getShownPartitions, PRODUCER } from './arrangement.ts';
-import { type Context, getAwaited, getConsumerProps, getGroupProps } from './consumerProps.ts';
+import { type Context, getActivity, getAwaited, getConsumerProps, getGroupProps } from './consumerProps.ts';
 import { getForecast } from './forecast.ts';
 import { getOwnership } from './ownership.ts';
 import { getTotals, ignoresRepeats } from './recordProps.ts';
@@ -56,15 +55,19 @@ export function describeNode(address: Address, context: Context): NodeDescriptio
       };
     }
     case COORDINATOR: {
-      const { state, generation } = getGroupProps(view);
+      const { state } = getGroupProps(view);
       if (usesLeases(view.parameters)) {
         const held = getGroup(view).members.flatMap(({ partitions }) => partitions);
         return { name: 'Lease store', state: withStatus(state[0]!), holds: formatCounted(held.length, 'lease') };
       }
+      const { generation, isRebalancing } = getGroup(view);
+      const generations = isRebalancing
+        ? `from generation ${generation} to ${generation + 1}`
+        : `in generation ${generation}`;
       const awaited = getAwaited(view).map(formatAddress).join(', ');
       return {
         name: 'Coordinator',
-        state: `${withStatus(`the group is ${state[0]}`)} ${generation[0]!.includes('→') ? 'from' : 'in'} ${generation[0]!.replace('→', 'to')}${awaited && `, waiting for ${awaited}`}`,
+        state: `${withStatus(`the group is ${state[0]}`)} ${generations}${awaited && `, waiting for ${awaited}`}`,
         holds: formatCounted(getGroup(view).members.length, 'member'),
       };
     }
@@ -93,14 +96,15 @@ function describeAlbum(context: Context): NodeDescription {
 }
 
 function describeConsumer(address: Address, context: Context): NodeDescription {
-  const { labels, job, note } = getConsumerProps(address, context);
-  const { data, status } = getProcess(context.view, 'consumer', address)!;
-  const [activity] = labels;
+  const { job, note } = getConsumerProps(address, context);
+  const consumer = getProcess(context.view, 'consumer', address)!;
+  const { data, status } = consumer;
+  const { labels, spoken: activity = labels[0] } = getActivity(consumer, context.view);
   const object =
-    job === undefined ? '' : `${status !== 'up' ? ' with' : activity === 'works' ? ' on' : ''} record ${job.id}`;
+    job === undefined ? '' : `${status !== 'up' ? ' with' : activity === 'working' ? ' on' : ''} record ${job.id}`;
   return {
     name: getDisplayName(address),
-    state: `${toProgressive(activity!)}${object}${note === undefined ? '' : `, ${note.lines.join(' ')}`}`,
+    state: `${activity}${object}${note === undefined ? '' : `, ${note.lines.join(' ')}`}`,
     holds: data?.partitions.map(({ partition }) => formatPartition(partition)).join(', ') ?? '',
     ...(job && { jobId: job.id }),
   };

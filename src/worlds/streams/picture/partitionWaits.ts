@@ -46,14 +46,14 @@ export function createPartitionWaits(usesLeases: boolean) {
     }
   }
 
-  function describeVacancy(): string {
+  function describeUnassigned(): string {
     if (usesLeases) return 'Waits for a consumer to take the lease';
     return members.size > 0 ? 'Waits for the rebalance' : 'Waits for a consumer to join';
   }
 
   function describe(partition: Partition): { readonly label: string; readonly dependsOn: Address } {
     const reader = readers.get(partition);
-    if (reader === undefined) return { label: describeVacancy(), dependsOn: COORDINATOR };
+    if (reader === undefined) return { label: describeUnassigned(), dependsOn: COORDINATOR };
     if (silent.has(reader))
       return {
         label: `Waits for ${reader}’s ${usesLeases ? 'lease to expire' : 'session timeout'}`,

@@ -19,7 +19,7 @@ function describeSend(message: WorkQueueMessage, to: string): string | undefined
   return message.kind === 'delete' && message.why === 'done' ? `acknowledges job ${message.itemId}` : undefined;
 }
 
-function findRefusalReason({ address, data }: EntryOf<WorkQueue, 'callArrived'>, { view }: Context): string {
+function getRefusalReason({ address, data }: EntryOf<WorkQueue, 'callArrived'>, { view }: Context): string {
   if (data.isOverRate) return 'the call exceeds its rate limit';
   return view.process(address)!.state === 'outage'
     ? 'it has an outage'
@@ -53,7 +53,7 @@ export const stepRules: StepRules<WorkQueue> = {
         return `${name(address)} makes job ${data.itemId} visible again, because its visibility timeout ran out without an acknowledgement from ${name(data.holder)}`;
       case 'callArrived':
         if (data.serves) return undefined;
-        return `${name(address)} refuses ${name(data.from)}’s call for job ${data.itemId}, because ${findRefusalReason(entry, context)}`;
+        return `${name(address)} refuses ${name(data.from)}’s call for job ${data.itemId}, because ${getRefusalReason(entry, context)}`;
       default:
         return undefined;
     }

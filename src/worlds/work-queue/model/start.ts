@@ -10,8 +10,8 @@ import type { Params } from './parameters.ts';
 
 /*
  * A run can start from the record of a real queue: `{ record: { arrivals, attempts, works, ends, waits, workers,
- * retries, permanent, failingClass, names }, findings }` (`worlds/shared/recordedJobs.ts`). It is stored on the producers' disks, and they submit its jobs instead of generating
- * their own.
+ * retries, permanent, failingClass, names }, findings }` (`worlds/shared/model/recordedJobs.ts`). It is stored on the
+ * producers' disks, and they submit its jobs instead of generating their own.
  */
 
 const REQUIRED_COLUMNS = ['arrivals', 'attempts', 'works', 'ends'] as const;

@@ -9,7 +9,7 @@ import type { LeaderElectionEvidence as Evidence, LeaderElectionFailure } from '
 /* A simulated coordinator keeps its identity when it restarts, so it can take its old lease back. Most real ones can't. */
 
 /** The restarts after which the leader led again, although its lease had neither expired nor been released. */
-const findReclaims = (run: Evidence) =>
+const listReclaims = (run: Evidence) =>
   getGaps(run).flatMap(({ began, ended, fromMs }) => {
     const parameters = run.getParametersAt(fromMs);
     if (!hasLockService(parameters.strategy) || began === undefined || ended?.address !== began.address) return [];
@@ -19,7 +19,7 @@ const findReclaims = (run: Evidence) =>
     return freed === undefined ? { fault, parameters, leader: began.address } : [];
   });
 
-type Reclaim = ReturnType<typeof findReclaims>[number];
+type Reclaim = ReturnType<typeof listReclaims>[number];
 
 function describeReclaim({ fault, parameters, leader }: Reclaim, run: Evidence): string {
   const lease = getLeaseNoun(parameters);
@@ -39,7 +39,7 @@ export const withIdentityCaveat = (failure: LeaderElectionFailure): LeaderElecti
   detect(run, harmId) {
     const detection = failure.detect(run, harmId);
     if (detection === undefined || harmId !== 'leaderlessMs') return detection;
-    const reclaim = findReclaims(run).find(({ fault }) => fault === detection.fault);
+    const reclaim = listReclaims(run).find(({ fault }) => fault === detection.fault);
     return reclaim ? { ...detection, cause: `${detection.cause} ${describeReclaim(reclaim, run)}` } : detection;
   },
 });

@@ -89,29 +89,29 @@ function placeParts(
     if (!isCrowded) return [...places];
   }
   const [min, max] = ring.shape.sizes.at(-1)!.width;
-  for (const getShares of [getEllipseShares, getFlatShares, getGridShares])
+  for (const getPoints of [getRingPoints, getFlatRingPoints, getGridPoints])
     for (const gap of DISC_GAPS)
       for (let diameter = max; diameter >= min; diameter -= DIAMETER_STEP) {
-        const placed = parts.map((part) => placeDiscs(part, getShares(part, textUnit), diameter, textUnit));
+        const placed = parts.map((part) => placeDiscs(part, getPoints(part, textUnit), diameter, textUnit));
         if (placed.every((servers) => servers && areApart(servers, gap * textUnit)))
           return placed.flatMap((servers) => servers!);
       }
   return undefined;
 }
 
-/** An even number of servers is turned by an eighth, so that two stand on a diagonal and four in the corners. */
-const getEllipseShares = ({ members: { length } }: PartitionGroup): readonly Point[] =>
+/** Two or four servers are rotated by an eighth of a turn, so that they stand in the corners. */
+const getRingPoints = ({ members: { length } }: PartitionGroup): readonly Point[] =>
   Array.from({ length }, (_, i) => directionAt(i / length + (length === 2 || length === 4 ? 0.125 : 0)));
 
 /** A ring with evenly spaced columns, which needs less height. */
-function getFlatShares(part: PartitionGroup): readonly Point[] {
-  const points = getEllipseShares(part);
+function getFlatRingPoints(part: PartitionGroup): readonly Point[] {
+  const points = getRingPoints(part);
   const columns = [...new Set(points.map(({ x }) => round1(x)))].sort((a, b) => a - b);
   return points.map(({ x, y }) => ({ x: columns.indexOf(round1(x)), y }));
 }
 
 /** Rows that are as full as the width allows. A shorter last row is centred. */
-function getGridShares({ members: { length }, box }: PartitionGroup, textUnit: number): readonly Point[] {
+function getGridPoints({ members: { length }, box }: PartitionGroup, textUnit: number): readonly Point[] {
   const rowCount = Math.ceil(length / Math.max(1, Math.floor(box.width / (DISC_TAG.width * textUnit))));
   const columns = Math.ceil(length / rowCount);
   return Array.from({ length }, (_, i) => {
@@ -132,15 +132,15 @@ function placeDiscs(
   const width = Math.max(diameter, label.width) * textUnit;
   const height = (diameter + label.overhang) * textUnit;
   if (width > box.width || height > box.height) return undefined;
-  const getShare = (i: number, axis: 'x' | 'y') => {
+  const normalize = (i: number, axis: 'x' | 'y') => {
     const all = points.map((point) => point[axis]);
     const span = Math.max(...all) - Math.min(...all);
     return span === 0 ? 0.5 : (all[i]! - Math.min(...all)) / span;
   };
   const px = diameter * textUnit;
   return members.map((address, i) => {
-    const x = box.x + getShare(i, 'x') * (box.width - width);
-    const y = box.y + getShare(i, 'y') * (box.height - height);
+    const x = box.x + normalize(i, 'x') * (box.width - width);
+    const y = box.y + normalize(i, 'y') * (box.height - height);
     const body = { x: x + (width - px) / 2, y, width: px, height: px };
     const tag = { x, y: y + height - label.height * textUnit, width, height: label.height * textUnit };
     return {

@@ -7,7 +7,7 @@ import { findClientSubject } from '../../explanations/clientSubject.ts';
 import type { RaftView } from '../../model/types.ts';
 import { getAlbumProps, getQueueProps, getWorkerProps } from './jobProps.ts';
 import { arrangeJobs } from './jobsPicture.ts';
-import { arrangeReads, getServerValue } from './readsPicture.ts';
+import { arrangeReads, findServerValue } from './readsPicture.ts';
 import { type Context, getRequestRows } from './requestRows.ts';
 
 /* The two pictures of runs that are about what clients see. There, their requests take the place of the logs. */
@@ -38,6 +38,6 @@ export function findListedContents(address: Address, context: Context): string |
     const queued = formatCounted(getQueueProps(context).count, 'job');
     return [...held, `queue: ${queued}`, `album: ${formatCounted(count, 'job')}`, ...describeRows(rows)].join('; ');
   }
-  const stored = isPlaced(valueDisc) ? getServerValue(address, context) : undefined;
+  const stored = isPlaced(valueDisc) ? findServerValue(address, context) : undefined;
   return stored && `${stored.key} = ${stored.value ?? 'nothing'}${stored.isOld ? ', an old value' : ''}`;
 }

@@ -23,23 +23,19 @@ import { type Context, findLoss, getRequests, getStats, MAX_REQUESTS } from './r
 export function getQueueProps(context: Context): { readonly jobs: readonly JobAppearance[]; readonly count: number } {
   const { queue, timesDone } = getStats(context).jobs;
   const jobs: JobAppearance[] = [];
-  for (const { jobId: id, position } of abridgeQueue(iterateQueued(queue))) {
+  for (const { jobId: id, position } of [...queue.inFlight.values(), ...abridgeQueue(queue.waiting)]) {
     const isCopy = timesDone.has(id) || jobs.some((job) => job.id === id);
     jobs.push({ id, isFaded: queue.inFlight.has(position), frame: isCopy ? 'duplicate' : undefined });
   }
   return { jobs, count: queue.inFlight.size + queue.waiting.size };
 }
 
-function* iterateQueued({ inFlight, waiting }: JobQueue) {
-  yield* inFlight.values();
-  yield* waiting;
-}
-
 /** Cached, because a backlog can be long. */
 const queuedIdCache = new WeakMap<JobQueue, ReadonlySet<number>>();
 
 function isQueued(id: number, queue: JobQueue): boolean {
-  const ids = queuedIdCache.get(queue) ?? new Set(Array.from(iterateQueued(queue), ({ jobId }) => jobId));
+  const ids =
+    queuedIdCache.get(queue) ?? new Set([...queue.inFlight.values(), ...queue.waiting].map(({ jobId }) => jobId));
   queuedIdCache.set(queue, ids);
   return ids.has(id);
 }

@@ -98,7 +98,7 @@ export function arrangeReads(
   const textUnit = getTextUnit(area, unit);
   const getProps: GetServerProps = (address, context) => ({
     ...getServerProps(address, context),
-    value: getServerValue(address, context),
+    value: findServerValue(address, context),
   });
   const ring = group(valueDisc, getServerAddresses(view), getProps, 'ring');
   const plans = [
@@ -128,7 +128,7 @@ export function arrangeReads(
 }
 
 /** A healthy follower is always a moment behind. That is marked only if a client reads from it, or it can't catch up. */
-export function getServerValue(address: Address, { view, isBetOpen }: Context): DiscProps['value'] {
+export function findServerValue(address: Address, { view, isBetOpen }: Context): DiscProps['value'] {
   const { status, data } = getServer(view, address);
   if (status === 'crashed' || data === undefined) return undefined;
   const furthest = getProcesses(view, 'server').reduce((best, server) =>

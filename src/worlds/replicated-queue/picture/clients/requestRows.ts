@@ -67,7 +67,7 @@ function formatStatus({ client, number, end }: ClientOperation, { view }: Contex
   return to === undefined ? 'waits' : `waits for ${getShortName(to)}`;
 }
 
-function getJobDetail({ end, retries }: ClientOperation, status: string, hasLoss: boolean): OutcomeRow['detail'] {
+function findJobDetail({ end, retries }: ClientOperation, status: string, hasLoss: boolean): OutcomeRow['detail'] {
   if (end?.kind === 'unknown') return ['gave up: did it arrive?', 'did it arrive?', 'gave up'];
   if (!hasLoss) return undefined;
   if (retries.length === 0) return [status];
@@ -84,7 +84,7 @@ function toRow(request: ClientOperation, context: Context): OutcomeRow {
   const hasFailed = end !== undefined && end.kind !== 'ok';
   const row = { id, isPending: end === undefined, tone: loss || hasFailed ? ('failed' as const) : undefined };
   if (operation.op === 'submit') {
-    const detail = getJobDetail(request, status, loss !== undefined);
+    const detail = findJobDetail(request, status, loss !== undefined);
     return { ...row, jobs: [{ id: operation.jobId }], title: lossLabels ?? [status], detail };
   }
   const title = formatRequest(request);
@@ -148,12 +148,15 @@ export const getRequestListProps = (client: Address, context: Context) => ({
 });
 
 export const WAIT_STEP_MICROS = 50_000;
+/** A healthy request takes less than half of this. */
+const LONG_WAIT_MS = 120;
 
-/** How long a client has waited, once that is longer than `minMs`. It changes only at whole steps of the clock. */
-export function getLongWaitMs(client: Address, { fold, view }: Context, minMs: number): number | undefined {
+/** How long a client has waited, once that is unusual. It changes only at whole steps of the clock. */
+export function findLongWaitLabel(client: Address, { fold, view }: Context): string | undefined {
   const { open, bySerial } = fold<RecentOperations>(recentOperations.id);
   const own = [...open.values()].map((serial) => bySerial.get(serial)!).filter((request) => request.client === client);
   const nowMicros = view.nowMicros - (view.nowMicros % WAIT_STEP_MICROS);
   const ms = Math.round(Math.max(0, ...own.map(({ invokedMicros }) => nowMicros - invokedMicros)) / 1_000);
-  return ms > minMs ? ms : undefined;
+  // Milliseconds would be wider than a small client.
+  return ms > LONG_WAIT_MS ? `${(ms / 1_000).toFixed(1)} s` : undefined;
 }

@@ -37,6 +37,7 @@ export const leftOf = (box: Box, share = 0.5): Point => ({ x: box.x, y: box.y + 
 const PORTS = [0.5, 0.3, 0.7, 0.1, 0.9, 0.4, 0.6, 0.2, 0.8];
 /** How far a route's control point may lie aside, as shares of its length, best first. */
 const BENDS = [0, 0.2, -0.2, 0.35, -0.35, 0.5, -0.5, 0.7, -0.7];
+/** Where a curve is tested for obstacles: evenly along it, except at its ends. */
 const SAMPLES = Array.from({ length: 29 }, (_, i) => (i + 1) / 30);
 const CLEARANCE_PX = 2;
 
@@ -77,6 +78,7 @@ export function routeToServers(
       );
     const others = servers.filter(({ address }) => address !== to).map((other) => other.body);
     const { port, control, rim } = findClearOf([...others, ...labels]) ?? findClearOf(others) ?? curves[0]!;
+    // Routes are cubic Bézier curves. These control points give the same curve as the quadratic one (degree elevation).
     return { from, to, isMain: true, curves: [[port, lerp(port, control, 2 / 3), lerp(rim, control, 2 / 3), rim]] };
   });
 }

@@ -21,7 +21,7 @@ export const NEVER_MICROS = 1e12;
 /** How long an attempt takes, and why it fails at the end of that time, if it does. */
 export type PlannedAttempt = Pick<LeasedJob, 'workMicros' | 'fatedReason'>;
 
-function getReplayedReason({ end, isAssumed }: RecordedAttempt): string | undefined {
+function findReplayedReason({ end, isAssumed }: RecordedAttempt): string | undefined {
   if (end === 'done') return undefined;
   if (end === 'repeated') return REPEATED_REASON;
   return isAssumed ? ASSUMED_REASON : RECORDED_REASON;
@@ -39,7 +39,7 @@ export function recordedAttempt(
   if (before !== undefined)
     return {
       workMicros: before.end === 'unknown' ? NEVER_MICROS : before.workMicros,
-      fatedReason: getReplayedReason(before),
+      fatedReason: findReplayedReason(before),
     };
   const next = own[Math.min(attempt, own.length) - 1];
   const workMicros = next?.workMicros ?? msToMicros(parameters.processingMs);

@@ -1,4 +1,4 @@
-import { emptyDeque, type PersistentDeque } from '../../../../simulation/kernel/persistentDeque.ts';
+import { createDeque, emptyDeque, type PersistentDeque } from '../../../../simulation/kernel/persistentDeque.ts';
 import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/types.ts';
 import type { SubmitReply, SubmitRequest } from '../../../shared/model/messages.ts';
@@ -88,10 +88,10 @@ export function isFull(queue: BrokerDisk, { queueCapacity }: Params): boolean {
 }
 
 /** The ids of the ready messages. A fair queue delivers those of a bulk import last. */
-export function getDeliveryOrder({ readyQueue, messages }: BrokerDisk, params: Params): Iterable<number> {
+export function getDeliveryOrder({ readyQueue, messages }: BrokerDisk, params: Params): PersistentDeque<number> {
   if (!isFair(params)) return readyQueue;
   const rank = (id: number) => Number(messages.get(id)?.item.isBulk ?? false);
-  return [...readyQueue].sort((a, b) => rank(a) - rank(b));
+  return createDeque([...readyQueue].sort((a, b) => rank(a) - rank(b)));
 }
 
 /** The fields of a message that a failure changes. */

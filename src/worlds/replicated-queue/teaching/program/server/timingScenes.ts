@@ -5,6 +5,8 @@ import { type Directions, type Director, ROUND_TRIP_MS, type Scene } from './dir
 
 /** A reply that's this late still arrives within the shortest election timeout. */
 const SLOW_VOTE_MS = 1_250;
+/** Longer than the interval between two heartbeats. */
+const SLOW_REPLY_MS = 600;
 /** Enough for another server to win the term first. */
 const SLOW_REQUEST_MS = 2_000;
 /** Longer than any election timeout, after which a leader without a quorum may step down. */
@@ -91,7 +93,7 @@ export const outdatedRequest: Scene = function* (director, a, _, candidate) {
 /** A follower's replies take longer than a heartbeat, so it confirms the same job twice. */
 export const slowFollower: Scene = function* (director, a, b) {
   yield* director.elect(a);
-  yield { do: 'slowLink', from: b, to: a, byMs: 600, bothWays: false };
+  yield { do: 'slowLink', from: b, to: a, byMs: SLOW_REPLY_MS, bothWays: false };
   yield* director.submit(a);
   yield { forMs: 2_200 };
 };

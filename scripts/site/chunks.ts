@@ -88,7 +88,6 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     ].map((name) => `worlds/shared/model/${name}.ts`),
     ...toShapePaths('heading', 'laneWorker', 'nameHandle', 'pile', 'rowParts', 'shelf', 'tally'),
     'worlds/shared/picture/album.ts',
-    'worlds/shared/picture/progressive.ts',
   ],
   ...Object.fromEntries(WORLD_IDS.map((id) => [id, [`worlds/${id}/play.ts`]])),
   drawing: ['features/panels/Stage/drawing.ts'],

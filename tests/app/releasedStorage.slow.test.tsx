@@ -1,5 +1,7 @@
+import { File } from 'node:buffer';
+import { readdirSync, readFileSync } from 'node:fs';
 import { render, renderHook } from '@testing-library/react';
-import { afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { listDistinctCases } from '../../scripts/pins/snapshots.ts';
 import { readPins } from '../../scripts/pins/store.ts';
 import type { Challenge } from '../../src/curriculum/challenge.ts';
@@ -23,6 +25,7 @@ import { readOwnFaults } from '../../src/features/programs/ownFaults.ts';
 import { readReloadedRun } from '../../src/features/programs/reloadedRun.ts';
 import { createServedStore } from '../../src/features/programs/servedStore.ts';
 import { useTechStack } from '../../src/features/recipes/techStackStore.ts';
+import { collectWork, importWork } from '../../src/features/work/storedWork.ts';
 import { collectPrograms, countPassed, countSolvedDares } from '../../src/live-protocol/submissions.ts';
 import type { UndoHistory } from '../../src/playback/session.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
@@ -34,9 +37,10 @@ import { readChoice } from '../../src/state/choices.ts';
 import { isDraft, readDrafts, readSavedRuns } from '../../src/state/drafts.ts';
 import { readFileReport } from '../../src/state/fileReports.ts';
 import { readFileTabOrigin } from '../../src/state/fileTabOrigin.ts';
+import { readHeldCode } from '../../src/state/heldCode.ts';
 import { getSavedViewMs } from '../../src/state/historyEntries.ts';
 import { getLessonPosition, useIsParticipantRun, useStepState } from '../../src/state/lessonPosition.ts';
-import { readOpenLevel, readPassedLevels } from '../../src/state/programProgress.ts';
+import { readOpenLevel, readPassedLevels, readRevealedLevels } from '../../src/state/programProgress.ts';
 import { readLessons } from '../../src/state/savedLessons.ts';
 import { hasWorkshopWork } from '../../src/state/savedWork.ts';
 import { getSolvedDares } from '../../src/state/solvedDares.ts';
@@ -50,7 +54,7 @@ import { findProgram } from '../../src/worlds/registry/programs.ts';
 import { workshops } from '../../src/worlds/registry/workshops/workshops.prepared.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 
-/* What each release wrote to localStorage and sessionStorage must still load, with nothing lost. */
+/* What each release wrote to localStorage, sessionStorage and a work file must still load, with nothing lost. */
 
 type Entries = { readonly [key: string]: string };
 type Released = {
@@ -75,6 +79,7 @@ const PROGRAM_READERS: { readonly [part: string]: (id: string) => unknown } = {
   versions: (id) => openDraft(findProgram(id)!).getStatus().versions,
   level: readOpenLevel,
   passed: readPassedLevels,
+  revealed: readRevealedLevels,
   file: readFileReport,
 };
 
@@ -89,6 +94,7 @@ const LOCAL_READERS: { readonly [name: string]: (id: string, part: string) => un
     restoreLocalStorage('1.8.0');
     return Object.keys(localStorage).filter((key) => key.startsWith('lockstep.guess.') && !hasWorkshopWork(key));
   },
+  heldCode: readHeldCode,
   theme: readThemeChoice,
   singleKeys: areSingleKeysEnabled,
   author: getAuthorName,
@@ -267,6 +273,12 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string, undoHistory?: Und
     expect(store.getState().level.id).toBe(JSON.parse(text));
   },
   'lockstep.fileTab': (text) => expect(readFileTabOrigin()).toBe(JSON.parse(text)),
+  'lockstep.fileTab.program': async (text) => {
+    restoreLocalStorage('1.9.0');
+    vi.resetModules();
+    const { fileTabStore } = await import('../../src/state/fileTab.ts');
+    expect(fileTabStore.getState().file).toMatchObject({ program: JSON.parse(text), name: 'mine.ts' });
+  },
   'lockstep.build.wall': () => {
     restoreLocalStorage('1.7.0');
     expect(openWallDraft(worker, worker.starter).read()).toMatch(/^\/\/ On the wall/);
@@ -368,6 +380,39 @@ test.each(releases.filter(([, { rightAnswers }]) => rightAnswers))(
     expect(Object.fromEntries(Object.keys(rightAnswers!).map((id) => [id, getRightIndexes(id)]))).toEqual(rightAnswers);
   },
 );
+
+const WORK_FOLDER = 'tests/released/work';
+
+describe.each(readdirSync(WORK_FOLDER))('the work file %s', (fileName) => {
+  const bytes = readFileSync(`${WORK_FOLDER}/${fileName}`);
+  const { work } = JSON.parse(bytes.toString());
+  const { 'lockstep.drafts': drafts, ...others } = work;
+
+  async function openWork(): Promise<void> {
+    expect(await importWork(new File([bytes], fileName))).toMatchObject({ ok: true, value: { conflicts: [] } });
+  }
+
+  test('opens whole in an empty browser, where its drafts become copies', async () => {
+    await openWork();
+    const stored = new Map(collectWork().map(({ key, value }) => [key, value]));
+    // An empty list isn't stored.
+    expect(Object.fromEntries(Object.keys(others).map((key) => [key, stored.get(key) ?? []]))).toMatchObject(others);
+    for (const { title, link } of drafts)
+      expect(readSavedRuns()).toContainEqual(expect.objectContaining({ title, link }));
+  });
+
+  test('gives the page its code, progress and notes', async () => {
+    await openWork();
+    // The reader of `outsideWorkshops` would overwrite the storage.
+    const skipped = [OWN_FAULTS_KEY, 'lockstep.outsideWorkshops'];
+    for (const [key, value] of Object.entries(others)) {
+      if (skipped.includes(key) || isRetiredAnswer({ key })) continue;
+      const [, name, id, part] = key.split('.');
+      expect({ [key]: LOCAL_READERS[name!]!(id!, part!) }).toMatchObject({ [key]: value });
+    }
+    expect(readHeldCode()).toContain(work['lockstep.build.raft.code']);
+  });
+});
 
 // Joining a live session changes module state permanently, so these run last.
 test.each(localEntries.filter(isLiveEntry))('live session of $version: $key is restored', async ({ key, text }) => {

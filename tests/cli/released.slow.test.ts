@@ -21,6 +21,8 @@ import { findMissingNames } from '../support/releasedNames.ts';
 
 type Released = {
   readonly terminal: { readonly [line: string]: CommandOutcome };
+  /** Since 1.9.0: command lines that do the same as another one. */
+  readonly synonyms?: { readonly [line: string]: string };
   /** Command lines that start a server, with every option. */
   readonly servers?: readonly string[];
   /** By exercise: a learner's correct rule, and the fields of the questions that rules and programs receive. */
@@ -47,7 +49,9 @@ const AFTER_CORRECTIONS: { readonly [line: string]: string } = {
 const run = memoize(runCommandLine);
 const getFields = memoize(getQuestionFields);
 
-describe.each(readPins<Released>('surface'))('%s', (_, { terminal, servers = [], exercises = {}, secretFile }) => {
+describe.each(readPins<Released>('surface'))('%s', (_, release) => {
+  const { terminal, synonyms = {}, servers = [], exercises = {}, secretFile } = release;
+
   test.each(secretFile ? [secretFile] : [])('$path resumes the same session', ({ port, path, text, ...session }) => {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-state-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -74,6 +78,12 @@ describe.each(readPins<Released>('surface'))('%s', (_, { terminal, servers = [],
   test.each(Object.entries(exercises))('a rule written for %s still passes', async (id, { solution }) => {
     const { status, said } = await run(`exercise ${id} good.ts --runs 1`, solution);
     expect(status, said).toBe(0);
+  });
+
+  test.each(Object.entries(synonyms))('%s does the same as %s', async (line, other) => {
+    const { status, stdout } = await run(other);
+    expect(stdout).not.toBe('');
+    expect(await run(line)).toMatchObject({ status, stdout });
   });
 
   test.each(Object.entries(terminal))('%s', async (line, { status, names }) => {

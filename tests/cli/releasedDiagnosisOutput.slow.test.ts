@@ -8,13 +8,13 @@ import { findMissingNames } from '../support/releasedNames.ts';
 import { runCli } from '../support/runCli.ts';
 
 /*
- * Programs read the exit status and the JSON of `why` and `saved`. Statuses and the fields' names and types stay. Texts, diagnoses and
- * fixes may change, and fields may be added.
+ * Programs read the exit status and the JSON of `why` and `fixes` (or `saved`), and the findings that `run` prints for a log. Statuses and
+ * the fields' names and types stay. Texts, diagnoses and fixes may change, and fields may be added.
  */
 
 type Linked = { readonly link: string | null };
 type Output = {
-  readonly failures: readonly { readonly example: string | null; readonly fixes: readonly Linked[] }[];
+  readonly failures?: readonly { readonly example: string | null; readonly fixes: readonly Linked[] }[];
   readonly actions?: readonly Linked[];
 };
 type Outcome = { readonly line: string; readonly status: number; readonly output: Output };
@@ -32,18 +32,18 @@ const listAllFields = (outcomes: readonly Outcome[]) => [
   ...new Set(outcomes.flatMap(({ output }) => listFields(output, ['set']))),
 ];
 
-const getLinks = ({ failures, actions = [] }: Output): readonly string[] => [
+const getLinks = ({ failures = [], actions = [] }: Output): readonly string[] => [
   ...failures.flatMap(({ example }) => example ?? []),
   ...[...failures.flatMap(({ fixes }) => fixes), ...actions].flatMap(({ link }) => link ?? []),
 ];
 
 describe.each(readPins<{ readonly [name: string]: Outcome }>('diagnosis-output'))('%s', (_, cases) => {
   const outcomes = Object.values(cases);
+  const commands = [...new Set(outcomes.map(({ line }) => line.split(' ')[0]))];
 
   // Compared over all of a command's lines, because a better diagnosis may no longer need an optional field.
-  test.each(['why', 'saved'])('%s keeps its statuses, and the name and type of every field', async (command) => {
+  test.each(commands)('%s keeps its statuses, and the name and type of every field', async (command) => {
     const released = outcomes.filter(({ line }) => line.startsWith(`${command} `));
-    expect(released).not.toEqual([]);
     const current = await Promise.all(released.map(({ line }) => run(line)));
     expect(getStatuses(current)).toEqual(getStatuses(released));
     expect(findMissingNames(listAllFields(current), listAllFields(released))).toEqual([]);

@@ -161,6 +161,7 @@ const ENGINES: { readonly [file: string]: number } = {
   '1.6.0.json': 6,
   '1.7.0.json': 7,
   '1.8.0.json': 7,
+  '1.9.0.json': 7,
 };
 
 it.each(readdirSync(RELEASED))('%s: every run that has changed since is listed in the corrections', (file) => {

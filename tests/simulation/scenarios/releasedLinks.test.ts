@@ -77,8 +77,8 @@ const createScenario = (input: object): Scenario => {
 };
 
 /** The scenario that the page builds from an imported log. */
-function importLog(file: string, keepNames: boolean): Scenario {
-  const reading = readLog(readFileSync(join(import.meta.dirname, '../../cases/own', file)));
+function importLog(file: string, keepNames: boolean, folder = 'cases/own'): Scenario {
+  const reading = readLog(readFileSync(join(import.meta.dirname, '../..', folder, file)));
   if (!reading.ok) throw new Error(reading.problem.sentence);
   return createScenario(
     createScenarioFromLog(reading.log, inferSettings(reading.log), {
@@ -159,6 +159,13 @@ function createCurrentLinks(): readonly string[] {
       { atMs: 9_000, do: 'crash', target: 'worker-2', processOnly: true },
     ],
   });
+  const withMessageFaults = createScenario({
+    preset: 'sandbox-raft',
+    script: [
+      { atMs: 800, do: 'delay', message: 250, byMs: 100 },
+      { atMs: 850, do: 'drop', message: 250 },
+    ],
+  });
   const links: (readonly [Scenario, LinkView])[] = [
     ...catalogue.presets.map((preset) => [preset, {}] as const),
     [withActions('naive', 3), { viewMs: 12_345.678, selection: { kind: 'item', id: 4 }, panel: 'log' }],
@@ -202,6 +209,14 @@ function createCurrentLinks(): readonly string[] {
     [importLog('csharp-naive.jsonl', false), {}],
     [importLog('bullmq-outage.csv', false), { viewMs: 5_000 }],
     [importLog('rabbitmq-opentelemetry.jsonl', true), {}],
+    [importLog('ran-twice.csv', false, 'log-parser/diagnoses'), {}],
+    [importLog('one-class-fails.log', true, 'log-parser/diagnoses'), {}],
+    [importLog('pushed-back.log', false, 'log-parser/diagnoses'), {}],
+    [createScenario({ preset: 'exponential', seed: 13 }), {}],
+    [createScenario({ preset: 'exponential' }), { viewMs: 9_000, card: { kind: 'job', id: 13 } }],
+    [createScenario({ preset: 'sandbox-raft' }), { viewMs: 2_000, card: { kind: 'logEntry', index: 7, term: 1 } }],
+    [withActions('herd', 5), { viewMs: 4_050, card: { kind: 'step' }, event: 40 }],
+    [withMessageFaults, { viewMs: 900, card: { kind: 'message', id: 250 } }],
     ...exercises.map((exercise) => {
       const [tried] = gradeVersion({ exercise: exercise.id, version: exercise.solution.id });
       return [tried!.scenario, {}] as const;

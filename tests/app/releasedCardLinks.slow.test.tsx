@@ -1,0 +1,25 @@
+import { beforeAll, expect, test } from 'vitest';
+import { listDistinctCases } from '../../scripts/pins/snapshots.ts';
+import { readPins } from '../../scripts/pins/store.ts';
+import { loadCatalogue } from '../../src/state/catalogues.ts';
+import { catalogue } from '../../src/worlds/registry/library.ts';
+import { setUpPlayer } from '../features/player/player.tsx';
+import { readLinkedCard } from '../support/releasedCardLinks.ts';
+
+/* `card=message-250` and `event=40` are positions in a run. One more trace entry or event would make them open something else. */
+
+type Released = {
+  /** Since 1.9.0. */
+  readonly cards?: { readonly [name: string]: { readonly link: string; readonly opens: object } };
+};
+
+beforeAll(() => Promise.all(catalogue.worlds.map(({ id }) => loadCatalogue(id))));
+setUpPlayer();
+
+const cases = listDistinctCases(readPins<Released>('surface'), ({ cards = {} }) => Object.entries(cards)).map(
+  ([version, [name, card]]) => ({ version, name, ...card }),
+);
+
+test.each(cases)('$version: the link to $name opens the same card', async ({ link, opens }) => {
+  expect(await readLinkedCard(link)).toMatchObject(opens);
+});

@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs';
+import { expect, onTestFinished, vi } from 'vitest';
+import { discardCard } from '../../src/features/panels/Cards/cardActions.ts';
+import { findStepInView } from '../../src/features/panels/Cards/stepActions.ts';
+import { loadWorldCards } from '../../src/features/panels/Cards/worldCards.ts';
+import { createBrowserStore } from '../../src/features/programs/browserStore.ts';
+import { programModules } from '../../src/features/programs/programModules.ts';
+import { findMessage } from '../../src/playback/messageHistory.ts';
+import type { Session } from '../../src/playback/session.ts';
+import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
+import type { CardSubject } from '../../src/simulation/scenarios/cardSubject.ts';
+import { useCardStore } from '../../src/state/cardStore.ts';
+import { getLoadedWorld } from '../../src/state/catalogues.ts';
+import { readProgramLink } from '../../src/state/programLink.ts';
+import { parseRoute } from '../../src/state/route.ts';
+import { findNearestEntry } from '../../src/worlds/replicated-queue/picture/entryFate.ts';
+import { getRaftView } from '../../src/worlds/replicated-queue/picture/raftView.ts';
+import { finishSeek, open } from '../features/player/player.tsx';
+
+async function openProgramLink(id: string, query: URLSearchParams): Promise<void> {
+  vi.stubGlobal('fetch', async () => new Response(readFileSync('node_modules/quickjs-wasi/quickjs.wasm')));
+  const program = await programModules.get(id)!.load();
+  const opened = readProgramLink(getLoadedWorld(program.world)!, program, query);
+  if (!opened.ok) throw new Error(opened.problem.sentence);
+  const store = createBrowserStore(program, null, opened.value);
+  onTestFinished(store.start());
+  await expect.poll(() => store.getState().session).toBeDefined();
+  const { getState } = store.getState().session!;
+  while (getState().pendingSeekMicros !== undefined) getState().advance(100);
+}
+
+const identifyEntry = ({ atMicros, address, kind }: TraceEntry): string => `${atMicros} ${address} ${kind}`;
+
+function findContent(session: Session, subject: CardSubject) {
+  const { world, frame, viewMicros, queryEventLog } = session.getState();
+  switch (subject.kind) {
+    case 'job':
+      return queryEventLog({ itemId: subject.id, untilMicros: viewMicros }).map(({ entry }) => identifyEntry(entry));
+    case 'message': {
+      const { from, to, sentMicros, message, status } = findMessage(session, subject.id) ?? {};
+      return { from, to, sentMicros, message, status };
+    }
+    case 'logEntry':
+      return findNearestEntry(getRaftView(world, frame.view)!, subject);
+    case 'step':
+      return findStepInView(session)?.entries.map(identifyEntry);
+  }
+}
+
+/** Opens a link in the player or in Build, and returns what its card is about, without any wording. Needs `setUpPlayer`. */
+export async function readLinkedCard(link: string) {
+  discardCard();
+  const route = parseRoute(link);
+  if (route.page === 'build') await openProgramLink(route.id!, route.query);
+  else {
+    open(link.split('?')[1]!);
+    await finishSeek();
+  }
+  await expect.poll(() => useCardStore.getState().card).toBeDefined();
+  const { session, ...subject } = useCardStore.getState().card!;
+  const { world, viewMicros } = session.getState();
+  await loadWorldCards(world.id);
+  return { subject, viewMicros, content: findContent(session, subject) };
+}

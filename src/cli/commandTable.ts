@@ -19,7 +19,7 @@ export type CommandSpec = {
 
 const SCENARIO_USAGE = ['SCENARIO [OPTIONS]'];
 const ABOUT_SCENARIO =
-  'SCENARIO is the id of a library scenario, a JSON file, your own log, a link, or - for standard input. The command "worlds" lists the ids.';
+  'SCENARIO is the id of a library scenario, a JSON file, your own log, a link, or - for standard input. The command "worlds" lists the ids, under "presets".';
 
 const SCENARIO_OPTIONS = {
   '--seed N': 'Use this random seed',

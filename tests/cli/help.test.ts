@@ -87,3 +87,15 @@ test.each([
   for (const verdict of ['\u001b[31mviolated', '\u001b[32mholds']) expect(text.includes(verdict)).toBe(hasColor);
   expect(hasColor ? stripVTControlCharacters(text) : text).toBe(await print(line));
 });
+
+test.each([
+  { line: 'list', status: 2, pointer: '--help' },
+  { line: 'help chek', status: 0, pointer: 'check' },
+  { line: 'run nothing-like-it', status: 2, pointer: '"worlds"' },
+  { line: 'run naive --set nothingLikeIt=6', status: 2, pointer: '"settings"' },
+])('the error for “$line” points to $pointer', async ({ line, status, pointer }) => {
+  const stdout = { write: () => true, once() {} };
+  const stderr = { ...stdout, write: vi.fn(stdout.write) };
+  expect(await main(line.split(' '), { stdout, stderr })).toBe(status);
+  expect(stderr.write).toHaveBeenCalledWith(expect.stringContaining(pointer));
+});

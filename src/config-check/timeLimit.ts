@@ -62,8 +62,9 @@ export function judgeTimeLimit<S extends Settings>(jobs: JobTimes | undefined, t
     };
   }
   const isTight = HEADROOM * worstMs > limitMs;
+  const isUneven = count > 1 && jobs.longestMs > jobs.usualMs;
   const verdict = isTight
     ? `That is tight: it uses ${Math.floor((100 * worstMs) / limitMs)}% of the limit, so a slow day can break it.`
-    : `It breaks at about ${each}.`;
+    : `It breaks at about ${each}${isUneven ? ', on average' : ''}.`;
   return { budget: { ...budget, isTight }, margin: `${work}, and ${limit}. ${verdict}` };
 }

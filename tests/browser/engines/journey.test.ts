@@ -169,6 +169,16 @@ describe.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s', (_,
     expect((await getActions(page)).toSorted()).toEqual(['crash:server-3', ...cuts]);
   });
 
+  test('a user steps to an election, opens a vote request and drops it', async () => {
+    await open('play?s=sandbox-raft&t=50');
+    await page.click('button', /^Step$/);
+    await page.click('[data-card="step"] button', /RequestVote/);
+    await page.click('[data-card="step"] button', /^S1$/);
+    await page.click('[data-card="message"] button', /^Drop$/);
+    await waitUntil('the drop in the link', async () => (await getActions(page)).length > 0);
+    expect(await getActions(page)).toEqual([expect.stringMatching(/^drop:\d+$/)]);
+  });
+
   test('a kill survives a reload, a link and Back before its frame', async () => {
     await page.resize(LAPTOP);
     for (const exit of EXITS) await expectKillToSurvive(exit, page, inject('pageUrl'));

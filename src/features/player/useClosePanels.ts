@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import type { Session } from '../../playback/session.ts';
 import { discardCard } from '../panels/Cards/cardActions.ts';
 import { setCutPreview } from '../panels/cutPreviewStore.ts';
@@ -7,6 +7,8 @@ import { closeWhy } from '../panels/whyStore.ts';
 
 /** Closes the panels that belong to a run when another one opens, or when the user leaves the player. */
 export function useClosePanels(session: Session): void {
+  // A passive effect would clean up too late, and discard the card that the next page's link has opened.
+  useLayoutEffect(() => discardCard, []);
   useEffect(() => {
     const unsubscribe = session.subscribe(({ opened }, { opened: before }) => {
       if (opened === before) return;
@@ -18,7 +20,6 @@ export function useClosePanels(session: Session): void {
     });
     return () => {
       unsubscribe();
-      discardCard();
       closeWhy();
       closeRunAnalysis();
     };

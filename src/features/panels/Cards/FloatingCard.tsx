@@ -1,4 +1,4 @@
-import { useEffect } from 'react';
+import { useLayoutEffect } from 'react';
 import { useCardStore } from '../../../state/cardStore.ts';
 import { useWhyQuery } from '../whyStore.ts';
 import { discardCard } from './cardActions.ts';
@@ -10,7 +10,8 @@ type FloatingCardProps = { readonly className: string | undefined; readonly isTr
 export function FloatingCard({ className, isTransportShown }: FloatingCardProps) {
   const isOpen = useCardStore(({ card }) => card !== undefined);
   const isAskingWhy = useWhyQuery() !== undefined;
-  useEffect(() => discardCard, []);
+  // A passive effect would clean up too late, and discard the card that the next page's link has opened.
+  useLayoutEffect(() => discardCard, []);
   if (!isOpen || isAskingWhy) return null;
   return (
     <div className={className}>

@@ -137,14 +137,14 @@ describe('the stage', () => {
     const pause = { atMs: 6_000, do: 'pause', target: 'consumer-1', forMs: 10_000 };
     const { scene } = readStage(createScenario({}, [pause]), 15_000);
     expect(getNode(scene, 'consumer-1').state).toContain('thinks it still owns partitions 0, 1');
-    expect(getNode(scene, 'broker').state).toMatch(/consumer 2 owns it; consumer 1/);
+    expect(getNode(scene, 'broker').state).toMatch(/Consumer 2 owns it; consumer 1/);
   });
 
   it('calls a partition blocked during the retries and between them', () => {
     const { run, draw } = runTo(createScenario({ poisonItems: [8] }), 8_000);
     for (let atMs = 8_000; atMs < 11_000; atMs += 150) {
       run.runUntil(msToMicros(atMs));
-      expect(getNode(draw(LAPTOP).scene, 'broker').state, `at ${atMs} ms`).toContain('blocked: record 8 has failed');
+      expect(getNode(draw(LAPTOP).scene, 'broker').state, `at ${atMs} ms`).toContain('Blocked: record 8 has failed');
     }
   });
 

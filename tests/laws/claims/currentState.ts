@@ -75,7 +75,7 @@ export function findFalseNodeLabels(world: World, simulation: Simulation, truth:
   return view.addresses().flatMap((address) => {
     const { state: label, holds } = stages[world.id]!.describeNode(address, { view, fold });
     // A stream's broker also gives the status of each partition's reader.
-    const state = address === 'broker' ? label.replace(/consumer \d[^;]*/g, '') : label;
+    const state = address === 'broker' ? label.replace(/consumer \d[^;.]*/gi, '') : label;
     const { status, stop } = truth.process(address);
     const isDown = (stop === undefined ? /crashed|^down/ : stop === 'killed' ? /killed/ : /stopped/).test(state);
     // A clean shutdown must not be labelled as a crash.

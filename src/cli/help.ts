@@ -58,9 +58,9 @@ export function formatHelpPage(spec: Omit<CommandSpec, 'summary'>, shown: string
     section('Usage', spec.usage.map(toCommandLine)),
     section('Options', formatDefinitions({ ...spec.options, ...HELP_OPTION })),
     section('Aliases', [
-      ...(spec.aliases ?? []).map((alias) => `${alias}, for this command`),
+      ...(spec.aliases ?? []).map((alias) => `${alias} is another name for this command`),
       ...Object.entries(ALIASES).flatMap(([alias, name]) =>
-        optionNames.includes(name) ? `${alias}, for ${name}` : [],
+        optionNames.includes(name) ? `${alias} is another name for ${name}` : [],
       ),
     ]),
     section('Exit status', formatDefinitions({ 2: 'The input is invalid', ...spec.exitStatuses })),

@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, inject, onTestFinished, test } from 'vitest';
 import { version } from '../../../package.json';
 import { nodeThreads } from '../../../src/cli/build/gradingPool.ts';
+import { packageVersion } from '../../../src/package/packageFile.prepared.ts';
 import { findProgram } from '../../../src/worlds/registry/programs.ts';
 import { afterFailure } from '../../../src/worlds/work-queue/teaching/exercises/afterFailure/index.ts';
 import { findFreePort } from '../../support/freePort.ts';
@@ -38,6 +39,12 @@ test('the installed package narrates a run, and sweeps with worker threads', asy
   const [narration, swept] = await Promise.all([npx('tell naive'), npx('sweep naive --seeds 1..40')]);
   expect(narration.stdout).toContain('wedding-1.jpg');
   expect(swept.stdout.trimEnd().split('\n')).toHaveLength(40);
+});
+
+test('the command that its help prints passes on an option that npm also has', async () => {
+  const prefix = (await npx('help')).stdout.match(/npx .*/)![0];
+  const { stdout } = await promisify(exec)(`${prefix} --version`, { cwd: home, env });
+  expect(stdout).toBe(`lockstep ${packageVersion}\n`);
 });
 
 test('grades a local rule file and an external program', async () => {

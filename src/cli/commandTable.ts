@@ -351,3 +351,6 @@ export function getCommandSpellings(name: CommandName): readonly string[] {
   const { aliases = [] }: CommandSpec = COMMAND_TABLE[name];
   return [name, ...aliases];
 }
+
+export const findCommandName = (spelling: string): CommandName | undefined =>
+  COMMAND_NAMES.find((name) => getCommandSpellings(name).includes(spelling));

@@ -43,7 +43,8 @@ function openTrace(path: string) {
   try {
     return accept(new LineWriter(path));
   } catch (error) {
-    const reason = (error as NodeJS.ErrnoException).code ?? String(error);
+    const { code = String(error) } = error as NodeJS.ErrnoException;
+    const reason = code === 'ENOENT' ? 'its folder doesn’t exist' : code;
     return refuse('--trace', `--trace: ${path} can't be written (${reason}): expected the path of a file`);
   }
 }

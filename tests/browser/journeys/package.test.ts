@@ -33,7 +33,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const npx = (args: string) => promisify(exec)(`npx --no lockstep ${args}`, { cwd: home, env });
+const npx = (args: string) => promisify(exec)(`npx --no -- lockstep ${args}`, { cwd: home, env });
 
 test('the installed package narrates a run, and sweeps with worker threads', async () => {
   const [narration, swept] = await Promise.all([npx('tell naive'), npx('sweep naive --seeds 1..40')]);
@@ -45,6 +45,11 @@ test('the command that its help prints passes on an option that npm also has', a
   const prefix = (await npx('help')).stdout.match(/npx .*/)![0];
   const { stdout } = await promisify(exec)(`${prefix} --version`, { cwd: home, env });
   expect(stdout).toBe(`lockstep ${packageVersion}\n`);
+});
+
+test('an option before the command is not taken for one of the page’s', async () => {
+  const result = npx('--json why naive');
+  await expect(result).rejects.toMatchObject({ code: 2, stderr: expect.stringContaining('a command') });
 });
 
 test('grades a local rule file and an external program', async () => {

@@ -51,6 +51,19 @@ test('on a laptop a user bets, kills the leader, rewinds and shares by keyboard'
   await expect.poll(() => button(page, 'Share').evaluate((one) => one === document.activeElement)).toBe(true);
 });
 
+test('the stage’s keyboard hint shows only while the keyboard is on a process', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-retries', LAPTOP);
+  await waitForPlayer(page);
+  const hint = page.getByText(/^Shift\+Enter/);
+  await node(page, 'worker-2').click();
+  await page.keyboard.press('Space');
+  expect(await hint.isVisible()).toBe(false);
+  await page.keyboard.press('Home');
+  expect(await hint.isVisible()).toBe(true);
+  await page.keyboard.press('Tab');
+  expect(await hint.isVisible()).toBe(false);
+});
+
 test('on a phone, Details takes the focus, and Esc returns it', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader', PHONE);
   await waitForPlayer(page);

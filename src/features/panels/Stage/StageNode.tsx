@@ -42,8 +42,10 @@ export const StageNode = memo(function StageNode(props: StageNodeProps) {
       className={cx(styles.node, isHighlighted && styles.highlighted)}
       onKeyDown={(event) => onKey(event, address)}
       onFocus={({ currentTarget }) => {
+        const isByKeyboard = currentTarget.matches(':focus-visible');
         // If the focus came from a mouse click, Space still toggles playback.
-        currentTarget.toggleAttribute('data-by-mouse', !currentTarget.matches(':focus-visible'));
+        currentTarget.toggleAttribute('data-by-mouse', !isByKeyboard);
+        currentTarget.closest('svg')?.toggleAttribute('data-by-keyboard', isByKeyboard);
         onFocus(address);
       }}
       onClick={(event) => {

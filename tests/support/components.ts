@@ -32,7 +32,8 @@ globalThis.fetch = async (url) => new Response(await readFile(join(import.meta.d
 // Save-Data stops the page from preloading after 1.5 s, which would add a status to the footer only in slow tests.
 Object.assign(navigator, { connection: { saveData: true } });
 
-// jsdom has no layout, so nothing ever intersects.
+// jsdom has no layout, so nothing ever scrolls or intersects.
+Element.prototype.scrollIntoView ??= () => {};
 globalThis.IntersectionObserver ??= class {
   observe() {}
   disconnect() {}

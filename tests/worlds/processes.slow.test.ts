@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { startRun } from '../../src/analysis/run.ts';
-import { describeState } from '../../src/features/panels/Inspector/Inspector.tsx';
+import { describeState } from '../../src/playback/processReport.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 
 it.each(catalogue.worlds.map((world) => [world.id, world] as const))(

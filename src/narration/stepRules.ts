@@ -19,6 +19,12 @@ export type StepRules<W extends WorldTypes = WorldTypes> = {
   /** Follows the entry's sentence after "because". */
   findReason?(entry: TraceEntry<W>, context: StepContext<W>): string | undefined;
   isRoutine(entry: TraceEntry<W>, context: StepContext<W>): boolean;
+  /** The entry says what happened to a process, or what it learned, so it is nobody's decision. */
+  isPassive(entry: TraceEntry<W>, context: StepContext<W>): boolean;
+  /** The process that decided, if the entry's own process only carries out its request. */
+  findRequester?(entry: TraceEntry<W>): Address | undefined;
+  /** What the entry's own process decides about such a request. Only its card says this. */
+  describeResponse?(entry: TraceEntry<W>, context: StepContext<W>): string | undefined;
   /** The kind of message that the process has decided to send once its disk write is complete. */
   findDeferredMessage?(context: StepContext<W>): string | undefined;
   /** The fields that a learner's program wrote, if the message only wraps them. */

@@ -81,6 +81,7 @@ export const stepRules: StepRules<Distribution> = {
   findReason: ({ kind }) => (kind === 'workFailed' ? 'it was broken when it started on that job' : undefined),
   // The worker's step has already said that the job is finished.
   isRoutine: ({ kind, data }) => kind === 'effectApplied' && data.times === 1,
+  isPassive: ({ kind }) => ['connectionFailed', 'checkFailed', 'replyTimedOut', 'workerRegistered'].includes(kind),
   counters: [...SHARED_COUNTERS, 'Uploaded'],
   bookkeepingFields: [...SHARED_BOOKKEEPING_FIELDS, 'check'],
 };

@@ -58,6 +58,8 @@ export const stepRules: StepRules<LeaderElection> = {
       : `the lease hasn’t changed since ${name(data.holder)} read it`;
   },
   isRoutine: ({ kind, data }) => (kind === 'effectApplied' ? data.times === 1 : ROUTINE_KINDS.includes(kind)),
+  isPassive: ({ kind }) => kind === 'suspicionWrong',
+  findRequester: ({ kind, data }) => (kind === 'leaseReleased' ? data.holder : undefined),
   counters: [...SHARED_COUNTERS, 'Writes accepted', 'Writes refused', 'Submitted', 'Assigned'],
   bookkeepingFields: [...SHARED_BOOKKEEPING_FIELDS, 'number', 'sentAt'],
 };

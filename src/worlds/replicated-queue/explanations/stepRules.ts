@@ -169,6 +169,15 @@ export const stepRules: StepRules<ReplicatedQueue> = {
     return kind === 'operationRetried';
   },
 
+  isPassive({ kind, address, data }, { view }) {
+    const server = getProcess(view, 'server', address);
+    if (kind === 'messageDelivered') return ['preVoteReply', 'requestVoteReply'].includes(data.message.kind);
+    if (kind === 'committed') return server?.data?.leadership === undefined;
+    // A server's calls only carry out the decisions that its other entries record.
+    if (kind.startsWith('program')) return server !== undefined;
+    return ['operationReturned', 'diskHung', 'diskFreed'].includes(kind);
+  },
+
   findDeferredMessage(context) {
     const { kind, address, data } =
       context.entries.find((entry) => context.view.process(entry.address)) ?? context.entries[0]!;

@@ -14,6 +14,14 @@ function findStatementReason(
   return 'version' in statement.where ? 'the row has changed since it was read' : 'no row matches its condition';
 }
 
+function describeObjection(
+  { by, result }: Entry<'statementExecuted'>['data'],
+  { name }: StepContext<SharedState>,
+): string {
+  if (result.status === 'blocked') return `makes ${name(by)} wait`;
+  return result.status === 'error' ? `aborts ${name(by)}’s transaction` : `doesn’t apply ${name(by)}’s write`;
+}
+
 /** One step is one statement, at the moment when the database runs it. */
 export const stepRules: StepRules<SharedState> = {
   describe: ({ kind, data }, { name }) =>
@@ -24,6 +32,18 @@ export const stepRules: StepRules<SharedState> = {
     kind === 'statementExecuted' ? findStatementReason(data, context) : undefined,
   isRoutine: ({ kind }) =>
     ['itemCreated', 'itemAcknowledged', 'likeStarted', 'uploadStarted', 'commanded'].includes(kind),
+  isPassive: ({ kind }) =>
+    ['itemAcknowledged', 'likeStarted', 'slotDue', 'replicaApplied', 'failedOver', 'jobLost'].includes(kind),
+  findRequester: ({ kind, data }) =>
+    kind === 'statementExecuted' || kind === 'rowCommitted' || kind === 'jobQueued' ? data.by : undefined,
+  describeResponse({ kind, address, data }, context) {
+    const { name } = context;
+    if (kind === 'jobQueued') return `${name(address)} accepts job ${data.itemId} from ${name(data.by)}`;
+    if (kind === 'rowCommitted') return `${name(address)} saves ${name(data.by)}’s change to ${data.table}`;
+    if (kind !== 'statementExecuted') return undefined;
+    const reason = findStatementReason(data, context);
+    return reason && `${name(address)} ${describeObjection(data, context)}, because ${reason}`;
+  },
   counters: [...SHARED_COUNTERS, 'Sent in all'],
   bookkeepingFields: [...SHARED_BOOKKEEPING_FIELDS, 'seq', 'sessionId', 'messageId'],
 };

@@ -1,5 +1,5 @@
 import type { StepContext, StepRules } from '../../../narration/stepRules.ts';
-import type { EntryOf } from '../../../simulation/kernel/types.ts';
+import type { EntryOf, TraceEntry } from '../../../simulation/kernel/types.ts';
 import { SHARED_BOOKKEEPING_FIELDS, SHARED_COUNTERS } from '../../shared/explanations/steps.ts';
 import type { DeleteReason, WorkQueueMessage } from '../model/protocol/messages.ts';
 import type { WorkQueue } from '../model/types.ts';
@@ -25,6 +25,10 @@ function getRefusalReason({ address, data }: EntryOf<WorkQueue, 'callArrived'>, 
     ? 'it has an outage'
     : 'it is already serving as many calls as it can';
 }
+
+/** The photo store decides when a call arrives, and only sends its refusal when the timer fires. */
+const isDelayedRefusal = ({ kind }: TraceEntry<WorkQueue>, { entries }: Context): boolean =>
+  kind === 'callRefused' && entries[0]!.kind === 'timerFired';
 
 export const stepRules: StepRules<WorkQueue> = {
   describe(entry, context) {
@@ -52,16 +56,20 @@ export const stepRules: StepRules<WorkQueue> = {
       case 'visibilityExpired':
         return `${name(address)} makes job ${data.itemId} visible again, because its visibility timeout ran out without an acknowledgement from ${name(data.holder)}`;
       case 'callArrived':
-        if (data.serves) return undefined;
+        if (data.serves) return `${name(address)} accepts ${name(data.from)}’s call for job ${data.itemId}`;
         return `${name(address)} refuses ${name(data.from)}’s call for job ${data.itemId}, because ${getRefusalReason(entry, context)}`;
       default:
         return undefined;
     }
   },
   findReason: ({ kind, data }, { name }) => (kind === 'itemReleased' ? `${name(data.by)} has released it` : undefined),
-  // The photo store decides when a call arrives, and only sends its refusal when the timer fires.
-  isRoutine: ({ kind }, { entries }) =>
-    kind === 'itemAcknowledged' || (kind === 'callRefused' && entries[0]!.kind === 'timerFired'),
+  isRoutine: (entry, context) =>
+    entry.kind === 'callArrived'
+      ? entry.data.serves
+      : entry.kind === 'itemAcknowledged' || isDelayedRefusal(entry, context),
+  isPassive: (entry, context) =>
+    ['outageBegan', 'outageEnded', 'signalIgnored'].includes(entry.kind) || isDelayedRefusal(entry, context),
+  findRequester: ({ kind, data }) => (kind === 'visibilityChanged' ? data.by : undefined),
   counters: [...SHARED_COUNTERS, 'Deleted', 'Failures', 'Calls', 'Refused'],
   bookkeepingFields: [...SHARED_BOOKKEEPING_FIELDS, 'requestId', 'messageId', 'lastDelayMs', 'beat', 'letterId'],
 };

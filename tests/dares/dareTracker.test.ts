@@ -7,6 +7,7 @@ import { createFakeRun, SECOND } from '../support/playground/fakeRun.ts';
 const { count, level, rise } = typedConditions();
 const stage: DareStage = {
   say: '',
+  hint: '',
   when: [
     count('New kills', ({ newEntries }) => newEntries.length, { min: 3 }),
     level('All kills', ({ entries }) => entries.length, {}),

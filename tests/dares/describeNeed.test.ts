@@ -11,6 +11,7 @@ const describeAt = (stage: DareStage, values: readonly number[], heldMs = 0) =>
 
 const stage = {
   say: '',
+  hint: '',
   when: [
     level('apps', read, { min: 2 }),
     count(({ window }) => `lost ${window?.left}`, read, { max: 0 }),

@@ -20,13 +20,13 @@ const kills = count(
 );
 const open = flag('Shop', ({ nowMicros }) => nowMicros >= 2_000_000);
 const streak = level('Streak', (_, previous = 0) => previous + 1, { min: 9 });
-const stage = (when: DareStage['when'], forMs?: number) => ({ say: '', when, ...(forMs && { forMs }) });
+const stage = (when: DareStage['when'], forMs?: number) => ({ say: '', hint: '', when, ...(forMs && { forMs }) });
 
 const SOLVED = { lesson: 'solved' };
 
 /** Each digit is a metric's value at one second. In `kills`, a 1 is an entry of the trace. */
 function play(stages: readonly DareStage[], series: Record<string, string>): DareProgress {
-  const dare = { id: '', say: '', hint: '', stages, getLesson: () => 'solved' };
+  const dare = { id: '', say: '', stages, getLesson: () => 'solved' };
   const at = (second: number) => ({
     view: { nowMicros: second * 1_000_000 } as WorldView,
     metrics: new Map(Object.entries(series).map(([id, digits]) => [id, Number(digits[second])])),

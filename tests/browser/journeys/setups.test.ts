@@ -49,7 +49,7 @@ const findOverflows = (page: Page) =>
     }
     const status = document.querySelector('[data-status]')!.parentElement!;
     const fontPx = Number.parseFloat(getComputedStyle(status).fontSize);
-    // A long warning and an undecided fix's figures may take three small lines.
+    // A sentence without a shorter wording may take three small lines.
     const [minPx, maxLines] = status.dataset.fit === 'smallest' ? [12, 3] : [14, 2];
     if (fontPx < minPx || status.scrollHeight >= (maxLines + 1) * fontPx)
       found.push(`not ${maxLines} readable lines: ${status.textContent}`);
@@ -178,6 +178,19 @@ describe.each([
     for (const preset of presets) await expectToFit(page, preset);
   });
 
+  test('each setup’s summary fits at full size', async ({ open }) => {
+    const { page } = await open('#/limits', device);
+    for (const preset of SETUP_IDS) {
+      const base = getPlaygroundPreset(preset);
+      await goTo(page, await toLink(base, base.opensAtMs!, theme));
+      await page.locator('[data-status]').getByText(getPlayground(preset).summary).waitFor();
+      await page.evaluate(() => document.fonts.ready);
+      await waitForIdle(page);
+      expect.soft(await page.locator('p:has(> [data-status])').getAttribute('data-fit'), preset).toBeNull();
+      expect.soft(await findOverflows(page), preset).toEqual([]);
+    }
+  });
+
   test('the longest goals, steps, hints and lessons of the dares fit', async ({ open }) => {
     const { page } = await open('#/limits', device);
     async function openMenu(scenario: Scenario, viewMs: number, preset: string): Promise<void> {
@@ -207,17 +220,13 @@ describe.each([
       expect.soft(await getVisibleShare(page.getByRole('menu').getByText(text)), text).toBe(1);
     }
 
-    for (const { preset, index, text } of findLongest(({ dare }) => dare.hint)) {
-      await openUntouched(preset);
-      await select(index);
-      await press(page, '[data-dare] [aria-pressed]');
-      await expectInView(card(page), text);
-    }
-
-    const getLongestStep = ({ dare }: (typeof DARES)[number]) =>
-      dare.stages.map(({ say }) => say).toSorted((a, b) => b.length - a.length)[0]!;
-    for (const { preset, index, dare, text } of findLongest(getLongestStep)) {
-      const stageIndex = dare.stages.findIndex(({ say }) => say === text);
+    const stages = DARES.flatMap((entry) =>
+      entry.dare.stages.map((stage, stageIndex) => ({ ...entry, ...stage, stageIndex })),
+    );
+    const longestStages = (['say', 'hint'] as const).flatMap((key) =>
+      stages.toSorted((a, b) => b[key].length - a[key].length).slice(0, 3),
+    );
+    for (const { preset, index, stageIndex, say: text, hint } of longestStages) {
       const { scenario, samples } = solveDare(preset, index);
       const sample = samples.findIndex(({ progress }) => progress[0]!.metCount === stageIndex);
       const toRunMs = (at: number) => Math.ceil(scenario.opensAtMs! + at * 500 * scenario.speed);
@@ -227,7 +236,7 @@ describe.each([
       await select(index);
       await expectInView(card(page), text);
       await press(page, '[data-dare] [aria-pressed]');
-      await expectInView(card(page), dare.hint);
+      await expectInView(card(page), hint);
       if (tabs.length === 0) continue;
       // While a run plays, a phone also shows the step in one line above the controls.
       await press(page, '[role="tab"]:has-text("Break it")');

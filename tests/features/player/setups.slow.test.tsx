@@ -50,7 +50,7 @@ describe('dares', () => {
   it('show the lesson, and Undo after Next dare brings back the run and its dare', async () => {
     await visit();
     await click('button', 'Hint');
-    await expectCard(FIRST.hint);
+    await expectCard(FIRST.stages[0]!.hint);
     await expectCard(FIRST_NEED);
     await attempt();
     expect(document.querySelector('[data-dare]')).not.toHaveTextContent(FIRST_NEED);

@@ -18,8 +18,6 @@ export type Dare<W extends WorldTypes = WorldTypes> = {
   /** Links name it, and browsers store it once the dare is solved. */
   readonly id: string;
   readonly say: string;
-  /** The only text that names the controls of a solution. */
-  readonly hint: string;
   /** The kinds of trace entry that it reads. */
   readonly entryKinds?: readonly string[];
   /** One to three. They must be met in this order. */
@@ -30,6 +28,8 @@ export type Dare<W extends WorldTypes = WorldTypes> = {
 
 export type DareStage<W extends WorldTypes = WorldTypes> = {
   readonly say: string;
+  /** How to meet this stage. It's the only text that names the controls of a solution. */
+  readonly hint: string;
   /** The card describes the first that isn't met, so a setting comes before the counts that depend on it. */
   readonly when: readonly DareCondition<W>[];
   /** The length of a sliding window, on the run's clock. Without it, counts add up for as long as the levels hold. */

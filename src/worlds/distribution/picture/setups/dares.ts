@@ -54,10 +54,12 @@ const endTheTimeouts: Dare<Distribution> = {
   stages: [
     {
       say: 'Overload the service until 3 jobs time out',
+      hint: 'Four workers can finish only 4 jobs/s, so set “Load” to 5 jobs/s or more and watch the wait grow.',
       when: [loadOfAtLeast(5), count(needMore('timeout'), rise('gaveUp'), { min: 3 })],
     },
     {
       say: 'Go 8 s without a timeout, at 5 jobs/s or more',
+      hint: 'Four workers can finish only 4 jobs/s, so set “When full” to “Load shedding”, or add more workers.',
       when: [
         loadOfAtLeast(5),
         usualJobTime,
@@ -69,7 +71,6 @@ const endTheTimeouts: Dare<Distribution> = {
       findNotice: noticeMaximum,
     },
   ],
-  hint: 'Four workers can finish only 4 jobs/s, so set “When full” to “Load shedding”, or add more workers.',
   getLesson(moment) {
     const workers = metric('workersUp')(moment);
     const hasRejected = metric('turnedAway')(moment) > 0;
@@ -91,6 +92,7 @@ const holdAndScale: Dare<Distribution> = {
   stages: [
     {
       say: 'Overload the service until a limit holds back 10 jobs',
+      hint: 'Set “Load” to 5 jobs/s and “When full” to “Backpressure”.',
       when: [
         loadOfAtLeast(5),
         level(({ missing }) => `A limit has to hold back ${formatCounted(missing, 'more job')}.`, readHeldOutside, {
@@ -100,6 +102,7 @@ const holdAndScale: Dare<Distribution> = {
     },
     {
       say: 'Serve every job for 8 s, at 5 jobs/s or more',
+      hint: 'Backpressure doesn’t add capacity, so raise “Workers” or switch on “Autoscaling”.',
       when: [
         loadOfAtLeast(5),
         usualJobTime,
@@ -111,7 +114,6 @@ const holdAndScale: Dare<Distribution> = {
       findNotice: noticeMaximum,
     },
   ],
-  hint: 'Set “Load” to 5 jobs/s and “When full” to “Backpressure”. Then add workers or switch on “Autoscaling”.',
   getLesson: () =>
     'Backpressure only moved the queue outside the service, so you still needed more workers to serve the whole load.',
 };
@@ -122,6 +124,7 @@ const retryStorm: Dare<Distribution> = {
   stages: [
     {
       say: 'Use retries to make every job finish late for 8 s',
+      hint: 'Set “Client retries” to “Immediate” and press “Stall for 4 s”.',
       when: [
         level('Lower the load to 3.5 jobs/s or less.', readLoad, { max: 3.5 }),
         count(needMore('retry', 'retries'), rise('retries'), { min: 12 }),
@@ -133,6 +136,7 @@ const retryStorm: Dare<Distribution> = {
     },
     {
       say: 'Finish jobs on time for 5 s, with retries still on',
+      hint: 'Set “When full” to “Load shedding” to reject the extra retries.',
       when: [
         flag('Switch client retries back on.', ({ parameters }) => parameters.maxAttempts !== 1),
         loadOfAtLeast(3),
@@ -144,7 +148,6 @@ const retryStorm: Dare<Distribution> = {
       findNotice: noticeMaximum,
     },
   ],
-  hint: 'Set “Client retries” to “Immediate” and press “Stall for 4 s”. Then choose “Load shedding” to reject the extra retries.',
   getLesson: () =>
     'The workers were fast enough for the load, but retries kept them busy producing answers that came too late.',
 };
@@ -176,13 +179,13 @@ const oneSlowWorker: Dare<Distribution> = {
   stages: [
     {
       say: 'Cause a timeout at a slow worker, without an overload',
+      hint: 'Set “Slow worker” to 4× and watch that worker’s queue.',
       when: [
         level('The load is too high even for healthy workers.', readUtilisation, { max: 1 }),
         count('A job has to time out at a slow worker.', timeoutsAtSlowWorkers, { min: 1 }),
       ],
     },
   ],
-  hint: 'Set “Slow worker” to 4× and watch that worker’s queue.',
   getLesson: ({ view }) =>
     view.parameters.dispatchPolicy === 'roundRobin'
       ? 'A job timed out at the slow worker, because round robin gives every worker the same number of jobs, however slow it is.'
@@ -195,6 +198,7 @@ const emptyItsQueue: Dare<Distribution> = {
   stages: [
     {
       say: 'Make a job wait 8 s at a slow worker',
+      hint: 'Leave “Policy” on “Round robin”, raise “Slow worker” and watch that worker’s queue.',
       when: [
         slowWorkers,
         level(({ value }) => `The longest wait right now is ${formatSeconds(value)}.`, metric('oldestWaitMs'), {
@@ -204,6 +208,7 @@ const emptyItsQueue: Dare<Distribution> = {
     },
     {
       say: 'Move jobs to other workers and keep waits short for 5 s',
+      hint: 'Most policies only assign new jobs, so set “Policy” to “Work stealing”, which moves waiting jobs.',
       when: [
         slowWorkers,
         loadOfAtLeast(2.5),
@@ -222,7 +227,6 @@ const emptyItsQueue: Dare<Distribution> = {
           : undefined,
     },
   ],
-  hint: 'Raise “Slow worker”. Most policies only assign new jobs, so set “Policy” to “Work stealing”, which moves waiting jobs.',
   getLesson: () =>
     'Idle workers took over jobs that were already waiting. That’s how work stealing corrects a bad assignment after it’s made.',
 };
@@ -250,11 +254,13 @@ const sinkhole: Dare<Distribution> = {
   stages: [
     {
       say: 'Under high load, make a broken worker attract jobs',
+      hint: 'Set “Load” to 4 jobs/s and “Policy” to “Least outstanding requests”. Then press “Break worker 2”.',
       when: [count('Fail 3 more jobs than round robin in 10 s.', readExtraFailures, { min: 3 })],
       forMs: 10_000,
     },
     {
       say: 'Serve the load for 10 s without repairing the worker',
+      hint: 'Switch on “Circuit breaker” to avoid the broken worker, and raise “Workers” to make up for it.',
       when: [
         flag('Leave a worker broken.', (view) => countFailingWorkers(view) > 0),
         count('Keep failures down to 2 in 10 s.', rise('failures'), { max: 2 }),
@@ -264,7 +270,6 @@ const sinkhole: Dare<Distribution> = {
       forMs: 10_000,
     },
   ],
-  hint: 'At 4 jobs/s with “Least outstanding requests”, press “Break worker 2”. Then add “Circuit breaker” and a worker.',
   getLesson(moment) {
     if (isInStage(findLast(moment, ['breakerOpened']), moment))
       return 'The worker failed its jobs so fast that it looked idle and attracted more, until the circuit breaker counted its failures.';

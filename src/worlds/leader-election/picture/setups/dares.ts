@@ -50,17 +50,18 @@ const twoLeaders: Dare<LeaderElection> = {
   stages: [
     {
       say: 'Cut the network to get two leaders',
+      hint: 'Isolate the leader with “Network partition” and wait for its lease to expire. Keep “Network delay” low.',
       when: [level(describeLeaders, metric('leadersNow'), { min: 2 })],
       findNotice: noticeFrozenLeader,
     },
     {
       say: 'Keep just one leader for 6 s without healing the network',
+      hint: 'The old leader won’t hear that its lease has expired, so switch on “Step down in time”.',
       when: [cutOffLeader, level(describeLeaders, metric('leadersNow'), { min: 1, max: 1 })],
       forMs: 6_000,
       findNotice: noticeFrozenLeader,
     },
   ],
-  hint: 'Isolate the leader with “Network partition”. It won’t hear that its lease has expired, so switch on “Step down in time”.',
   getLesson: explainOneLeader,
 };
 
@@ -92,6 +93,7 @@ const zombie: Dare<LeaderElection> = {
   stages: [
     {
       say: 'Get storage to accept a stale write',
+      hint: 'Switch on “Step down in time”, press “Freeze the leader” and wait for it to wake up.',
       when: [
         flag('Switch on “Step down in time”.', ({ parameters }) => parameters.leaderStopsAtDeadline),
         count('Storage has to accept a new stale write.', rise('staleWritesAccepted'), { min: 1 }),
@@ -100,11 +102,11 @@ const zombie: Dare<LeaderElection> = {
     },
     {
       say: 'Make storage refuse a stale write',
+      hint: 'Switch on “Fencing tokens” and press “Freeze the leader” again.',
       when: [count('Storage hasn’t refused one in this step yet.', rise('staleWritesRefused'), { min: 1 })],
       findNotice: noticeFreeze,
     },
   ],
-  hint: 'Switch on “Step down in time” and press “Freeze the leader”. Then switch on “Fencing tokens” and freeze the leader again.',
   getLesson: () =>
     'The old leader’s write arrived after its lease had ended. Checking the lease isn’t enough, so storage has to check the fencing token.',
 };
@@ -142,6 +144,7 @@ const shortLease: Dare<LeaderElection> = {
   stages: [
     {
       say: 'Get a leader replaced within 3 s',
+      hint: 'Set “Lease” to 1 s and press “Kill the leader”.',
       when: [
         level(
           ({ value }) =>
@@ -155,13 +158,13 @@ const shortLease: Dare<LeaderElection> = {
     },
     {
       say: 'Make a leader step down without freezing it',
+      hint: 'Switch on “Step down in time” and raise “Network delay” until the renewals take too long.',
       when: [
         level('Shorten the lease to 1 s or less.', ({ view }) => view.parameters.leaseDurationMs, { max: 1_000 }),
         level('A leader has to step down for at least 1 s.', readSteppedDownMs, { min: 1_000 }),
       ],
     },
   ],
-  hint: 'Set “Lease” to 1 s and press “Kill the leader”. Then switch on “Step down in time” and raise “Network delay”.',
   getLesson: () =>
     'A short lease gets a leader replaced sooner, but even a healthy leader has little time to renew it and may have to step down.',
 };

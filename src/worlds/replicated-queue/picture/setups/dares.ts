@@ -56,6 +56,7 @@ const loseTwo: Dare<ReplicatedQueue> = {
   stages: [
     {
       say: 'Get 3 jobs confirmed with only three servers working',
+      hint: 'A commit needs a majority of the cluster’s members, so you can kill two of five.',
       when: [
         level(
           ({ value }) =>
@@ -68,7 +69,6 @@ const loseTwo: Dare<ReplicatedQueue> = {
       findNotice: noticeNoMajority,
     },
   ],
-  hint: 'A commit needs a majority of the cluster’s members, so you can kill two of five.',
   getLesson({ view }) {
     const members = listMembers(view).length;
     return members > 3
@@ -86,6 +86,7 @@ const climbingTerm: Dare<ReplicatedQueue> = {
   stages: [
     {
       say: 'Make the highest term rise by 2 while there’s a leader',
+      hint: 'Set “Network partition” to 3 of 5 and watch the two servers that have no leader.',
       when: [
         flag('The cluster needs a leader.', (view) => getLeaderStatus(view).leader !== undefined),
         count(needMore('new term'), rise('highestTerm'), { min: 2 }),
@@ -94,6 +95,7 @@ const climbingTerm: Dare<ReplicatedQueue> = {
     },
     {
       say: 'Make a server ask for votes without starting a new term',
+      hint: 'Leave the network partitioned and switch on “Pre-vote”.',
       when: [
         count(
           'A server has to ask for votes.',
@@ -110,7 +112,6 @@ const climbingTerm: Dare<ReplicatedQueue> = {
       forMs: 500,
     },
   ],
-  hint: 'Set “Network partition” to 3 of 5 and watch the two servers that have no leader. Then switch on “Pre-vote”.',
   getLesson: () =>
     'Pre-vote stopped the isolated server’s term from rising, but it doesn’t undo the terms that the server had already added.',
 };
@@ -125,6 +126,7 @@ const electionStorm: Dare<ReplicatedQueue> = {
   stages: [
     {
       say: 'Keep a majority stuck in elections for 400 ms',
+      hint: 'Set “Network delay” to 60 ms, pick the shortest “Election timeout” and press “Kill the leader”.',
       // With the usual timeouts, a split vote has fewer.
       when: [
         delay(50),
@@ -136,6 +138,7 @@ const electionStorm: Dare<ReplicatedQueue> = {
     },
     {
       say: 'Get a job to commit while the network is still slow',
+      hint: 'A vote needs a whole round trip, so pick a longer “Election timeout”.',
       when: [
         delay(50),
         count(needNo('an election'), winnableElections, { max: 0 }),
@@ -145,7 +148,6 @@ const electionStorm: Dare<ReplicatedQueue> = {
       findNotice: noticeNoMajority,
     },
   ],
-  hint: 'Set “Network delay” to 60 ms, pick the shortest “Election timeout” and kill the leader. Then pick a longer one.',
   getLesson: (moment) =>
     isInStage(
       findLast(moment, ['parameterChanged'], ({ data }) => data.name === 'electionTimeoutMaxMs'),
@@ -165,6 +167,7 @@ const oneSide: Dare<ReplicatedQueue> = {
   stages: [
     {
       say: 'Leave client 1 unanswered for 400 ms, but not client 2',
+      hint: 'Use “Network partition” to put client 1 on the smaller side of the network.',
       when: [
         clientUp,
         count(({ window }) => `Leave client 1 unanswered for another ${window!.left}.`, rise('answered:client-1'), {
@@ -180,7 +183,6 @@ const oneSide: Dare<ReplicatedQueue> = {
       findNotice: noticeNoMajority,
     },
   ],
-  hint: 'Use “Network partition” to put client 1 on the smaller side of the network.',
   getLesson({ view }) {
     const servers = listServersInTouch(view, 'client-1');
     return servers.length > 0 && !servers.some((server) => reachesMajority(view, server))
@@ -196,9 +198,14 @@ const fastReads: Dare<ReplicatedQueue> = {
   id: 'fast-reads',
   say: 'On the slowest network, halve the read time without risking stale reads.',
   stages: [
-    { say: 'Make a read take at least 110 ms', when: [delay(30), readTime({ min: 110 })] },
+    {
+      say: 'Make a read take at least 110 ms',
+      hint: 'Set “Network delay” to 30 ms, and leave “Reads from” on “A quorum”.',
+      when: [delay(30), readTime({ min: 110 })],
+    },
     {
       say: 'For 400 ms, answer reads safely and within 80 ms',
+      hint: 'To skip the quorum check on each read, set “Reads from” to “The leader’s lease”.',
       when: [
         delay(30),
         flag('Choose a way to read that can’t be stale.', ({ parameters }) => parameters.readMode !== 'stale'),
@@ -208,7 +215,6 @@ const fastReads: Dare<ReplicatedQueue> = {
       forMs: 400,
     },
   ],
-  hint: 'Set “Network delay” to 30 ms. To skip the quorum check on each read, set “Reads from” to “The leader’s lease”.',
   getLesson: () =>
     'The lease saved a round trip on each read, because the leader trusted its clock instead of asking a quorum.',
 };
@@ -248,6 +254,7 @@ const cap: Dare<ReplicatedQueue> = {
   stages: [
     {
       say: 'Get answers to both clients while one is cut off',
+      hint: 'Set “Network partition” to 2 of 5 and “Reads from” to “Any server”.',
       findNotice: noticeUnreachableServer,
       when: [
         cutOffClients,
@@ -262,10 +269,10 @@ const cap: Dare<ReplicatedQueue> = {
     },
     {
       say: 'Keep that client cut off until 2 more reads are stale',
+      hint: 'Leave “Reads from” on “Any server” and wait. The isolated servers miss every new write.',
       when: [cutOffClients, count(needMore('stale read'), rise('staleReads'), { min: 2 })],
     },
   ],
-  hint: 'Set “Network partition” to 2 of 5 and “Reads from” to “Any server”.',
   getLesson: () =>
     'Both sides got answers, but some were stale. During a partition, you have to choose between consistency and availability (CAP).',
 };
@@ -278,10 +285,10 @@ const unknown: Dare<ReplicatedQueue> = {
   stages: [
     {
       say: 'Make the client give up on an unanswered request',
+      hint: 'With “Delivery” set to “At most once”, press “Lose a request” or “Lose a reply”.',
       when: [count('The client hasn’t given up on a request yet.', rise('operationsUnknown'), { min: 1 })],
     },
   ],
-  hint: 'With “Delivery” set to “At most once”, press “Lose a request” or “Lose a reply”.',
   getLesson: () => 'The client got no confirmation, so it can’t tell whether its job was queued or never arrived.',
 };
 
@@ -308,10 +315,12 @@ const once: Dare<ReplicatedQueue> = {
   stages: [
     {
       say: 'Make a job run twice',
+      hint: 'Set “Delivery” to “At least once” and press “Lose a reply”.',
       when: [count('No job has been done twice yet.', rise('jobsDoneTwice'), { min: 1 })],
     },
     {
       say: 'Lose a reply, but get its job queued only once',
+      hint: 'Switch on “Idempotency keys” and press “Lose a reply” again.',
       when: [
         count(
           'A reply has to get lost in this step.',
@@ -322,7 +331,6 @@ const once: Dare<ReplicatedQueue> = {
       ],
     },
   ],
-  hint: 'Set “Delivery” to “At least once” and press “Lose a reply”. Then switch on “Idempotency keys” and lose another reply.',
   getLesson: () =>
     'The cluster recognised the retry. Exactly-once processing is at-least-once delivery plus a receiver that recognises repeats.',
 };
@@ -353,6 +361,7 @@ const waitForEver: Dare<ReplicatedQueue> = {
   stages: [
     {
       say: 'Make the client retry for 1 s without an answer',
+      hint: 'Set “Delivery” to “Exactly once (session)” and kill two of the three servers.',
       when: [
         clientUp,
         count(
@@ -365,11 +374,11 @@ const waitForEver: Dare<ReplicatedQueue> = {
     },
     {
       say: 'Let the waiting client get its answer',
+      hint: 'An answer needs a majority, so restart a crashed server, or repair whatever else you broke.',
       when: [count('The client has to get its answer after the wait.', longAwaitedAnswers, { min: 1 })],
       findNotice: noticeNoMajority,
     },
   ],
-  hint: 'Set “Delivery” to “Exactly once (session)” and kill two of the three servers. Once the client has waited 1 s, restart one.',
   getLesson: () =>
     'The client kept waiting until an answer got through, because a client that has to know the outcome can’t give up.',
 };

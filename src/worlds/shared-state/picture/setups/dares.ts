@@ -36,6 +36,7 @@ const race: Dare<SharedState> = {
   stages: [
     {
       say: 'Get two apps to race for one job',
+      hint: 'Raise “App instances”, so that two apps can read the same row before either one marks it.',
       when: [
         runningApps(2),
         count(
@@ -47,6 +48,7 @@ const race: Dare<SharedState> = {
     },
     {
       say: 'Finish jobs for 10 s without repeating any',
+      hint: 'Only the database can decide which app wins a row, so choose another option for “Claim”.',
       when: [
         runningApps(2),
         // Apps that are out of step don't collide either, but only by luck.
@@ -57,7 +59,6 @@ const race: Dare<SharedState> = {
       forMs: 10_000,
     },
   ],
-  hint: 'Raise “App instances”. Two apps can read the same row before either one marks it, so choose another option for “Claim”.',
   getLesson: () =>
     'Two apps took the same job because reading a row and marking it were separate steps. The database has to decide which app wins.',
 };
@@ -68,6 +69,7 @@ const convoy: Dare<SharedState> = {
   stages: [
     {
       say: 'Make the apps’ lock waits add up to 10 s within 10 s',
+      hint: 'Set “App instances” to 3, “Load” to 1 job/s and “Claim” to “FOR UPDATE”.',
       when: [
         count(
           ({ missing }) => `The apps have to wait ${Math.ceil(missing / 1_000)} s more in total.`,
@@ -79,6 +81,7 @@ const convoy: Dare<SharedState> = {
     },
     {
       say: 'Finish 8 jobs in 10 s without waiting for a lock',
+      hint: 'Set “Claim” to “SKIP LOCKED”, so that each app takes the next free row.',
       when: [
         flag(
           'Choose a claim that locks the row.',
@@ -90,7 +93,6 @@ const convoy: Dare<SharedState> = {
       forMs: 10_000,
     },
   ],
-  hint: 'Set “App instances” to 3, “Load” to 1 job/s and “Claim” to “FOR UPDATE”. Then try “SKIP LOCKED”.',
   getLesson: () =>
     'The apps all waited for the same locked row, until SKIP LOCKED let each app take the next free row instead.',
 };
@@ -113,6 +115,7 @@ const claimExpires: Dare<SharedState> = {
   stages: [
     {
       say: 'Orphan a job: leave it claimed by a crashed app',
+      hint: 'Set “App instances” to 3 and “Claim” to “Conditional write”. Then press “Kill an app”.',
       when: [level('No job is orphaned right now.', metric('forgotten'), { min: 1 })],
       findNotice: (moment) =>
         findSettledFault(moment, 1_500)?.kind === 'crashed'
@@ -121,10 +124,12 @@ const claimExpires: Dare<SharedState> = {
     },
     {
       say: 'Free the job so that another app can claim it',
+      hint: 'A crashed app can’t release its claim, so switch on “Claim timeout”.',
       when: [count('The job’s claim has to expire.', rise('claimsExpired'), { min: 1 })],
     },
     {
       say: 'Make a job run twice because its claim expired',
+      hint: 'With at least two apps running, set “Job time” to 6 s, which is longer than the claim timeout.',
       findNotice: (moment, previous) =>
         readRepeats(moment) > 0
           ? 'That duplicate came from a race between two apps, and not from the timeout.'
@@ -132,7 +137,6 @@ const claimExpires: Dare<SharedState> = {
       when: [count('A job has to run twice after its claim expires.', repeatsAfterExpiry, { min: 1 })],
     },
   ],
-  hint: 'With 3 apps and “Conditional write”, press “Kill an app”. Then switch on “Claim timeout” and set “Job time” to 6 s.',
   getLesson: () =>
     'The job ran twice because a claim timeout can’t tell whether an app will finish. So the result still has to be idempotent.',
 };
@@ -148,15 +152,16 @@ const loseALike: Dare<SharedState> = {
   stages: [
     {
       say: 'Make the counter lose a like',
+      hint: 'Raise “App instances” and watch which count each app reads.',
       when: [count('No like has been lost yet.', rise('lostUpdates'), { min: 1 })],
     },
     {
       say: 'Count every like for 10 s with at least two apps',
+      hint: 'Another app can write between an app’s read and its write, so choose another option for “Update”.',
       when: [runningApps(2), noLostLikes, newLikes(5)],
       forMs: 10_000,
     },
   ],
-  hint: 'Raise “App instances” and watch which count each app reads. Then choose another option for “Update”.',
   getLesson: () =>
     'Two apps read the same count and wrote the same sum, so a like was lost. At read committed, a transaction doesn’t prevent that.',
 };
@@ -193,6 +198,7 @@ const heldLock: Dare<SharedState> = {
   stages: [
     {
       say: 'Make one app’s lock block the other apps for 5 s',
+      hint: 'Set “App instances” to 3 and press “Freeze an app”.',
       when: [
         level('No app is waiting for a lock right now.', metric('blocked'), { min: 1 }),
         count(needNo('a commit'), rise('likesCommitted'), { max: 0 }),
@@ -202,6 +208,7 @@ const heldLock: Dare<SharedState> = {
     },
     {
       say: 'After they recover, freeze an app and get its lock freed',
+      hint: 'Once the app has woken up, switch on “Idle transaction timeout” and press “Freeze an app” again.',
       when: [
         level('A new stall has to end with a rollback.', (moment) => Number(findRollback(moment) !== undefined), {
           min: 1,
@@ -211,7 +218,6 @@ const heldLock: Dare<SharedState> = {
       findNotice: noticeHarmlessFreeze,
     },
   ],
-  hint: 'With 3 apps, press “Freeze an app”. When it wakes up, try again with “Idle transaction timeout” on.',
   getLesson: (moment) =>
     findRollback(moment)!.data.reason === 'idleTimeout'
       ? 'One idle transaction blocked every app that wanted to write its row, until the timeout rolled it back.'
@@ -223,9 +229,15 @@ const twoFixes: Dare<SharedState> = {
   say: 'Count 18 likes in 10 s without losing any. Then combine two fixes for lost likes so that the apps have to retry.',
   entryKinds: ['programRestarted'],
   stages: [
-    { say: 'Count 18 likes in 10 s without losing any', when: [noLostLikes, newLikes(18)], forMs: 10_000 },
+    {
+      say: 'Count 18 likes in 10 s without losing any',
+      hint: 'Set “App instances” to 3 and “Update” to “Atomic update”.',
+      when: [noLostLikes, newLikes(18)],
+      forMs: 10_000,
+    },
     {
       say: 'Make atomic updates run into conflicts',
+      hint: 'Leave “Update” on “Atomic update” and switch on “Repeatable read”.',
       when: [
         flag('Set “Update” to “Atomic update”.', ({ parameters }) => parameters.counting === 'atomic'),
         count(
@@ -236,7 +248,6 @@ const twoFixes: Dare<SharedState> = {
       ],
     },
   ],
-  hint: 'Set “App instances” to 3 and “Update” to “Atomic update”. Then switch on “Repeatable read”.',
   getLesson: () =>
     'The apps had to retry because, at repeatable read, a write fails if its row has just changed. That keeps happening on a busy row.',
 };
@@ -261,6 +272,7 @@ const dualWrite: Dare<SharedState> = {
   stages: [
     {
       say: 'Get an upload saved without its job being sent',
+      hint: 'With “Send the job” set to “After the commit”, press “Kill the web app”.',
       when: [
         count(
           'The web app has to commit, but never send.',
@@ -271,7 +283,6 @@ const dualWrite: Dare<SharedState> = {
       findNotice: noticeWebApp('afterCommit', MISSED_GAP),
     },
   ],
-  hint: 'With “Send the job” set to “After the commit”, press “Kill the web app”.',
   getLesson: () =>
     'The web app committed the upload but never sent its job. Those are two writes to two systems, so a crash can come between them.',
 };
@@ -291,11 +302,13 @@ const swapTheOrder: Dare<SharedState> = {
   stages: [
     {
       say: 'Give a worker a job whose database row is missing',
+      hint: 'Set “Send the job” to “Before the commit” and press “Kill the web app”.',
       when: [count('No worker has found a row missing yet.', rise('missingRows'), { min: 1 })],
       findNotice: noticeWebApp('beforeCommit', MISSED_GAP),
     },
     {
       say: 'Kill the web app after a commit, but get the job sent',
+      hint: 'Restart the web app, set “Send the job” to “Outbox” and press “Kill the web app” again.',
       when: [count('A job has to be sent after the web app crashes.', sentDespiteCrash, { min: 1 })],
       findNotice: noticeWebApp(
         'outbox',
@@ -303,7 +316,6 @@ const swapTheOrder: Dare<SharedState> = {
       ),
     },
   ],
-  hint: 'Choose “Before the commit” and press “Kill the web app”. Then restart the web app, choose “Outbox” and kill it again.',
   getLesson: () =>
     'With the outbox, the row and its job were committed together, so the relay could still send the job after the web app crashed.',
 };
@@ -340,16 +352,17 @@ const relayRepeats: Dare<SharedState> = {
   stages: [
     {
       say: 'Make the outbox send a job twice',
+      hint: 'Set “Send the job” to “Outbox”, press “Kill the relay” and then restart the relay.',
       when: [resends],
       findNotice: noticeRelay,
     },
     {
       say: 'Send another duplicate and make the worker skip it',
+      hint: 'Switch on “Inbox”, press “Kill the relay” and restart the relay again.',
       when: [resends, count('The worker hasn’t skipped that repeat yet.', skippedResends, { min: 1 })],
       findNotice: noticeRelay,
     },
   ],
-  hint: 'Choose “Outbox”, press “Kill the relay” and restart the relay. Then switch on “Inbox” and kill and restart the relay again.',
   getLesson: () =>
     'The relay sent a job twice, because an outbox delivers at least once. The inbox let the worker recognise the duplicate and skip it.',
 };

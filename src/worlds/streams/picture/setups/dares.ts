@@ -20,6 +20,7 @@ const unblock: Dare<Streams> = {
   stages: [
     {
       say: 'Block a partition with a record that fails 3 times',
+      hint: 'Press “Poison a record” and watch its consumer retry it.',
       when: [
         flag('Set “On failure” to “Retry in place”.', ({ parameters }) => parameters.onFailure === 'block'),
         count(needMore('failure'), rise('failures'), { min: 3 }),
@@ -27,6 +28,7 @@ const unblock: Dare<Streams> = {
     },
     {
       say: 'Unblock the partition without losing the record',
+      hint: 'Set “On failure” to “Dead-letter topic”, which keeps the record but moves it aside.',
       when: [count('The failing record has to be moved aside.', rise('deadLetters'), { min: 1 })],
       findNotice(moment, previous) {
         if (rise('lost')(moment) > 0) return 'A record was lost. Poison another one, and keep it this time.';
@@ -34,7 +36,6 @@ const unblock: Dare<Streams> = {
       },
     },
   ],
-  hint: 'Press “Poison a record”. Once the record has failed 3 times, set “On failure” to “Dead-letter topic”.',
   getLesson: () =>
     'One poison message blocked everything behind it until you moved it aside, because a partition is read in order.',
 };
@@ -58,6 +59,7 @@ const idleConsumer: Dare<Streams> = {
   stages: [
     {
       say: 'Make the lag grow by 15 while one consumer is idle',
+      hint: 'Set “Consumers” to one more than the number of partitions, then raise “Load”.',
       when: [
         level('You need a running consumer with no partition.', countIdleConsumers, { min: 1 }),
         count(({ missing }) => `The lag has to grow by another ${missing}.`, rise('lag'), { min: 15 }),
@@ -65,7 +67,6 @@ const idleConsumer: Dare<Streams> = {
       ],
     },
   ],
-  hint: 'Set “Consumers” to one more than the number of partitions, then raise “Load”.',
   getLesson: () =>
     'Only one consumer in a group can read each partition, so with three partitions, a fourth consumer can’t help with the lag.',
 };
@@ -89,6 +90,7 @@ const commitFirst: Dare<Streams> = {
   stages: [
     {
       say: 'Get a record processed twice',
+      hint: 'Leave “Commit” on “Auto-commit”, press “Kill a consumer” and wait for another to take over.',
       when: [
         count(
           'No record has been processed twice yet.',
@@ -102,6 +104,7 @@ const commitFirst: Dare<Streams> = {
     },
     {
       say: 'Lose a record without using “Skip”',
+      hint: 'Add a consumer with “Consumers”, set “Commit” to “Commit first” and press “Kill a consumer” again.',
       when: [
         flag('Set “On failure” to anything but “Skip”.', ({ parameters }) => parameters.onFailure !== 'skip'),
         count('A record has to get lost from now on.', rise('lost'), { min: 1 }),
@@ -109,7 +112,6 @@ const commitFirst: Dare<Streams> = {
       findNotice: noticeHarmlessFault('lost'),
     },
   ],
-  hint: 'Press “Kill a consumer” and add a new one with “Consumers”. Then set “Commit” to “Commit first” and kill another.',
   getLesson: () =>
     'When a consumer drops out, records are repeated if it commits after processing them, but lost if it commits first.',
 };

@@ -47,10 +47,12 @@ const redrive: Dare<WorkQueue> = {
   stages: [
     {
       say: 'Get 2 jobs into the dead-letter queue',
+      hint: 'Press “Poison a job” twice, and wait for both jobs to run out of attempts.',
       when: [level(needMore('dead letter'), metric('deadLetters'), { min: 2 })],
     },
     {
       say: 'Make 2 jobs from the dead-letter queue succeed',
+      hint: 'Remove the cause first: for poisoned jobs, press “Fix the bug”. Then press “Redrive”.',
       when: [
         count(({ missing }) => `Redrive and finish ${formatCounted(missing, 'more job')}.`, redrivenAndDone, {
           min: 2,
@@ -59,7 +61,6 @@ const redrive: Dare<WorkQueue> = {
       findNotice: noticeFailedRedrive,
     },
   ],
-  hint: 'Press “Poison a job” twice. Once both jobs are in the dead-letter queue, press “Fix the bug” and then “Redrive”.',
   getLesson: () =>
     'The dead-letter queue kept the failed jobs, so you could send them again once they were able to succeed.',
 };
@@ -89,6 +90,7 @@ const doneTwice: Dare<WorkQueue> = {
   stages: [
     {
       say: 'Make a job time out so that it’s done twice',
+      hint: 'Set “Load” to 0.5 jobs/s and “Job time” to 5 s, so that a worker is free when a job times out.',
       when: [count('No job has run again after a timeout yet.', duplicatesAfterTimeout, { min: 1 })],
       findNotice: (moment) =>
         metric('leasesExpired')(moment) > 0 && metric('ready')(moment) > moment.view.parameters.workers
@@ -97,13 +99,13 @@ const doneTwice: Dare<WorkQueue> = {
     },
     {
       say: 'Finish a job that takes over 4 s without a timeout',
+      hint: 'Keep “Job time” at 5 s, and choose a longer or a renewed “Visibility timeout”.',
       when: [
         flag('Switch retries back on.', ({ parameters }) => parameters.retryStrategy !== 'none'),
         count('No long job has finished in time in this step.', longJobsInTime, { min: 1 }),
       ],
     },
   ],
-  hint: 'Set “Load” to 0.5 jobs/s and “Job time” to 5 s. Once a job has been done twice, change “Visibility timeout”.',
   getLesson: ({ view }) =>
     view.parameters.heartbeatMs > 0
       ? 'The worker renewed the timeout to show that it was still working. Otherwise, a queue can’t tell a slow worker from a crashed one.'
@@ -131,6 +133,7 @@ const rideOutAnOutage: Dare<WorkQueue> = {
   stages: [
     {
       say: 'Keep the photo store down for 10 s',
+      hint: 'A job can use up its four attempts in seconds, so set “Retries” to “Backoff” before you press “Photo store down”.',
       when: [
         flag('The photo store is still working.', (view) => !isStoreAvailable(view)),
         count(needNo('giving up a job'), (moment) => rise('lost')(moment) + rise('deadLettered')(moment), { max: 0 }),
@@ -140,13 +143,13 @@ const rideOutAnOutage: Dare<WorkQueue> = {
     },
     {
       say: 'Bring the photo store back and finish 5 jobs',
+      hint: 'To end the outage, press the photo store’s button again. The jobs return once their backoff is over.',
       when: [
         flag('The photo store is still unavailable.', isStoreAvailable),
         count(needMore('job'), rise('completions'), { min: 5 }),
       ],
     },
   ],
-  hint: 'A job can use up its four attempts in seconds, so set “Retries” to “Backoff” before you press “Photo store down”.',
   getLesson(moment) {
     const reason = hasUsedBackoff(moment)
       ? 'Backoff spread out the attempts, so no job ran out of them in those 10 s.'

@@ -47,11 +47,11 @@ function checkWin(player: PlaygroundDriver): number {
   // While a run plays, the page reads every figure at the twin's latest sample.
   const twin = readTwin(player);
   const { win, meters } = createScoreReader(player.session, player.playground)(twin?.end ? undefined : twin);
-  if (win?.kind !== 'helped' && win?.kind !== 'hurt') return 0;
+  if (win === undefined) return 0;
   const [lead, other] = win.kind === 'helped' ? [win.gain, win.cost] : [win.cost, win.gain];
   const claims = [
     [win.headline, lead],
-    [win.briefs[0], lead],
+    [win.brief, lead],
     [win.detail, other],
   ] as const;
   for (const [sentence, difference] of claims) {

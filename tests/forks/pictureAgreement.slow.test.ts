@@ -8,24 +8,18 @@ import { askWhatHelps, openLink, readScore } from './support.ts';
 
 /* Moments at which the text once disagreed with the picture. What it must say instead is model-labelled. */
 
-it('says what healing a partition has restored', () => {
+it('has no warning and no verdict once a harmless partition has healed', () => {
   const player = openLink(
     '#/play?s=sandbox-raft&r=7&do=partition:server-5~server-1/rest@844.553,heal@1297.034&t=1468.672&e=7',
   );
-  expect(readScore(player).win).toMatchObject({
-    kind: 'restored',
-    interimResult: { outcome: { id: 'leadersNow' }, withChange: 1, without: 2 },
-  });
+  expect(readScore(player)).toMatchObject({ win: undefined, condition: undefined });
 });
 
-it('gives the figures of autoscaling, and forecasts the end of the timeouts instead of offering fixes', () => {
+it('has no verdict on autoscaling yet, and forecasts the end of the timeouts instead of offering fixes', () => {
   const player = openLink(
     '#/play?s=sandbox-overload&r=7&do=set:arrivalRatePerSecond=5.5@8049.8,set:scaleEveryMs=2000@13366.2&t=22630.035&e=7',
   );
-  expect(readScore(player).win).toMatchObject({
-    kind: 'undecided',
-    interimResult: { outcome: { id: 'gaveUp' }, withChange: player.metric('gaveUp') },
-  });
+  expect(readScore(player).win).toBeUndefined();
   const { help, offers } = askWhatHelps(player);
   expect(offers).toEqual([]);
   expect(player.measureRise('gaveUp', help!.recoveryMicros! / 1_000_000)).toBeGreaterThan(0);

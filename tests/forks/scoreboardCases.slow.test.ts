@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { readQuestion } from '../../src/features/player/readout/scoreQuestion.ts';
 import cases from './scoreboardCases.json' with { type: 'json' };
 import { askWhatHelps, openLink, readScore, readTwin } from './support.ts';
 
@@ -35,8 +36,8 @@ it.each(cases)('%#: no longer: $mistake', ({ link, expected }) => {
     hasNews: score.hasNews,
     change: gestures.map(({ kind }) => kind),
     hasCapacity: gestures.some(({ isCapacity }) => isCapacity),
-    verdict: win?.kind,
-    showsPurpose: gestures.some(({ option }) => option?.purpose !== undefined && option.purpose === win?.detail),
+    verdict: win?.kind ?? null,
+    showsPurpose: readQuestion(player.session, player.playground, undefined, twin).fixNote?.kind === 'purpose',
     gain: win?.gain?.outcome.id ?? null,
     cost: win?.cost?.outcome.id ?? null,
     since: [win?.gain?.amount, win?.gain?.other, win?.gain?.leftover],

@@ -150,7 +150,7 @@ describe('sandbox-overload', () => {
   it('gives retries no credit for putting off the timeouts of an overload', () => {
     const player = openPlayground('sandbox-overload').slide('load', 6).wait(11).choose('retry', 'immediate').wait(6);
     const { win, meters } = readScore(player);
-    expect(win!.gain).toBeUndefined();
+    expect(win?.gain).toBeUndefined();
     expect(meters.find(({ outcome }) => outcome.id === 'queuedAtWorkers')!.gain).toBeLessThan(0);
   });
 

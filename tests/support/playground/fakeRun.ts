@@ -44,6 +44,8 @@ const slider = (id: string, traits = {}) =>
   parameterSlider({ id, label: id, parameter: id, format: String, ...traits }, { min: 0, max: 5, step: 1 });
 
 const PLAYGROUND = {
+  summary: 'Workers do jobs.',
+  matchesSummary: () => true,
   outcomes: OUTCOMES,
   alarms: [SPLIT, STALLED],
   caseFinders: {},

@@ -111,6 +111,16 @@ it.each([
   expect(buildingUp).toBe(isGrowing ? BACKLOG : undefined);
 });
 
+it.each([
+  { name: 'an untouched run', script: '', values: {}, isSummary: true },
+  { name: 'a run rewound to before its first action', script: 'bug=1@80', values: {}, isSummary: true },
+  { name: 'a harmless action', script: FAULT, values: {}, isSummary: false },
+  { name: 'a harm without an action', script: '', values: { lost: 1 }, isSummary: false },
+])('the status of $name is the summary: $isSummary', ({ script, values, isSummary }) => {
+  const run = createFakeRun(script, always(values));
+  expect(read(run).now === run.playground.summary).toBe(isSummary);
+});
+
 it('counts the work done, as its meter does, while there is no news', () => {
   expect(read(createFakeRun(FAULT)).now).toBe('140 jobs done.');
 });
@@ -165,6 +175,7 @@ it.each([
 });
 
 describe('the win', () => {
+  const NO_VERDICT = {};
   /** Jobs are late without a limit. */
   const limited =
     (formula: Formula): Formula =>
@@ -200,17 +211,12 @@ describe('the win', () => {
       ({ limit }) => ({ refused: limit, twice: limit }),
       { kind: 'hurt', cost: 'twice' },
     ],
-    ['a fresh change', 'keys=1@65.1', always({}), { kind: 'undecided' }],
-    [
-      'intended refusals before their gain',
-      'limit=2@67',
-      ({ limit }) => ({ late: 2, refused: limit }),
-      { kind: 'undecided' },
-    ],
-    ['no difference', 'keys=1@65', always({}), { kind: 'undecided' }],
+    ['a fresh change', 'keys=1@65.1', always({}), NO_VERDICT],
+    ['intended refusals before their gain', 'limit=2@67', ({ limit }) => ({ late: 2, refused: limit }), NO_VERDICT],
+    ['no difference', 'keys=1@65', always({}), NO_VERDICT],
     ['an internal gain', 'keys=1@50.5', movesLess({}), { kind: 'helped', gain: 'moved' }],
-    ['an internal gain while clients suffer', 'keys=1@50', movesLess({ lost: 1 }), { kind: 'undecided' }],
-    ['a repair without a gain', 'crash:worker-1@1 restart:worker-1@50', always({}), { kind: 'restored' }],
+    ['an internal gain while clients suffer', 'keys=1@50', movesLess({ lost: 1 }), NO_VERDICT],
+    ['a repair without a gain', 'crash:worker-1@1 restart:worker-1@50', always({}), NO_VERDICT],
     [
       'another harm that goes on',
       'retries=1@50',
@@ -224,22 +230,8 @@ describe('the win', () => {
       { kind: 'helped', gain: 'lost' },
     ],
   ])('judges %s', (_, script, formula, expected) => {
-    const win = read(createFakeRun(script, formula)).win!;
-    expect({ kind: win.kind, gain: win.gain?.outcome.id, cost: win.cost?.outcome.id }).toEqual(expected);
-  });
-
-  it.each([
-    { name: 'the harm that a fix aims at', script: 'keys=1@69', id: 'late', figure: 70 },
-    { name: 'a fix’s aim, and not another fault’s harm', script: 'retries=1@50', id: 'lost', figure: 0 },
-    { name: 'the harm, for more capacity', script: 'bug=1@1 workers=3@50', id: 'late', figure: 70 },
-    { name: 'what a fix was for, once it is off', script: 'retries=1@1 retries=0@50', id: 'lost', figure: 0 },
-  ])('without a verdict, compares $name', ({ script, id, figure }) => {
-    const { win } = read(createFakeRun(script, always({ late: 1 })));
-    expect(win).toMatchObject({ interimResult: { outcome: { id }, withChange: figure, without: figure } });
-  });
-
-  it('says what a fix is for if it makes no difference', () => {
-    expect(read(createFakeRun('retries=1@50', always({ late: 1 }))).win!.detail).toBe('It is for lost.');
+    const { win } = read(createFakeRun(script, formula));
+    expect({ kind: win?.kind, gain: win?.gain?.outcome.id, cost: win?.cost?.outcome.id }).toEqual(expected);
   });
 
   it.each<[string, string, Formula, string]>([

@@ -3,7 +3,7 @@ import { listWordings } from '../../../../src/features/player/readout/scoreWordi
 import type { Win } from '../../../../src/features/player/readout/win.ts';
 
 const toWin = (kind: Win['kind']) =>
-  ({ kind, headline: 'headline', briefs: ['brief'], detail: 'detail' }) as unknown as Win;
+  ({ kind, headline: 'headline', brief: 'brief', detail: 'detail' }) as unknown as Win;
 
 /** Each wording as its sentences, in reading order. */
 const list = (kind: Win['kind'] | undefined, tone: 'alarm' | 'open', hasNews = true) =>
@@ -25,14 +25,10 @@ test.each(['alarm', 'open'] as const)('no wording of the tone %s shows a gain wi
   for (const texts of withGain) expect(texts).toContain('detail');
 });
 
-test.each(['helped', 'undecided', 'restored'] as const)('a warning outlasts a verdict of the kind %s', (kind) => {
-  for (const texts of list(kind, 'alarm')) expect(texts[0]).toBe('now');
+test('a warning outlasts a gain', () => {
+  for (const texts of list('helped', 'alarm')) expect(texts[0]).toBe('now');
 });
 
 test('a change that has backfired always comes first', () => {
   for (const texts of list('hurt', 'alarm')) expect(['headline', 'brief']).toContain(texts[0]);
-});
-
-test('an undecided fix keeps its figures beside a warning', () => {
-  expect(list('undecided', 'alarm').at(-1)).toEqual(['now', 'brief']);
 });

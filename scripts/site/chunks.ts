@@ -95,7 +95,11 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   // With the chart and D3's scales, which Details and Result share.
   comparison: ['features/player/compare/ComparisonView.tsx'],
   // Before the panels and views, so that a card doesn't wait for them.
-  cards: ['features/panels/Cards/Card.tsx', 'worlds/shared/picture/jobSpans.ts'],
+  cards: [
+    'features/panels/Cards/Card.tsx',
+    'worlds/shared/picture/jobSpans.ts',
+    'worlds/shared/explanations/processNotes.ts',
+  ],
   'entry-card': ['features/panels/LogGrid/LogEntryCard.tsx', 'features/panels/LogGrid/JobLogEntry.tsx'],
   ...Object.fromEntries(WORLD_IDS.map((id) => [`cards-${id}`, [`worlds/${id}/cards.ts`]])),
   panels: ['features/panels/detailsPanels.ts', 'features/player/details/Details.tsx'],

@@ -1,33 +1,47 @@
-import { formatFact } from '../narration/formatFact.ts';
-import { describeAnomalies, describeDown, describePlannedStop } from '../narration/processConditions.ts';
-import { describeTimers, type ProcessNotes } from '../narration/processNotes.ts';
+import { formatTime } from '../format/clock.ts';
+import { formatNumber } from '../format/format.ts';
+import { keepUnitsAttached } from '../format/units.ts';
+import { describeConditions } from '../narration/processConditions.ts';
+import type {
+  FactTable,
+  FactValue,
+  KindNotes,
+  Knowledge,
+  NoteContext,
+  ProcessNotes,
+  Sentences,
+} from '../narration/processNotes.ts';
+import { createProgramNotes } from '../narration/programNotes.ts';
+import { readClock, readElapsed } from '../simulation/kernel/processClock.ts';
 import type { Address, Micros, ProcessView, WorldView } from '../simulation/kernel/types.ts';
-import { describeStates, getMachineProcess, hasStatechart } from '../simulation/machines/machineProcess.ts';
-import { humanize } from '../simulation/machines/statechart.ts';
-import { withDisplayNames } from '../simulation/scenarios/names.ts';
+import { getMachineProcess, hasStatechart } from '../simulation/machines/machineProcess.ts';
+import { listStates } from '../simulation/machines/statechart.ts';
+import { getPendingCalls } from '../simulation/programs/protocol.ts';
+import { getJobNoun, withDisplayNames } from '../simulation/scenarios/names.ts';
 import { applyTerms } from '../simulation/scenarios/terms.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import { capitalize } from '../utils/text.ts';
 
-export type Fact = { readonly label: string; readonly text: string };
+export type Fact = { readonly label: string; readonly text: string; readonly value: FactValue };
+
+type Table = {
+  readonly title: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];
+};
 
 /** What a process's card says. All strings are ready to display. */
 export type ProcessReport = {
   readonly title: string;
-  /** Such as "leader", "frozen" or "down". Empty for a running process that has only one state. */
+  /** Such as "leader", "frozen" or "down". Empty for a running process without a statechart. */
   readonly state: string;
   readonly purpose: string;
   /** The faults that affect it, which the process itself may not know of. */
   readonly conditions: readonly string[];
+  /** Where `facts` and `table` come from. */
   readonly source: 'memory' | 'disk';
   readonly facts: readonly Fact[];
-  readonly table:
-    | {
-        readonly title: string;
-        readonly columns: readonly string[];
-        readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];
-      }
-    | undefined;
+  readonly table: Table | undefined;
   /** What it is doing or waiting for, in one to three sentences. */
   readonly now: readonly string[];
 };
@@ -36,51 +50,103 @@ type Input = {
   readonly world: World;
   readonly scenario: Scenario;
   readonly view: WorldView;
+  /** The playhead, which may be later than the view's last event. */
   readonly nowMicros: Micros;
   readonly notes: ProcessNotes;
 };
 
-export function readProcess({ world, view, nowMicros, notes }: Input, address: Address): ProcessReport | undefined {
+const MAX_SENTENCES = 3;
+const MAX_ROWS = 8;
+const EMPTY_DISK: Knowledge = { facts: { 'Saved data': undefined } };
+
+/** Undefined if there is no such process at this moment. */
+export function readProcess(input: Input, address: Address): ProcessReport | undefined {
+  const { world, view } = input;
   const process = view.process(address);
-  if (process === undefined) return undefined;
-  const { status, data, kind } = process;
-  const machine = getMachineProcess(process);
-  const known = notes.read?.(address, view);
-  const facts = known?.facts ?? (data === undefined ? {} : machine?.keyFacts(data, view.parameters)) ?? {};
-  const state = machine && hasStatechart(machine.machine) ? humanize(process.state.split('.').at(-1)!) : '';
-  const say = (text: string) => applyTerms(world, text);
-  const running = [
-    known?.waitsFor ? `It waits for ${known.waitsFor}.` : (describeState(process).at(-1) ?? 'It waits for a message.'),
-    ...describeTimers(notes, process, nowMicros).slice(0, 2),
-  ];
+  const builtIn = process && input.notes[process.kind];
+  if (process === undefined || builtIn === undefined) return undefined;
+
+  const notes = getMachineProcess(process) ? builtIn : createProgramNotes(builtIn, getPendingCalls(process) ?? []);
+  const context = createContext(input, process);
+  const { facts, table } = readKnowledge(process, notes, context);
+  const display = (text: string) => keepUnitsAttached(applyTerms(world, text));
+  const displayAll = (sentences: Sentences) => sentences.flatMap((sentence) => (sentence ? [display(sentence)] : []));
   return {
-    title: capitalize(withDisplayNames(world, address).replace(/^the /, '')),
-    state: { up: state, paused: 'frozen', crashed: 'down' }[status],
-    purpose: say(notes.purposes[kind] ?? ''),
-    conditions: [
-      ...(status === 'crashed' ? [describeDown(process)] : []),
-      ...describePlannedStop(process),
-      ...describeAnomalies(process),
-    ].map(say),
-    source: status === 'crashed' ? 'disk' : 'memory',
-    facts: Object.entries(facts).map(([label, value]) => ({ label: say(label), text: formatFact(world, value) })),
-    table: known?.table && {
-      title: say(known.table.title),
-      columns: known.table.peers.map((peer) => formatFact(world, peer)),
-      rows: Object.entries(known.table.rows).map(([label, values]) => ({
-        label,
-        cells: values.map((value) => formatFact(world, value)),
-      })),
-    },
-    now: status === 'up' ? running.map(say) : ['It handles nothing.'],
+    title: capitalize(display(context.getName(address)).replace(/^the /, '')),
+    state: display({ up: findStateLabel(process) ?? '', paused: 'frozen', crashed: 'down' }[process.status]),
+    purpose: display(notes.getPurpose(context)),
+    conditions: displayAll(describeConditions(process, view, context)),
+    source: process.data === undefined ? 'disk' : 'memory',
+    facts: Object.entries(facts).map(([label, value]) => ({
+      label: display(label),
+      text: display(formatValue(value)),
+      value,
+    })),
+    table: table && formatTable(table, display),
+    now: displayAll(describeNow(process, notes, context)).slice(0, MAX_SENTENCES),
   };
 }
 
-/** The machine's descriptions of a process's current state and its ancestors, outermost first. */
-export function describeState(process: ProcessView): readonly string[] {
+function createContext({ world, scenario, view, nowMicros }: Input, process: ProcessView): NoteContext {
+  const { address, state, timers, clock } = process;
+  return {
+    address,
+    state,
+    parameters: view.parameters,
+    timers,
+    nowMicros,
+    clockMicros: readClock(clock, nowMicros),
+    elapsedMicros: readElapsed(clock, nowMicros),
+    rule: scenario.rule?.name,
+    jobNoun: getJobNoun(world),
+    // Without the terms, which are applied to the finished text.
+    getName: (other) => withDisplayNames({ processes: world.processes }, other),
+  };
+}
+
+function readKnowledge(process: ProcessView, notes: KindNotes, context: NoteContext): Knowledge {
+  const { data, disk = notes.initialDisk } = process;
+  if (data !== undefined) return notes.readMemory(data, context);
+  if (disk === undefined) return EMPTY_DISK;
+  return notes.readDisk?.(disk, context) ?? EMPTY_DISK;
+}
+
+function describeNow(process: ProcessView, notes: KindNotes, context: NoteContext): Sentences {
+  const { status, data, restartAtMicros, pausedUntilMicros } = process;
+  if (status === 'crashed') {
+    if (restartAtMicros === undefined) return ['It does nothing unless it’s restarted.'];
+    return [`It’s due to restart at ${formatTime(restartAtMicros)}.`];
+  }
+  if (status === 'paused') {
+    const state = findStateLabel(process);
+    const when = pausedUntilMicros === undefined ? '' : ` at ${formatTime(pausedUntilMicros)}`;
+    return [`It does nothing until it wakes up${when}.`, state && `Its state is still “${state}”.`];
+  }
+  return data === undefined ? ['It’s starting.'] : notes.describeNow(data, context);
+}
+
+/** The state as its statechart names it. */
+function findStateLabel(process: ProcessView): string | undefined {
   const machine = getMachineProcess(process)?.machine;
-  if (machine === undefined) return [];
-  const descriptions = describeStates(machine);
-  const path = process.state.split('.');
-  return path.flatMap((_, depth) => descriptions.get(path.slice(0, depth + 1).join('.')) ?? []);
+  if (machine === undefined || !hasStatechart(machine)) return undefined;
+  return listStates(machine).find(({ id }) => id === process.state)?.label;
+}
+
+function formatValue(value: FactValue): string {
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  // Many integers are ids, which the picture shows without separators.
+  if (typeof value === 'number') return Number.isInteger(value) ? String(value) : formatNumber(value);
+  return value ?? 'none';
+}
+
+function formatTable({ title, rows }: FactTable, display: (text: string) => string): Table | undefined {
+  const columns = Object.keys(rows[0]?.cells ?? {});
+  if (columns.length === 0) return undefined;
+  const shown = (rows.length > MAX_ROWS ? rows.slice(0, MAX_ROWS - 1) : rows).map(({ label, cells }) => ({
+    label: display(label),
+    cells: columns.map((column) => display(formatValue(cells[column]))),
+  }));
+  if (shown.length < rows.length)
+    shown.push({ label: `and ${rows.length - shown.length} more`, cells: columns.map(() => '') });
+  return { title: display(title), columns: columns.map(display), rows: shown };
 }

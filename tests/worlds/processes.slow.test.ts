@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { startRun } from '../../src/analysis/run.ts';
-import { describeState } from '../../src/playback/processReport.ts';
+import { getMachineProcess } from '../../src/simulation/machines/machineProcess.ts';
+import { listStates } from '../../src/simulation/machines/statechart.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 
 it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
@@ -12,7 +13,8 @@ it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
       for (const address of view.addresses()) {
         const { kind, state } = view.process(address)!;
         kinds.add(kind);
-        expect(describeState(view.process(address)!), `${address}: ${state}`).not.toEqual([]);
+        const { machine } = getMachineProcess(view.process(address))!;
+        expect(listStates(machine).find((one) => one.id === state)?.description, `${address}: ${state}`).toBeDefined();
       }
     }
     expect([...kinds].toSorted()).toEqual(world.processes.map(({ kind }) => kind).toSorted());

@@ -1,9 +1,9 @@
 import { useStore } from 'zustand';
+import { keepUnitsAttached } from '../../format/units.ts';
 import { CheckIcon, CrossIcon, VisuallyHidden } from '../../ui/index.ts';
 import { listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import styles from './CodePanel.module.css';
 import { type ProgramStore, showsExample } from './programStore.ts';
-import { keepUnitsAttached } from './units.ts';
 import { usePlayhead } from './usePlayhead.ts';
 import { getCheckStatus, getVerdict } from './verdict.ts';
 

@@ -1,6 +1,7 @@
 import { type ReactNode, useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { formatPlaybackClock } from '../../format/clock.ts';
+import { keepUnitsAttached } from '../../format/units.ts';
 import { describeFailure } from '../../grader/programs/evidenceCards.ts';
 import type { Selection } from '../../playback/types.ts';
 import { withDisplayNames } from '../../simulation/scenarios/names.ts';
@@ -18,7 +19,6 @@ import { areRulesHidden, getShownTask } from './opening.ts';
 import type { RunStore } from './pageStore.ts';
 import { findStagedQuestion, type ProgramState, showsExample } from './programStore.ts';
 import { AllStepsButton, StepList } from './StepList.tsx';
-import { keepUnitsAttached } from './units.ts';
 import { listOwnMoments, useEvidence } from './useEvidence.ts';
 import { useIsPageScrolling } from './useIsPageScrolling.ts';
 import {

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { keepUnitsAttached } from '../../format/units.ts';
 import { AnswerButtons } from '../../ui/AnswerButtons.tsx';
 import { Button, Dialog } from '../../ui/index.ts';
 import { Label } from '../../ui/Label.tsx';
@@ -7,7 +8,6 @@ import { listEarlierLevels } from '../../worlds/shared/programs/program.ts';
 import styles from './LevelQuestion.module.css';
 import type { RunStore } from './pageStore.ts';
 import { findStagedQuestion, type GivenAnswer, type ProgramStore } from './programStore.ts';
-import { keepUnitsAttached } from './units.ts';
 
 type Props = { readonly store: ProgramStore };
 

@@ -1,4 +1,5 @@
 import { useStore } from 'zustand';
+import { keepUnitsAttached } from '../../format/units.ts';
 import { describeFault } from '../../grader/programs/evidenceCards.ts';
 import { withFileNames } from '../../grader/programs/listing.ts';
 import { PAST_CHANGED } from '../../playback/editActions.ts';
@@ -16,7 +17,6 @@ import styles from './Program.module.css';
 import type { RunStore } from './pageStore.ts';
 import { getActiveFaults } from './positions.ts';
 import { useSelectedStep } from './selectedStep.ts';
-import { keepUnitsAttached } from './units.ts';
 import { listOwnMoments } from './useEvidence.ts';
 
 /** All five tools, a caption of two lines, and *Messages*. */

@@ -1,3 +1,4 @@
+import { keepUnitsAttached } from '../../format/units.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import {
   type Level,
@@ -6,7 +7,6 @@ import {
   type ProtocolRule,
 } from '../../worlds/shared/programs/program.ts';
 import styles from './Rules.module.css';
-import { keepUnitsAttached } from './units.ts';
 
 export function RuleList({ rules }: { readonly rules: readonly ProtocolRule[] }) {
   return (

@@ -1,5 +1,6 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { keepUnitsAttached } from '../../format/units.ts';
 import { Button, ChevronDownIcon } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { Label } from '../../ui/Label.tsx';
@@ -9,7 +10,6 @@ import { AnswerResult, LevelQuestion } from './LevelQuestion.tsx';
 import { areRulesHidden, getShownTask } from './opening.ts';
 import type { GivenAnswer, ProgramStore } from './programStore.ts';
 import { PaperNote, RuleList } from './Rules.tsx';
-import { keepUnitsAttached } from './units.ts';
 
 type BriefProps = { readonly program: Program; readonly level: Level; readonly answer?: GivenAnswer | undefined };
 

@@ -41,7 +41,7 @@ export const areConnected = (rules: readonly Rule[], a: Address, b: Address): bo
   a === b ||
   (findBlockingRule(rules, a, b) === undefined && findBlockingRule(rules, b, a) === undefined);
 
-function getExtraDelay(rules: readonly Rule[], from: Address, to: Address): Micros {
+export function getExtraDelay(rules: readonly Rule[], from: Address, to: Address): Micros {
   let micros = 0;
   for (const rule of rules) if (rule.kind === 'slowLink' && appliesToLink(rule, from, to)) micros += rule.byMicros;
   return micros;

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
+import { keepUnitsAttached } from '../../../format/units.ts';
 import { CheckIcon, CrossIcon } from '../../../ui/index.ts';
 import { renderInlineCode } from '../../../ui/inlineCode.tsx';
-import { keepUnitsAttached } from '../units.ts';
 import styles from './Report.module.css';
 import { HEADINGS, type ProgramReport, type ReportItem, STATUS_TEXTS } from './report.ts';
 

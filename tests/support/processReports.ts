@@ -1,0 +1,40 @@
+import { type RunOptions, startRun } from '../../src/analysis/run.ts';
+import { type ProcessReport, readProcess } from '../../src/playback/processReport.ts';
+import type { Address } from '../../src/simulation/kernel/types.ts';
+import { withTerms } from '../../src/simulation/scenarios/terms.ts';
+import type { Scenario, World } from '../../src/simulation/scenarios/types.ts';
+import { cardLoaders } from '../../src/worlds/registry/cards.ts';
+import type { WorldId } from '../../src/worlds/registry/ids.ts';
+import { getWorld } from '../../src/worlds/registry/worlds.ts';
+
+/** Starts a run whose processes' cards can be read at any moment. */
+export async function startWithReports(
+  scenario: Scenario,
+  options: RunOptions = {},
+  given: World = getWorld(scenario.world)!,
+) {
+  const world = withTerms(given, scenario);
+  const { processNotes: notes } = await cardLoaders[world.id as WorldId]();
+  const run = startRun(scenario, world, options);
+  const read = (address: Address) =>
+    readProcess({ world, scenario, view: run.view, nowMicros: run.nowMicros, notes }, address)!;
+  return { run, read };
+}
+
+export const getFacts = ({ facts }: ProcessReport) =>
+  Object.fromEntries(facts.map(({ label, value }) => [label, value]));
+
+/** A column's cells, by their rows' labels. */
+export const getColumn = ({ table }: ProcessReport, column: string) =>
+  Object.fromEntries(table?.rows.map(({ label, cells }) => [label, cells[table.columns.indexOf(column)]]) ?? []);
+
+export const listTexts = ({ title, state, purpose, conditions, facts, table, now }: ProcessReport): string[] => [
+  `${title} ${state}`,
+  purpose,
+  ...conditions,
+  ...facts.map(({ label, text }) => `${label}: ${text}`),
+  ...(table ? [[table.title, ...table.columns], ...table.rows.map(({ label, cells }) => [label, ...cells])] : []).map(
+    (row) => row.join(' | '),
+  ),
+  ...now,
+];

@@ -18,6 +18,9 @@ function findSectionHref(section: string | undefined, subPath: string, query: UR
       return to.failures(subPath);
     case 'workshop':
       return subPath === '' ? to.workshops : to.lesson(findLesson(subPath) ?? subPath);
+    case 'play':
+      // Any other key belongs to a link that has lost its scenario, which the player explains.
+      return subPath === '' && [...query.keys()].every((key) => key === 'theme') ? to.playground : undefined;
     case 'playground': {
       const hasScenario = query.has('s') || query.has('d');
       if (hasScenario) return '#/play';

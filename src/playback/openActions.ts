@@ -85,6 +85,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
           ...NO_STOP,
           openCount: core.state.openCount + 1,
           playing: false,
+          isPausedByUser: false,
           ...core.getDefaultSpeedState(),
           baseline: [],
           previousRun: undefined,

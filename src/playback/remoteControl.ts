@@ -47,6 +47,7 @@ export function withRemoteControl(local: SessionActions, getRemote: () => Remote
     play: guard(local.play, (remote) => remote.onPlay()),
     extendRun: guard(local.extendRun, (remote) => remote.onPlay()),
     pause: guard(local.pause),
+    autoPause: guard(local.autoPause),
     seek: guard(local.seek),
     lookAt: guard(local.lookAt),
     stepEvent: guard(local.stepEvent),

@@ -63,6 +63,7 @@ export class SessionCore {
     this.store = createStore<SessionState & SessionActions>(() => ({
       ...this.deriveState(true),
       playing: false,
+      isPausedByUser: false,
       pausesAtPresetStops: true,
       keepsScript: false,
       openCount: 0,

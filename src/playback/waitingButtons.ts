@@ -20,7 +20,6 @@ export function toggleArmed(core: SessionCore, button: PlaygroundButton, actor: 
   if (verb === undefined) return;
   const { pendingSeekMicros, viewMicros, scenario } = state;
   const deadlineMicros = (pendingSeekMicros ?? viewMicros) + viewingToMicros(scenario, MAX_WAIT_MS);
-  state.play();
   core.store.setState({ armed: [...state.armed, { button, actor, verb, deadlineMicros }] });
   if (pendingSeekMicros === undefined) fireDueButtons(core);
 }

@@ -16,7 +16,7 @@ import { accept, describeValue, formatAlternatives, refuse } from '../simulation
 import { getWorldIdFromInput } from '../worlds/registry/inputWorld.ts';
 import { ALL_PRESET_IDS, resolveWorldId } from '../worlds/registry/resolveWorldId.ts';
 import { getLoadedWorld } from './catalogues.ts';
-import { EDITOR_PANEL_ID, getPanelIds, PLAYGROUND_PANEL_ID } from './panelIds.ts';
+import { CARD_PANEL_ID, EDITOR_PANEL_ID, getPanelIds, PLAYGROUND_PANEL_ID } from './panelIds.ts';
 import { getWorldModule, type WorldModule } from './worldModules.ts';
 
 /** The opened link, or the world that must be loaded before it can be opened. */
@@ -42,7 +42,7 @@ function validatePanel(opened: Checked<OpenedLink>): Checked<OpenedLink> {
   const { panel } = opened.value.view;
   const world = getLoadedWorld(opened.value.scenario.world);
   const ids: readonly string[] = world === undefined ? [] : getPanelIds(world);
-  if (ids.includes(panel) || panel === EDITOR_PANEL_ID || panel === PLAYGROUND_PANEL_ID) return opened;
+  if ([...ids, CARD_PANEL_ID, EDITOR_PANEL_ID, PLAYGROUND_PANEL_ID].includes(panel)) return opened;
   return refuse(
     'p',
     `the link's p (panel) is ${describeValue(panel)}: expected ${formatAlternatives(ids, ids.length)}`,

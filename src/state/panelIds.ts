@@ -2,7 +2,7 @@ import type { World } from '../simulation/scenarios/types.ts';
 
 /** Panels that only some worlds have (`World.panels`). */
 const OPTIONAL_PANEL_IDS = ['leadership', 'log-grid', 'operations'] as const;
-const COMMON_PANEL_IDS = ['controls', 'actions', 'promises', 'inspector', 'log', 'charts', 'jobs'] as const;
+const COMMON_PANEL_IDS = ['controls', 'actions', 'promises', 'log', 'charts', 'jobs'] as const;
 
 /** Links and scenarios refer to panels by these IDs, so they must not change. */
 export type PanelId = (typeof OPTIONAL_PANEL_IDS | typeof COMMON_PANEL_IDS)[number];
@@ -12,6 +12,9 @@ export const EDITOR_PANEL_ID = 'editor';
 
 /** A link with this panel opens its run as a playground. */
 export const PLAYGROUND_PANEL_ID = 'desk';
+
+/** A link with this panel opens the card of its selection. */
+export const CARD_PANEL_ID = 'inspector';
 
 /** The panels that a world offers, its own first. */
 export function getPanelIds(world: World): readonly PanelId[] {

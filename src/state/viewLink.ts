@@ -10,13 +10,13 @@ import { getPlayground } from './worldModules.ts';
 
 /**
  * The link keys that reproduce the stage's view, a comparison's sides and the playground. They include the selected process where it determines
- * what is shown: a statechart, a lane, or the playground's pane.
+ * what is shown: a statechart or a lane.
  */
 export function getViewKeys(state: SessionState): LinkView {
   const { selection, world, isPlayground, scenario } = state;
   const stageView = getShownView(state);
   const dare = findDareId(state);
-  const showsSelection = stageView === 'picture' ? isPlayground : stageView !== 'result';
+  const showsSelection = stageView === 'states' || stageView === 'messages';
   return {
     ...(stageView !== 'picture' && { stageView }),
     ...getSideKeys(state),

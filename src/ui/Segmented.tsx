@@ -9,7 +9,7 @@ export type SegmentedProps<Value extends string> = {
   readonly options: readonly { readonly value: Value; readonly label: string; readonly icon?: ReactNode }[];
   readonly onChange: (value: Value) => void;
   /** Called for every click, also on the option that is already chosen. */
-  readonly onClick?: () => void;
+  readonly onClick?: (value: Value) => void;
   readonly hideLabel?: boolean;
 };
 
@@ -36,7 +36,7 @@ export function Segmented<Value extends string>({
               name={name}
               value={option.value}
               checked={option.value === value}
-              onClick={onClick}
+              onClick={() => onClick?.(option.value)}
               onChange={() => onChange(option.value)}
             />
             {option.icon}

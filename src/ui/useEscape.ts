@@ -6,7 +6,8 @@ const closeHandlers: (() => void)[] = [];
 
 function onKeyDown(event: KeyboardEvent): void {
   // A native dialog handles Escape itself, and in a text field Escape closes the suggestions.
-  if (!isUnhandledEscape(event) || isTyping(event.target)) return;
+  const isOnRadio = event.target instanceof HTMLInputElement && event.target.type === 'radio';
+  if (!isUnhandledEscape(event) || (isTyping(event.target) && !isOnRadio)) return;
   event.preventDefault();
   closeHandlers.at(-1)?.();
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { getAvailableActions } from '../../src/features/panels/Actions/availableActions.ts';
-import { describeDown, describePlannedStop } from '../../src/features/panels/Inspector/plannedStop.ts';
 import { getNodeActions } from '../../src/features/panels/NodeMenu/nodeActions.ts';
+import { describeDown, describePlannedStop } from '../../src/narration/processConditions.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { runTo } from '../scene/support.ts';
 import { createStopScenario } from '../support/plannedStops.ts';

@@ -17,7 +17,6 @@ import type { PlayerProps } from '../../features/player/Player.tsx';
 import { ACTIONS_TITLE, RecordedRule, useScenarioControls } from '../../features/player/panel/ScenarioActions.tsx';
 import { getPlayerParts } from '../../features/player/playerParts.ts';
 import { RunView } from '../../features/player/stage/RunView.tsx';
-import { SelectedPane } from '../../features/player/stage/SelectedPane.tsx';
 import { StageOverlay } from '../../features/player/stage/StageOverlay.tsx';
 import { useKeyboardShortcuts } from '../../features/player/useKeyboardShortcuts.ts';
 import { usePlayback } from '../../features/player/usePlayback.ts';
@@ -90,7 +89,6 @@ export function EmbedLayout({ session, link }: PlayerProps) {
         </div>
         <div className={styles.stage}>
           <RunView view={stageView} isSmall={isSmall} onController={setSceneController} />
-          <SelectedPane className={styles.pane} />
           <StageOverlay link={link} />
           {whyQuery && (
             <Why

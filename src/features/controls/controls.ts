@@ -4,9 +4,9 @@ import { getSliderMax } from '../../simulation/scenarios/parameters.ts';
 import { type PlaygroundSlider, parameterSlider, partitionSlider } from '../../simulation/scenarios/sliders.ts';
 import type { StageAction, World } from '../../simulation/scenarios/types.ts';
 import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
-import { ensurePlaying } from '../panels/actions.ts';
+import { resumeForAction } from '../panels/actions.ts';
 
-/* What buttons and sliders show and do. In a scenario they start a paused run, and in a playground they don't. */
+/* What buttons and sliders show and do. */
 
 export type Controls = { readonly buttons: readonly PlaygroundButton[]; readonly sliders: readonly PlaygroundSlider[] };
 
@@ -40,7 +40,7 @@ export function moveSlider(
   const { frame, isPlayground, performAll, setParameter } = session.getState();
   const commands = value === slider.read(frame.view)?.value ? [] : slider.commands(value, frame.view);
   if (commands.length === 0) return false;
-  if (!isPlayground) ensurePlaying(session);
+  resumeForAction(session);
   // A scenario's parameter may apply only from the start of the run, which `setParameter` knows.
   if (!isPlayground && slider.parameter !== undefined) setParameter(slider.parameter, value);
   else performAll(commands, { continuesGesture });

@@ -118,7 +118,7 @@ function useReferee(session: Session, onClose: () => void): void {
       }
       if (isOver || !(isViolated(state) || state.viewMicros >= state.untilMicros)) return;
       isOver = true;
-      state.pause();
+      state.autoPause();
       state.setSpeed(state.opened.speed);
       showFixes(session);
       onClose();

@@ -3,20 +3,43 @@ import type { SessionState } from '../../playback/types.ts';
 import type { Address, Command, Micros, WorldView } from '../../simulation/kernel/types.ts';
 import { getStageActions, isStep } from '../../simulation/scenarios/stageActions.ts';
 import type { StageAction } from '../../simulation/scenarios/types.ts';
+import { isCodeAllowed } from '../../state/allowedCodeStore.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
 import { getPressCommands } from './pressCommands.ts';
 
 type PressAction = Extract<StageAction, { readonly kind: 'press' }>;
 
+const RULE_MUST_RUN = 'This run was recorded. To change it, open “The rule of this run” and run its code.';
+
+/** A scenario pauses by itself, so it plays on to show an action's effect. What the user has paused stays paused. */
+const playsAfterAction = ({ isPlayground, isPausedByUser }: SessionState): boolean => !isPlayground && !isPausedByUser;
+
 /** Performs commands at the playhead, for menus. A paused run stays paused; a finished one is extended. */
 export function performAtPlayhead(session: Session, ...commands: Command[]): void {
-  const { viewMicros, untilMicros, extendRun } = session.getState();
-  if (viewMicros >= untilMicros) extendRun();
+  const { viewMicros, untilMicros } = session.getState();
+  if (viewMicros >= untilMicros) resumeForAction(session);
+  session.getState().performAll(commands);
+}
+
+/** Performs what a click on the picture, or a button on a process's card, asks for. */
+export function performAndResume(session: Session, commands: readonly Command[]): void {
+  if (commands.length === 0) return;
+  const { scenario } = session.getState();
+  if (!session.isRemoteControlled() && scenario.code !== undefined && !isCodeAllowed(scenario.code))
+    return session.setState({ notice: RULE_MUST_RUN });
+  resumeForAction(session, commands);
   session.getState().performAll(commands);
 }
 
 /** Call this before performing an action, because `play()` clears the session's notice. */
+export function resumeForAction(session: Session, commands: readonly Command[] = []): void {
+  const state = session.getState();
+  // In a run by hand, a step is how the user plays.
+  const isStepByHand = !state.isPlayground && commands.some((command) => isStep(state.world, command.do));
+  if (isStepByHand || playsAfterAction(state)) ensurePlaying(session);
+}
+
 export function ensurePlaying(session: Session): void {
   const { viewMicros, untilMicros, playing, extendRun, play } = session.getState();
   if (viewMicros >= untilMicros) extendRun();
@@ -56,14 +79,13 @@ export function tapNthNode(session: Session, position: number): boolean {
 export const isButtonShown = (button: PlaygroundButton, view: WorldView): boolean =>
   button.appliesTo?.(view.parameters) !== false;
 
-/** Performs a stage action, if it has a target. A scenario plays on to show its effect, and a paused playground waits. */
+/** Performs a stage action, if it has a target. */
 export function performStageAction(session: Session, action: PlaygroundButton): void {
-  const { frame, isPlayground, performAll, toggleArmed } = session.getState();
-  if (action.wait) return toggleArmed(action);
+  const { frame, performAll, toggleArmed } = session.getState();
   const commands = getPressCommands(action, frame.view);
-  if (commands.length === 0) return;
-  if (!isPlayground) ensurePlaying(session);
-  performAll(commands);
+  if (commands.length > 0) resumeForAction(session, commands);
+  if (action.wait) toggleArmed(action);
+  else if (commands.length > 0) performAll(commands);
 }
 
 /** Performs the action whose button carries this key. A mode without tools allows it only if the run asks for it. */

@@ -2,7 +2,6 @@
 export { Actions } from './Actions/Actions.tsx';
 export { Charts } from './Charts/Charts.tsx';
 export { Controls } from './Controls/Controls.tsx';
-export { Inspector } from './Inspector/Inspector.tsx';
 export { Invariants } from './Invariants/Invariants.tsx';
 export { Jobs } from './Jobs/Jobs.tsx';
 export { Leadership } from './Leadership/Leadership.tsx';

@@ -33,7 +33,6 @@ export const panels: readonly PanelEntry[] = [
   definePanel('what-if', 'controls', 'Controls', detailsPanels, (all) => all.Controls),
   definePanel('what-if', 'actions', 'Actions', detailsPanels, (all) => all.Actions),
   definePanel('promises', 'promises', 'Guarantees', detailsPanels, (all) => all.Invariants),
-  definePanel('story', 'inspector', 'Inspector', detailsPanels, (all) => all.Inspector),
   definePanel('story', 'log', 'Log', detailsPanels, (all) => all.Log),
   definePanel('charts', 'charts', 'Charts', detailsPanels, (all) => all.Charts),
   definePanel('jobs', 'jobs', 'Jobs', detailsPanels, (all) => all.Jobs),

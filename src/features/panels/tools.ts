@@ -11,16 +11,49 @@ import { findPlaygroundBase } from '../../state/worldModules.ts';
 
 export type Tool = 'kill' | 'freeze' | 'slow' | 'cut' | 'inspect';
 
+/** A pen counts as a finger, because it gets no label either. */
+export type PointerKind = 'mouse' | 'touch';
+
+/** Everything that decides which tool a click uses. */
+export type ToolSituation = {
+  readonly canInjectFaults: boolean;
+  /** The user has picked this tool. */
+  readonly chosenTool: Tool | undefined;
+  /** A workshop's step asks for this tool's fault. */
+  readonly stepTool: Tool | undefined;
+  /** A stray click would spoil a bet, a lesson or a recorded rule. */
+  readonly isProtected: boolean;
+  /** A participant acts on the trainer's run, which takes *Everyone may break it*. */
+  readonly isFollowing: boolean;
+  readonly pointer: PointerKind;
+  readonly isPlaying: boolean;
+  /** A card or *Why?* is open. */
+  readonly isReading: boolean;
+};
+
+/** The tool strip, the label under the pointer and the click itself all use this. */
+export function resolveTool(situation: ToolSituation): Tool {
+  const { canInjectFaults, chosenTool, stepTool, isProtected, isFollowing, pointer, isPlaying, isReading } = situation;
+  if (!canInjectFaults) return 'inspect';
+  const requested = chosenTool ?? stepTool;
+  if (requested !== undefined) return requested;
+  if (isProtected) return 'inspect';
+  if (isFollowing) return 'kill';
+  return pointer === 'mouse' && isPlaying && !isReading ? 'kill' : 'inspect';
+}
+
 type RunState = Pick<SessionState, 'world' | 'frame'>;
 
 export type ToolEffect = {
   /** It goes before the target's name: "Restart". */
   readonly verb: string;
-  /** Without a command, the process is selected, which opens the pane. */
+  /** Without a command, the process's card opens. */
   readonly command?: Command;
 };
 
-/** Undefined if the tool doesn't apply to the process. */
+const INSPECT: ToolEffect = { verb: 'Inspect' };
+
+/** A process to which the tool doesn't apply opens instead. Undefined if it doesn't exist. */
 export function getToolEffect(
   tool: Exclude<Tool, 'cut'>,
   { world, frame }: RunState,
@@ -29,16 +62,14 @@ export function getToolEffect(
   const process = frame.view.process(target);
   if (process === undefined) return undefined;
   const { status, state, kind, slowFactor } = process;
-  const { externalKinds, queues } = findPlaygroundBase(world.id) ?? {};
-  if (tool !== 'inspect' && status === 'crashed') return { verb: 'Restart', command: { do: 'restart', target } };
-  if (tool !== 'inspect' && status === 'paused') return { verb: 'Wake', command: { do: 'resume', target } };
-  if (tool !== 'inspect' && state === 'outage') return { verb: 'Restart', command: { do: 'recover' } };
-  if (queues?.kinds.includes(kind)) return { verb: 'Open' };
-  if (tool === 'inspect') return { verb: 'Inspect' };
+  if (tool === 'inspect') return INSPECT;
+  if (status === 'crashed') return { verb: 'Restart', command: { do: 'restart', target } };
+  if (status === 'paused') return { verb: 'Wake', command: { do: 'resume', target } };
+  if (state === 'outage') return { verb: 'Restart', command: { do: 'recover' } };
   // A client that runs a learner's program takes faults, not jobs.
-  if (externalKinds?.includes(kind) && getPendingCalls(process) === undefined) {
+  if (findPlaygroundBase(world.id)?.externalKinds?.includes(kind) && getPendingCalls(process) === undefined) {
     const command = findSubmitCommand({ world, frame }, target);
-    return command && { verb: `Send a ${getJobNoun(world)}`, command };
+    return command ? { verb: `Send a ${getJobNoun(world)}`, command } : INSPECT;
   }
   if (tool === 'kill')
     return { verb: 'Kill', command: hasOutage(world, kind) ? { do: 'outage' } : { do: 'crash', target } };

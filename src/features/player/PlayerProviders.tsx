@@ -8,17 +8,25 @@ import { CanRevealAnswersContext } from '../panels/answerReveal.ts';
 import { CanInjectFaultsContext } from '../panels/toolStore.ts';
 import { CanSwipeByTouchContext } from '../panels/touchSwipe.ts';
 import { useSessionStore } from '../panels/useSession.ts';
+import { CanSwitchViewContext } from '../panels/viewSwitching.ts';
 import { type Navigation, NavigationContext } from './navigationContext.ts';
 
 type PlayerProvidersProps = {
   readonly navigation: Navigation;
   readonly isPlainWall: boolean;
   readonly canInjectFaults: boolean;
+  readonly canSwitchView: boolean;
   readonly children: ReactNode;
 };
 
 /** Tells the features below the player what they may show and do. */
-export function PlayerProviders({ navigation, isPlainWall, canInjectFaults, children }: PlayerProvidersProps) {
+export function PlayerProviders({
+  navigation,
+  isPlainWall,
+  canInjectFaults,
+  canSwitchView,
+  children,
+}: PlayerProvidersProps) {
   const session = useSessionStore();
   const canRevealAnswers = useCallback(() => isOutcomeKnown(session.getState()), [session]);
   return (
@@ -26,7 +34,9 @@ export function PlayerProviders({ navigation, isPlainWall, canInjectFaults, chil
       <PlainWallContext value={isPlainWall}>
         <CanRevealAnswersContext value={canRevealAnswers}>
           <CanInjectFaultsContext value={canInjectFaults}>
-            <CanSwipeByTouchContext value={true}>{children}</CanSwipeByTouchContext>
+            <CanSwipeByTouchContext value={true}>
+              <CanSwitchViewContext value={canSwitchView}>{children}</CanSwitchViewContext>
+            </CanSwipeByTouchContext>
           </CanInjectFaultsContext>
         </CanRevealAnswersContext>
       </PlainWallContext>

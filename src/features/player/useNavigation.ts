@@ -86,7 +86,7 @@ export function useNavigation(
     /** Opens a step with its run, paused. A custom lesson's step may keep the open run instead. */
     function openStep(owner: StepOwner, step: StepState, run?: RunToOpen): void {
       if (run === undefined) {
-        session.getState().pause();
+        session.getState().autoPause();
         history.pushState(history.state, '');
         return setLessonState({ ...getLessonState(), ...('key' in owner && { lesson: owner }), step });
       }

@@ -12,10 +12,10 @@ export function useResumeAfterAnswer(session: Session): void {
   const wasPlaying = why?.wasPlaying === true;
   const interrupted = useRef<Scenario>(undefined);
   useEffect(() => {
-    const { opened, isPlayground, playing, play } = session.getState();
+    const { opened, isPlayground, playing, isPausedByUser, play } = session.getState();
     if (wasPlaying) interrupted.current = opened;
     if (isOpen) return;
-    if (isPlayground && !playing && interrupted.current === opened) play();
+    if (isPlayground && !playing && !isPausedByUser && interrupted.current === opened) play();
     interrupted.current = undefined;
   }, [session, isOpen, wasPlaying]);
 }

@@ -7,7 +7,7 @@ import { FloatingCard } from '../panels/Cards/FloatingCard.tsx';
 import { PanelBoundary } from '../panels/PanelBoundary.tsx';
 import { Stage } from '../panels/Stage/index.ts';
 import { Transport } from '../panels/Transport/index.ts';
-import { CanInjectFaultsContext, selectFaultTool } from '../panels/toolStore.ts';
+import { CanInjectFaultsContext, resetTool } from '../panels/toolStore.ts';
 import { SessionContext, useSession } from '../panels/useSession.ts';
 import { ChosenEdit } from './EditChoice.tsx';
 import { Evidence } from './Evidence.tsx';
@@ -43,7 +43,7 @@ export function ProgramRun({ store, children }: Props & { readonly children: (pa
   useEffect(() => store.start(), [store]);
   useEffect(() => keepRunForReload(store), [store]);
   useEffect(() => clearSelectedStep, []);
-  useEffect(selectFaultTool, []);
+  useEffect(resetTool, []);
   useEffect(() => session && startFrameLoop(session).destroy, [session]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new run scrolls back to the picture, unless the user is typing.
   useEffect(() => {

@@ -63,7 +63,7 @@ function Caption({ store, isPhone }: Props & { readonly isPhone: boolean }) {
   const { calls, scenario } = useStore(store, ({ run }) => run!);
   const world = useSession((state) => state.world);
   const step = useSelectedStep();
-  const stepText = useStepStore(({ shown }) => shown?.text);
+  const stepText = useStepStore(({ shown, isOnCard }) => (isOnCard ? undefined : shown?.text));
   // Above a verdict, a director's kill would read as its cause. The steps show the kills that matter.
   const isDirected = useStore(store, ({ stagedLevel }) => stagedLevel?.direct !== undefined);
   const fault = useSession((state) =>

@@ -69,7 +69,7 @@ export function createBrowserStore(
     const keepsFaults = !hasLeadIn && store.hasFaultsToKeep();
     allowCode(code);
     if (isOwn) releaseCode(code);
-    session?.getState().pause();
+    session?.getState().autoPause();
     set({ ranCode: code, results: {}, mistake: undefined, isMistakeDismissed: false, linkProblem: undefined });
     if (ownRun) store.showOwnRun(ownRun);
     else if (linkedRun) showLinkedRun(linkedRun);
@@ -110,7 +110,7 @@ export function createBrowserStore(
     // A work file has brought a draft, which takes the starter's place.
     store.cancelRecording();
     store.cancelGrading();
-    session?.getState().pause();
+    session?.getState().autoPause();
     set({
       code,
       isFromWorkFile: true,

@@ -307,9 +307,9 @@ export function createProgramStore(
 
   /** The old tape ends at a click, so the run waits there for the new one. */
   function recordAgain(session: Session, wasPlaying: boolean): void {
-    const { scenario, marks, playing, pause, play, seek, setRule } = session.getState();
+    const { scenario, marks, playing, autoPause, play, seek, setRule } = session.getState();
     pendingClick ??= { wasPlaying };
-    if (playing) pause();
+    if (playing) autoPause();
     const { level, ranCode, stagedLevel } = get();
     // The run of a link, of earlier code or of another level must not take the place of the one that was asked for.
     if (scenario.code !== ranCode || stagedLevel !== level) return;

@@ -65,7 +65,7 @@ export function createServedStore(original: Program, levelId: string | null, fir
     const isOutdated = version !== before.file?.version || code !== before.file.code || hasOrHadMistake;
     if (isOutdated) {
       allowCode(code);
-      before.session?.getState().pause();
+      before.session?.getState().autoPause();
       set({ code, ranCode: code, mistake, stagedLevel: undefined });
     }
     // Ticks beside a program that can't run would read as its grade.

@@ -79,7 +79,7 @@ export function describeVerdict(verdict: Verdict, level: Level, ownFaultCount: n
     case 'open': {
       const marks = hasLineMarks
         ? 'The marks beside the code show where each process is waiting.'
-        : 'Use “Inspect” on a server to see its steps.';
+        : 'Pause and open a server to see its steps.';
       if (verdict.harmMicros === undefined) return marks;
       const warning = `This run fails a check at ${formatPlaybackClock(verdict.harmMicros, 1)}.`;
       // After the user's own faults, the forecast follows instead.

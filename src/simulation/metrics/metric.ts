@@ -90,4 +90,6 @@ export interface Metric<S = unknown, W extends WorldTypes = WorldTypes, Kind ext
   readonly isNarrated?: true;
   /** Where the jobs are at an instant, in the order in which jobs pass through the locations. */
   jobPlaces?(view: WorldView<W>, state: S): readonly JobLocation[];
+  /** False if no process of this run works on jobs, so that their locations would mislead. */
+  hasJobs?(view: WorldView<W>): boolean;
 }

@@ -4,7 +4,6 @@ import { describe, expect, it, vi } from 'vitest';
 import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import { Actions } from '../../../src/features/panels/Actions/Actions.tsx';
 import { setAnalysisWorkerFactory } from '../../../src/features/panels/analysisClient.ts';
-import { Inspector } from '../../../src/features/panels/Inspector/Inspector.tsx';
 import { Invariants } from '../../../src/features/panels/Invariants/Invariants.tsx';
 import { Jobs } from '../../../src/features/panels/Jobs/Jobs.tsx';
 import { Leadership } from '../../../src/features/panels/Leadership/Leadership.tsx';
@@ -13,7 +12,6 @@ import { PanelBoundary } from '../../../src/features/panels/PanelBoundary.tsx';
 import { Transport } from '../../../src/features/panels/Transport/index.ts';
 import { useWhyQuery } from '../../../src/features/panels/whyStore.ts';
 import { Why } from '../../../src/features/player/why/Why.tsx';
-import { useCardStore } from '../../../src/state/cardStore.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { getWorld } from '../../../src/worlds/registry/worlds.ts';
 import { createTestSession, renderWithSession } from './testSession.tsx';
@@ -154,36 +152,6 @@ describe('Log', () => {
     expect(screen.getAllByRole('listitem')).toHaveLength(important.length);
     await userEvent.selectOptions(screen.getByRole('combobox'), 'Everything');
     expect(screen.getAllByRole('listitem')).toHaveLength(narrated.length);
-  });
-});
-
-describe('Inspector', () => {
-  it('shows the state’s description from the machine definition', () => {
-    const session = createTestSession('naive');
-    renderWithSession(session, <Inspector />);
-    screen.getByText(/Nothing is selected/);
-    act(() => session.getState().select({ kind: 'address', id: 'worker-1' }));
-    screen.getByText('Waits for the next job from the queue.');
-  });
-
-  it.each([
-    [200, 'Its clock was set 200 ms ahead.'],
-    [-200, 'Its clock was set 200 ms back.'],
-  ])('shows a clock offset of %i ms', (offsetMs, sentence) => {
-    const session = createTestSession('elect', { script: [{ atMs: 100, do: 'skew', target: 'server-1', offsetMs }] });
-    session.getState().seek(SECOND);
-    session.getState().select({ kind: 'address', id: 'server-1' });
-    renderWithSession(session, <Inspector />);
-    expect(screen.getByText(/^Its clock was set/)).toHaveTextContent(sentence);
-  });
-
-  it('leads from a selected job to its trace', async () => {
-    const session = createTestSession('naive');
-    renderWithSession(session, <Inspector />);
-    act(() => session.getState().seek(20 * SECOND));
-    act(() => session.getState().select({ kind: 'item', id: 3 }));
-    await userEvent.click(button('Open job 3’s trace'));
-    expect(useCardStore.getState().card).toMatchObject({ kind: 'job', id: 3 });
   });
 });
 

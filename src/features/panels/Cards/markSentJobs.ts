@@ -12,7 +12,7 @@ export function markSentJobs(session: Session): () => void {
     const rows = queryEventLog({ untilMicros: sentMicros, last: 5 });
     const id = rows.find(({ entry, sentence }) => entry.atMicros === sentMicros && sentence.itemId)?.sentence.itemId;
     sentMicros = undefined;
-    // A new selection would close an open pane or card.
+    // A new selection would close an open card, or change the state machine in view.
     const isInspecting = selection?.kind === 'address' || useCardStore.getState().card !== undefined;
     if (id !== undefined && !isInspecting) select({ kind: 'item', id });
   });

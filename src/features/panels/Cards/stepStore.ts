@@ -1,3 +1,4 @@
+import { useLayoutEffect } from 'react';
 import { create } from 'zustand';
 import type { Address } from '../../../simulation/kernel/types.ts';
 
@@ -12,6 +13,8 @@ type ShownStep = {
 
 type StepState = {
   readonly shown?: ShownStep | undefined;
+  /** The open card has the step's sentence, so the caption leaves it out. */
+  readonly isOnCard?: boolean;
   /** *Step* also stops at heartbeats, timers and retries. */
   readonly includesRoutine?: boolean;
   /** A step would give away the answer, and its card would cover the question. */
@@ -19,3 +22,11 @@ type StepState = {
 };
 
 export const useStepStore = create<StepState>(() => ({}));
+
+/** For a card that has the step's sentence, as long as `isOnCard` holds. */
+export function useStepOnCard(isOnCard: boolean): void {
+  useLayoutEffect(() => {
+    useStepStore.setState({ isOnCard });
+    return () => useStepStore.setState({ isOnCard: false });
+  }, [isOnCard]);
+}

@@ -20,7 +20,7 @@ import {
   TrashIcon,
 } from '../../../ui/index.ts';
 import { useCanInjectFaults } from '../toolStore.ts';
-import { getNodeActions } from './nodeActions.ts';
+import { getNodeActions, isKill, type NodeAction } from './nodeActions.ts';
 
 export type NodeMenuProps = {
   readonly world: World;
@@ -34,7 +34,7 @@ export type NodeMenuProps = {
   readonly onAction: (command: Command) => void;
   /** Opens the menu of links to cut. Absent if the node has none. */
   readonly onOpenLinks?: (() => void) | undefined;
-  /** In the run of a learner's program, a process has no explanation, and inspecting it shows its calls. */
+  /** In the run of a learner's program, a process has no explanation, so `onWhy` shows its calls. */
   readonly isProgramRun?: boolean;
   readonly onWhy: () => void;
   readonly onInspect: () => void;
@@ -66,6 +66,25 @@ const ICONS: { readonly [verb: string]: React.ReactNode } = {
   removeServer: <MinusIcon />,
 };
 
+export const toMenuItem = (action: NodeAction, onAction: (command: Command) => void): MenuItem => ({
+  id: JSON.stringify(action.command),
+  label: action.label,
+  sentence: action.sentence,
+  icon: ICONS[action.do] ?? <ChevronRightIcon />,
+  danger: isKill(action),
+  onSelect: () => onAction(action.command),
+});
+
+export const CUT_LINK_ITEM = {
+  id: 'links',
+  label: 'Cut the link to …',
+  sentence: 'Choose who it can no longer reach.',
+  icon: <CrossIcon />,
+};
+
+export const getExplainLabel = (isProgramRun: boolean): string =>
+  isProgramRun ? 'Show its calls' : 'Explain what it does';
+
 /** A node's context menu. It opens beside the node and never covers it. */
 export function NodeMenu({
   world,
@@ -86,25 +105,10 @@ export function NodeMenu({
 }: NodeMenuProps) {
   const canInjectFaults = useCanInjectFaults();
   const actions = canInjectFaults ? getNodeActions(world, view, address) : [];
-  const items: (MenuItem | 'line')[] = actions.map((action) => ({
-    id: JSON.stringify(action.command),
-    label: action.label,
-    sentence: action.sentence,
-    icon: ICONS[action.do] ?? <ChevronRightIcon />,
-    danger: action.do === 'crash' || action.do === 'outage',
-    onSelect: () => onAction(action.command),
-  }));
-  if (canInjectFaults && onOpenLinks !== undefined) {
-    items.push({
-      id: 'links',
-      label: 'Cut the link to …',
-      sentence: 'Choose who it can no longer reach.',
-      icon: <CrossIcon />,
-      onSelect: onOpenLinks,
-    });
-  }
+  const items: (MenuItem | 'line')[] = actions.map((action) => toMenuItem(action, onAction));
+  if (canInjectFaults && onOpenLinks !== undefined) items.push({ ...CUT_LINK_ITEM, onSelect: onOpenLinks });
   if (items.length > 0) items.push('line');
-  if (!isProgramRun) items.push({ id: 'why', label: 'Explain what it does', icon: <HelpIcon />, onSelect: onWhy });
+  items.push({ id: 'why', label: getExplainLabel(isProgramRun), icon: <HelpIcon />, onSelect: onWhy });
   const noun = getJobNoun(world);
   if (jobId !== undefined)
     items.push({ id: 'job', label: `Open ${noun} ${jobId}`, icon: <SearchIcon />, onSelect: () => onOpenJob(jobId) });
@@ -112,11 +116,6 @@ export function NodeMenu({
   if (onShowStates !== undefined) {
     items.push({ id: 'states', label: 'Show its state machine', icon: <StatesIcon />, onSelect: onShowStates });
   }
-  items.push({
-    id: 'inspect',
-    label: isProgramRun ? 'Show its calls' : 'Inspect what it knows',
-    icon: <InfoIcon />,
-    onSelect: onInspect,
-  });
+  items.push({ id: 'inspect', label: 'Inspect what it knows', icon: <InfoIcon />, onSelect: onInspect });
   return <Menu label={name} showLabel items={items} anchor={anchor} onClose={onClose} />;
 }

@@ -14,6 +14,8 @@ export type NodeAction = {
   readonly command: Command;
 };
 
+export const isKill = ({ do: verb }: Pick<Command, 'do'>): boolean => verb === 'crash' || verb === 'outage';
+
 /** Rare or cluster-wide commands, which are listed last. */
 const LISTED_LAST = ['terminate', 'hangDisk', 'freeDisk', 'elect', 'transfer', 'addServer', 'removeServer'];
 

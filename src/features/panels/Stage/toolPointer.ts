@@ -1,8 +1,8 @@
 import type { PointerEvent } from 'react';
 import { createStore } from 'zustand/vanilla';
 import { distance, type Point } from '../../../scene/parts/box.ts';
-import type { StageTarget } from './clickEffects.ts';
-import type { PointerKind } from './stageTargets.ts';
+import type { PointerKind } from '../tools.ts';
+import type { ClickContext, StageTarget } from './clickEffects.ts';
 
 /** A press that moves further than this is a swipe. A finger needs more, so that a sloppy tap cuts nothing. */
 const SWIPE_THRESHOLD_PX = { mouse: 14, touch: 36 };
@@ -19,6 +19,8 @@ type Press = {
   readonly pointer: PointerKind;
   /** What was under the pointer when it came down. A message has moved on by the time of the click. */
   readonly target: StageTarget | undefined;
+  /** The tool that the label showed when the pointer came down. */
+  readonly context: ClickContext;
   readonly canSwipe: boolean;
 };
 

@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import { formatPlaybackClock } from '../../../format/clock.ts';
 import { formatDuration } from '../../../format/duration.ts';
+import { describeDown } from '../../../narration/processConditions.ts';
 import { OFF } from '../../../simulation/machines/statechart.ts';
 import { Button, ChevronDownIcon, cx, Menu, MenuButton, type MenuItem } from '../../../ui/index.ts';
 import { capitalize } from '../../../utils/text.ts';
-import { setOpenDetails } from '../detailsStore.ts';
-import { describeDown } from '../Inspector/plannedStop.ts';
+import { openCard } from '../Cards/cardActions.ts';
 import { KeyFacts } from '../parts/KeyFacts.tsx';
-import { useIsPlaying } from '../useSession.ts';
+import { useIsPlaying, useSessionStore } from '../useSession.ts';
 import type { ChartKind, ChartModel } from './chartModel.ts';
 import styles from './Details.module.css';
 import type { DetailsPlacement } from './fitChart.ts';
@@ -31,10 +31,8 @@ export function Details({ model, kinds, placement, stepper }: DetailsProps) {
   const timer = findNextTimer(model.chart, focused);
   const due = timer && describeTimer(timer, nowMicros);
   const killMicros = focused.termination?.deadlineMicros;
-  const inspect = () => {
-    model.select(focused.address);
-    setOpenDetails({ tab: 'story', panel: 'inspector' });
-  };
+  const session = useSessionStore();
+  const inspect = () => openCard(session, { kind: 'process', address: focused.address });
   const showKind = ({ isMain, processes }: ChartKind) => model.select(isMain ? undefined : processes[0]!.address);
   const getKindName = ({ label, processes }: ChartKind) => capitalize(processes.length > 1 ? `${label}s` : label);
   const getMenuItems = (): (MenuItem | 'line')[] => [

@@ -63,10 +63,10 @@ export function useChartKinds(): { readonly kinds: readonly ChartKind[]; readonl
   };
 }
 
-/** The process that took the step in view, or else the one that the user has selected. */
+/** The process that the user has selected, or else the one that took the step in view. */
 function useSelectedAddress(): Address | undefined {
   const selected = useSession(({ selection }) => (selection?.kind === 'address' ? selection.id : undefined));
-  return useStepStore(({ shown }) => shown?.address) ?? selected;
+  return useStepStore(({ shown }) => selected ?? shown?.address);
 }
 
 /** The process that is furthest along the chart. While nobody leads, that is the most advanced candidate. */

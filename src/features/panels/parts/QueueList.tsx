@@ -1,8 +1,9 @@
 import type { CSSProperties } from 'react';
 import { getItemHue } from '../../../scene/parts/hue.ts';
-import type { Address } from '../../../simulation/kernel/types.ts';
+import type { Address, WorldView } from '../../../simulation/kernel/types.ts';
 import type { JobAction, JobLocation, ListedJob } from '../../../simulation/metrics/jobLocations.ts';
 import { getJobNoun, withDisplayNames } from '../../../simulation/scenarios/names.ts';
+import type { World } from '../../../simulation/scenarios/types.ts';
 import { findPlaygroundBase, getPlayground } from '../../../state/worldModules.ts';
 import { Button, VisuallyHidden } from '../../../ui/index.ts';
 import { capitalize } from '../../../utils/text.ts';
@@ -13,9 +14,8 @@ import styles from './QueueList.module.css';
 import shared from './shared.module.css';
 
 /** What a queue or the dead-letter queue holds. Undefined for any other process. */
-export function useQueueContents(address: Address): readonly JobLocation[] | undefined {
-  const { view } = useFrame();
-  const queues = useSession(({ world }) => findPlaygroundBase(world.id)?.queues);
+export function findQueueContents(world: World, view: WorldView, address: Address): readonly JobLocation[] | undefined {
+  const queues = findPlaygroundBase(world.id)?.queues;
   const kind = view.process(address)?.kind;
   return kind !== undefined && queues?.kinds.includes(kind) ? queues.list(address, view) : undefined;
 }

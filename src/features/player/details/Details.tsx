@@ -54,8 +54,14 @@ export default function Details({ opened, isHidden }: { readonly opened: OpenDet
   const isViolated = useIsViolated();
   const lessonKey = useLessonPosition()?.key;
   const isAuthor = opened.tab === 'editor' || (lessonKey !== undefined && isOwnLessonKey(lessonKey));
-  const offered = [...getDetailsTabs(world), ...(isAuthor ? [EDITOR_TAB] : [])];
-  const current = offered.find(({ id }) => id === opened.tab)!;
+  const hasJobs = useSession((state) =>
+    state.world.metrics.every((metric) => metric.hasJobs?.(state.frame.view) ?? true),
+  );
+  const offered = [
+    ...getDetailsTabs(world).filter(({ id }) => hasJobs || id !== 'jobs'),
+    ...(isAuthor ? [EDITOR_TAB] : []),
+  ];
+  const current = offered.find(({ id }) => id === opened.tab) ?? offered.find(({ id }) => id === 'story')!;
 
   const sheet = useRef<HTMLElement>(null);
   const head = useRef<HTMLDivElement>(null);

@@ -96,7 +96,7 @@ export function useRunPhase(firstPhase: 'read' | 'bet', rule?: VerdictRule): Run
       if (decision === undefined) return hasAdvanced || advance(state);
       isDone = true;
       send({ type: 'finish', ...decision, scenario: state.scenario, wasPlaying: before.playing });
-      if (state.playing && !isFollowing) session.getState().pause();
+      if (state.playing && !isFollowing) session.getState().autoPause();
     };
     check(session.getState());
     const unsubscribe = session.subscribe(check);

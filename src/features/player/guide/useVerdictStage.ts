@@ -72,7 +72,7 @@ export function useVerdictStage({ phase, finished }: RunPhase, options: VerdictS
   useResultView(isOnVerdict && hasEvidence && !isPictureHeld && !isAsking && !isFollowing);
 
   function showVerdict(): void {
-    session.getState().pause();
+    session.getState().autoPause();
     seekToMoment();
     setAttention({ finished, isOnVerdict: true });
   }

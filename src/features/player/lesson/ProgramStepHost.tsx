@@ -14,10 +14,11 @@ export function ProgramStepHost({ step, placed, scenario, moves, onPhase }: Step
   const reportPhase = useEffectEvent(onPhase);
   useEffect(() => reportPhase('read'), []);
   const { next, back } = isFollowing ? {} : moves;
+  const tool = step.task === 'break' ? (step.tool ?? 'kill') : undefined;
   useLayoutEffect(() => {
-    setStepTool(step.tool);
+    setStepTool(tool);
     return () => setStepTool(undefined);
-  }, [step.tool]);
+  }, [tool]);
   usePanelControls({ layout: 'program', primary: next, back });
   const detours = placed.links.map(({ label, step: id }) => ({ id, label, onSelect: () => moves.goTo(id) }));
   return (

@@ -110,7 +110,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
   function getPrimary(): PanelAction | undefined {
     if (showsRun) {
       const stopWatching = () => {
-        session.getState().pause();
+        session.getState().autoPause();
         setWatching(false);
       };
       return { label: BACK_TO_STEP, onPress: stopWatching };

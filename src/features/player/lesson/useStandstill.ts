@@ -11,11 +11,11 @@ export function useStandstill(goal: Goal, start: Scenario): boolean {
   const { isFollowing } = useFollowing();
   useEffect(() => {
     if (isFollowing) return;
-    return session.subscribe(({ scenario, viewMicros, playing, pause }, before) => {
+    return session.subscribe(({ scenario, viewMicros, playing, autoPause }, before) => {
       const standstill = getStandstillMicros(goal, start, scenario);
       if (standstill === undefined || !playing) return;
       // Only on arrival, so that the next press can start playback from there.
-      if (before.viewMicros < standstill && viewMicros >= standstill) pause();
+      if (before.viewMicros < standstill && viewMicros >= standstill) autoPause();
     });
   }, [session, goal, start, isFollowing]);
   return useSession(({ scenario, viewMicros }) => viewMicros < (getStandstillMicros(goal, start, scenario) ?? 0));

@@ -43,11 +43,12 @@ export function Notice({ link, isInLesson = false }: NoticeProps) {
   );
 }
 
-const describeArmed = ({ armed, world }: SessionState): string =>
+const describeArmed = ({ armed, world, playing }: SessionState): string =>
   armed
-    .map(
-      ({ button, actor }) => `${actor ? `${actor} is waiting` : 'Waiting'} for ${applyTerms(world, button.wait!.text)}`,
-    )
+    .map(({ button, actor }) => {
+      const moment = applyTerms(world, button.wait!.text);
+      return `${actor ? `${actor} is waiting` : 'Waiting'} for ${playing ? moment : `Play, and then for ${moment}`}`;
+    })
     .join('. ');
 
 /** During playback, a notice is dismissed after this time to uncover the picture. */

@@ -74,7 +74,7 @@ export function getBoardTally({ view }: Context): TallyProps {
     findFaultTally(BROKER, '', view) ?? {
       labels: [`${count} to assign`, formatCounted(count, 'job'), `${count}`],
       tone,
-      // It is too small to share between a job and the tools, so it opens the pane, which can kill it.
+      // It is too small to share between a job and the tools, so it opens the board's card, which can kill it.
       pile: {},
     }
   );

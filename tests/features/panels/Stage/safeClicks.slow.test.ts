@@ -1,11 +1,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { getClickEffect } from '../../../../src/features/panels/Stage/clickEffects.ts';
 import { createSceneController } from '../../../../src/features/panels/Stage/sceneController.ts';
-import { findStageTarget, type PointerKind } from '../../../../src/features/panels/Stage/stageTargets.ts';
+import { findStageTarget } from '../../../../src/features/panels/Stage/stageTargets.ts';
+import type { PointerKind, Tool } from '../../../../src/features/panels/tools.ts';
 import { findMessage } from '../../../../src/playback/messageHistory.ts';
 import { getTextBox } from '../../../../src/scene/faultMarks.ts';
 import { getDataAreas } from '../../../../src/scene/hitTest.ts';
-import { type Box, distanceToBox, getCentre, inflate, type Point } from '../../../../src/scene/parts/box.ts';
+import { type Box, contains, distanceToBox, getCentre, inflate, type Point } from '../../../../src/scene/parts/box.ts';
 import type { Viewport } from '../../../../src/scene/scene.ts';
 import { worldModules } from '../../../../src/state/worldModules.ts';
 import { PLAYGROUND_SCREENS } from '../../../scene/playgroundCases.ts';
@@ -29,10 +30,15 @@ const FINGER_RADIUS_PX = 12;
 
 beforeAll(() => Promise.all([...worldModules.values()].map((module) => module.load())));
 
-function openStage({ session }: PlaygroundDriver, { viewport, pointer }: Device, playing: boolean) {
+function openStage(
+  { session }: PlaygroundDriver,
+  { viewport, pointer }: Device,
+  playing: boolean,
+  tool: Tool = 'kill',
+) {
   const state = { ...session.getState(), playing };
   const controller = createSceneController(session, stages[state.world.id]!, viewport);
-  const context = { tool: 'kill', controller, canAct: true, canInjectFaults: true } as const;
+  const context = { tool, isToolChosen: true, controller, canAct: true, canInjectFaults: true } as const;
   const scene = controller.picture();
   const findTarget = (point: Point) => findStageTarget(state, context, point, pointer);
   const isKillable = (address: string) => getClickEffect(state, context, { kind: 'process', address })?.verb === 'Kill';
@@ -62,7 +68,7 @@ function getGrid(box: Box): readonly Point[] {
   return points;
 }
 
-function findProblems(stage: ReturnType<typeof openStage>, { missPx }: Device, playing: boolean): readonly string[] {
+function findProblems(stage: ReturnType<typeof openStage>, { missPx }: Device): readonly string[] {
   const { scene, objects, findTarget, findVictim, isKillable } = stage;
   const problems = new Set<string>();
   const handles = scene.nodes.flatMap(({ handles = [] }) => handles);
@@ -71,13 +77,19 @@ function findProblems(stage: ReturnType<typeof openStage>, { missPx }: Device, p
     for (const { jobId, box, isHeld } of object.cards) {
       const target = findTarget(getCentre(box));
       const opens = target?.kind === 'message' || (target?.kind === 'job' && target.id === jobId);
-      if (!(isHeld && playing) && !opens) problems.add(`a card of ${object.key} doesn't open`);
-      if (isHeld && playing && isKillable(object.key) && findVictim(getCentre(box)) !== object.key)
+      if (!isHeld && !opens) problems.add(`a card of ${object.key} doesn't open`);
+      if (isHeld && target?.kind !== 'message' && isKillable(object.key) && findVictim(getCentre(box)) !== object.key)
         problems.add(`the job that ${object.key} holds doesn't kill it`);
     }
-    for (const { box, subject } of getDataAreas(object).filter(({ isHeld }) => !(isHeld && playing))) {
+    for (const { box, subject } of getDataAreas(object).filter(({ isHeld }) => !isHeld)) {
       const centre = getCentre(box);
-      if (subject && isOffHandles(centre) && !['message', subject.kind].includes(findTarget(centre)?.kind ?? ''))
+      const opensOwner = findTarget(centre)?.kind === 'contents' && contains(box, object.body);
+      if (
+        subject &&
+        !opensOwner &&
+        isOffHandles(centre) &&
+        !['message', subject.kind].includes(findTarget(centre)?.kind ?? '')
+      )
         problems.add(`data of ${object.key} doesn't open`);
       if (getProbes(inflate(box, missPx)).filter(isOffHandles).some(findVictim))
         problems.add(`data of ${object.key} kills`);
@@ -101,13 +113,35 @@ it.each(SETUP_IDS)('opens all data, and leaves each process a place to kill it: 
     driver.wait(seconds);
     return DEVICES.flatMap((device) =>
       [true, false].flatMap((playing) =>
-        findProblems(openStage(driver, device, playing), device, playing).map(
+        findProblems(openStage(driver, device, playing), device).map(
           (problem) => `${device.name}, ${playing ? 'playing' : 'paused'}: ${problem}`,
         ),
       ),
     );
   });
   expect([...new Set(problems)]).toEqual([]);
+});
+
+it.each(SETUP_IDS)('leaves each process a place to open it: %s', (id) => {
+  const driver = openPlayground(id, 17);
+  for (const device of DEVICES) {
+    const { scene, findTarget } = openStage(driver, device, true, 'inspect');
+    const unreachable = scene.nodes.filter(({ address, box, body, handles = [] }) => {
+      const opens = (point: Point) => {
+        const target = findTarget(point);
+        return target !== undefined && 'address' in target && target.address === address;
+      };
+      const fitsFinger = (centre: Point) =>
+        getProbes(inflate({ ...centre, width: 0, height: 0 }, FINGER_RADIUS_PX)).every(opens);
+      return ![...[...handles, body].map(getCentre), ...getGrid(box)].some(fitsFinger);
+    });
+    expect
+      .soft(
+        unreachable.map(({ address }) => address),
+        device.name,
+      )
+      .toEqual([]);
+  }
 });
 
 // These start from what is drawn, so they notice a shape that declares nothing.
@@ -125,8 +159,10 @@ describe.each(DEVICES)('on a $name', (device) => {
     expect(clickTexts(driver, /^timed out/)).toEqual([{ kind: 'job', id }]);
   });
 
-  it.each(['queue', 'balancer', 'leader', 'stream', 'database'])('the album opens a job: %s', (name) => {
-    expect(clickTexts(openPlayground(`sandbox-${name}`, 10), /^album/)).toMatchObject([{ kind: 'job' }]);
+  it.each(['queue', 'balancer', 'leader', 'stream', 'database'])('the album’s name opens the album: %s', (name) => {
+    expect(clickTexts(openPlayground(`sandbox-${name}`, 10), /^album/)).toMatchObject([
+      { address: expect.stringMatching(/^result/) },
+    ]);
   });
 
   it.each([
@@ -168,7 +204,10 @@ describe.each(DEVICES)('on a $name', (device) => {
   });
 
   it('a paused cluster has log entries that open', () => {
-    const { objects, findTarget } = openStage(openPlayground('sandbox-raft', 10), device, false);
+    const driver = openPlayground('sandbox-raft', 10);
+    // A finger opens the server first.
+    driver.state.select({ kind: 'address', id: 'server-1' });
+    const { objects, findTarget } = openStage(driver, device, false, 'inspect');
     expect(objects.flatMap(getDataAreas).map(({ box }) => findTarget(getCentre(box))?.kind)).toContain('logEntry');
   });
 });

@@ -1,7 +1,6 @@
 import { act, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { Inspector } from '../../../../src/features/panels/Inspector/Inspector.tsx';
 import States from '../../../../src/features/panels/States/States.tsx';
 import type { Session } from '../../../../src/playback/session.ts';
 import type { TraceEntry } from '../../../../src/simulation/kernel/types.ts';
@@ -162,15 +161,4 @@ describe('the States view', () => {
     await findButton('Producer 1: producing. P1');
     expect(button('Producer')).toHaveFocus();
   });
-});
-
-it('the inspector shows the key facts first, and collapses the raw data', () => {
-  const session = createTestSession('kill-the-leader-scripted');
-  session.getState().seek(1_500_000);
-  const leader = getElections(session).at(-1)!.address;
-  session.getState().select({ kind: 'address', id: leader });
-  renderWithSession(session, <Inspector />);
-  expect(getFact('Term')).toBe('2');
-  expect(getFact('Voted for')).toBe(leader.replace('server-', 'S'));
-  expect(screen.getAllByText('current term')[0]).not.toBeVisible();
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { toDataRows } from '../../../src/features/panels/Inspector/dataRows.ts';
+import { toDataRows } from '../../../src/features/panels/Cards/dataRows.ts';
 import { NEW_DISK } from '../../../src/worlds/replicated-queue/model/protocol/boot.ts';
 
 test('shows only the log fields that a real server has', () => {

@@ -1,0 +1,48 @@
+import { useEffect, useMemo, useReducer, useRef } from 'react';
+import { createDecisionReader } from '../../../playback/lastDecision.ts';
+import { MICROS_PER_MS } from '../../../simulation/kernel/time.ts';
+import type { Address, Micros } from '../../../simulation/kernel/types.ts';
+import { formatDuration } from '../../../ui/index.ts';
+import { useSessionStore } from '../useSession.ts';
+import styles from './ProcessCard.module.css';
+import { getStepRules } from './stepActions.ts';
+import { useStepOnCard, useStepStore } from './stepStore.ts';
+
+/** A batch has a sentence for each of its jobs. */
+const MAX_SENTENCES = 2;
+/** Leaves a frame between two slices of a long search. */
+const SEARCH_GAP_MS = 20;
+
+function describeAge(micros: Micros): string {
+  return micros < MICROS_PER_MS ? 'just now' : `${formatDuration(micros - (micros % MICROS_PER_MS))} ago`;
+}
+
+/** The process's latest decision up to the playhead. */
+export function LastDecision({ address, nowMicros }: { readonly address: Address; readonly nowMicros: Micros }) {
+  const session = useSessionStore();
+  const read = useMemo(() => createDecisionReader(session, getStepRules(session), address), [session, address]);
+  const [, searchOn] = useReducer((count: number) => count + 1, 0);
+  const result = read();
+  const isSearching = result === 'searching';
+  useEffect(() => {
+    if (!isSearching) return;
+    const timer = setInterval(searchOn, SEARCH_GAP_MS);
+    return () => clearInterval(timer);
+  }, [isSearching]);
+
+  const decision = isSearching ? undefined : result;
+  const text = decision?.sentences.slice(0, MAX_SENTENCES).join(' ');
+  const step = useStepStore(({ shown }) => (text && shown?.text.includes(text) ? shown : undefined));
+  useStepOnCard(step !== undefined);
+  // A phone's card may end above this section.
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (step) section.current?.scrollIntoView({ block: 'nearest' });
+  }, [step]);
+  return (
+    <section ref={section} className={styles.line} aria-busy={isSearching}>
+      <h3>Last decision{decision && <small>{` ${describeAge(nowMicros - decision.atMicros)}`}</small>}</h3>{' '}
+      <p>{text ?? (isSearching ? 'Searching the run …' : 'It hasn’t decided anything yet.')}</p>
+    </section>
+  );
+}

@@ -1,0 +1,143 @@
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { resolveAlias } from '../../../src/app/routeAliases.ts';
+import { performStageAction } from '../../../src/features/panels/actions.ts';
+import { closeCard, openCard } from '../../../src/features/panels/Cards/cardActions.ts';
+import { findStepInView } from '../../../src/features/panels/Cards/stepActions.ts';
+import { takeStep } from '../../../src/features/panels/Cards/stepping.ts';
+import { useCardStore } from '../../../src/state/cardStore.ts';
+import { getPlayground, worldModules } from '../../../src/state/worldModules.ts';
+import { PLAYGROUNDS } from '../../../src/worlds/registry/playgrounds.ts';
+import { finishSeek, getRun, getSession, open, setUpPlayer } from './player.tsx';
+
+beforeAll(() => Promise.all([...worldModules.values()].map((module) => module.load())));
+setUpPlayer();
+
+const getCard = () => useCardStore.getState().card;
+
+async function visit(query: string): Promise<void> {
+  open(query);
+  await finishSeek();
+}
+
+async function findCard() {
+  const card = within(await screen.findByLabelText('Process'));
+  await card.findByText('Now');
+  return card;
+}
+
+describe('a link', () => {
+  it.each([
+    ['s=sandbox-raft&t=900&card=process-server-3', 'server-3'],
+    ['s=sandbox-raft&t=900&sel=server-3', 'server-3'],
+    ['s=naive&t=900&sel=worker-2', 'worker-2'],
+    ['s=naive&t=900&sel=broker&p=inspector', 'broker'],
+    ['s=naive&t=900&sel=worker-2&p=inspector&view=states', 'worker-2'],
+    ['s=naive&t=900&p=inspector', 'worker-1'],
+    ['s=sandbox-database&r=7&do=set:apps=2@13733.101&t=26600&sel=app-1&card=step&event=223', 'app-1'],
+  ])('%s opens the card of %s', async (query, address) => {
+    await visit(query);
+    await findCard();
+    expect(getCard()).toMatchObject({ kind: 'process', address });
+  });
+
+  it('without a scenario opens the default playground, unless it has other keys of a run', () => {
+    expect(resolveAlias('#/play')).toBe(resolveAlias('#/playground'));
+    expect(resolveAlias('#/play?r=7&t=100')).toBeUndefined();
+  });
+});
+
+it.each(Object.values(PLAYGROUNDS))('opening every process leaves the run as it is: $name', async ({ preset }) => {
+  await visit(`s=${preset}`);
+  const { scenario, frame } = getRun();
+  for (const address of frame.view.addresses()) {
+    act(() => openCard(getSession(), { kind: 'process', address }));
+    await findCard();
+    expect(getRun()).toMatchObject({ playing: true, canUndo: false, scenario: { script: scenario.script } });
+  }
+});
+
+describe('a paused playground', () => {
+  it('stays paused when the card’s first fault kills the process and closes the card', async () => {
+    await visit('s=sandbox-raft&t=900&card=process-server-3');
+    fireEvent.click(within((await findCard()).getByLabelText('Faults')).getAllByRole('button')[0]!);
+    expect(getRun().frame.view.process('server-3')!.status).toBe('crashed');
+    expect([getCard(), getRun().selection, getRun().playing]).toEqual([undefined, undefined, false]);
+  });
+
+  it.each(Object.values(PLAYGROUNDS).flatMap(({ setups }) => setups))(
+    'stays paused after each button: $name',
+    async ({ preset }) => {
+      await visit(`s=${preset}`);
+      act(() => getRun().pause());
+      for (const button of getPlayground(getRun().scenario).buttons) {
+        act(() => performStageAction(getSession(), button));
+        expect(getRun().playing, button.id).toBe(false);
+        if (getRun().armed.length > 0) await screen.findByText(/for Play/);
+      }
+    },
+  );
+});
+
+it('shows a server’s own term and vote, and folds the raw data', async () => {
+  await visit('s=kill-the-leader-scripted&t=1500');
+  const { view } = getRun().frame;
+  const address = view
+    .addresses()
+    .find((one) => view.process(one)!.status === 'up' && view.process(one)!.state.includes('leader'))!;
+  act(() => openCard(getSession(), { kind: 'process', address }));
+  const card = await findCard();
+  expect(card.getByText('Term').nextElementSibling).toHaveTextContent('2');
+  expect(card.getByText('Voted for').nextElementSibling).toHaveTextContent(new RegExp(`itself|${address.at(-1)}`));
+  expect(card.queryByText('current term')).toBeNull();
+  fireEvent.click(card.getByText('Raw data'));
+  await card.findAllByText('current term');
+});
+
+it.each([
+  [200, /200.ms ahead/],
+  [-200, /200.ms back/],
+])('shows a clock offset of %i ms', async (offsetMs, text) => {
+  await visit('s=sandbox-raft&t=900&sel=server-1');
+  act(() => getRun().perform({ do: 'skew', target: 'server-1', offsetMs }));
+  expect(await (await findCard()).findByText(text)).toBeVisible();
+});
+
+it.each(['s=sandbox-retries', 's=naive&vs=exponential'])(
+  'leads to the state machine in one click: %s',
+  async (query) => {
+    await visit(`${query}&t=9000&sel=worker-2`);
+    fireEvent.click((await findCard()).getByText('State machine'));
+    expect(await screen.findByRole('region', { name: 'State machine' })).toBeVisible();
+    expect(getRun().selection).toEqual({ kind: 'address', id: 'worker-2' });
+  },
+);
+
+it.each(['process-server-5', 'step'])('shows a step’s sentence once: %s', async (card) => {
+  await visit(`s=sandbox-raft&t=900&card=${card}`);
+  const { kind } = getCard()!;
+  await act(() => takeStep(getSession(), 1));
+  await finishSeek();
+  const text = findStepInView(getSession())!.sentences[0]!;
+  await waitFor(() => expect(document.querySelector(`[data-card="${kind}"]`)).toHaveTextContent(text));
+  expect(document.querySelector('[data-caption]')).not.toHaveTextContent(text);
+});
+
+it('removes a job’s route with its card', async () => {
+  await visit('s=sandbox-retries&t=25000&card=job-23');
+  expect(getRun().selection).toEqual({ kind: 'item', id: 23 });
+  act(closeCard);
+  expect(getRun().selection).toBeUndefined();
+});
+
+it.each([
+  ['sandbox-raft', false],
+  ['sandbox-reads', false],
+  ['sandbox-counter', false],
+  ['sandbox-exactly-once', true],
+  ['sandbox-outbox', true],
+])('has a Jobs tab only where processes work on jobs: %s', async (preset, hasTab) => {
+  await visit(`s=${preset}&t=900&p=jobs`);
+  await screen.findByRole('tab', { name: 'Events' });
+  expect(screen.queryByRole('tab', { name: 'Jobs' }) !== null).toBe(hasTab);
+});

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { compare, type Intent } from '../../src/forks/comparison.ts';
-import { describeGain, describeGap, getGap, selectEffect } from '../../src/forks/effect.ts';
+import { compare, getGap, type Intent } from '../../src/forks/comparison.ts';
+import { describeGain, describeGap, selectEffect } from '../../src/forks/effect.ts';
 import type { FixOption } from '../../src/simulation/scenarios/fixRows.ts';
 import type { Outcome } from '../../src/worlds/shared/picture/outcome.ts';
 import { BACKLOG, OUTCOMES, PARKED, TWICE, type Values } from '../support/playground/sampleOutcomes.ts';
@@ -71,6 +71,13 @@ it.each<[string, Values, Values, Intent, Values]>([
   ['starting to lose is a price in an outage', { done: 0, lost: 9 }, { done: 0 }, AIMED, { lost: -9 }],
   ['fewer wrong results count in an outage', { done: 0, twice: 1 }, { done: 0, twice: 9 }, OTHER, { twice: 8 }],
   ['totals with leftovers may differ by a fifth', { lost: 8, old: 8 }, { lost: 10, old: 8 }, AIMED, { lost: 2 }],
+  ['losing work instead of refusing it is no gain', { lost: 8 }, { refused: 8 }, OTHER, { lost: -8 }],
+  ['nor is it if other losses hide those', { lost: 58 }, { lost: 50, refused: 8 }, OTHER, {}],
+  ['losing a backlog is no gain', { lost: 12 }, { backlog: 12 }, OTHER, { lost: -12 }],
+  ['ending a wait by giving up is no gain', { lost: 1 }, { wait: 200 }, COSTLY, { lost: -1 }],
+  ['an internal figure that falls as work is lost is no gain', { lost: 1 }, { moved: 9 }, COSTLY, { lost: -1 }],
+  ['refusing work instead of losing it is a gain', { refused: 8 }, { lost: 8 }, AIMED, { lost: 8, refused: -8 }],
+  ['one loss can free a backlog', { lost: 1 }, { backlog: 12 }, COSTLY, { lost: -1, backlog: 12 }],
   ['leftovers hide no price', { lost: 9, old: 2 }, {}, OTHER, { lost: -7 }],
 ])('%s', (_, own, without, intent, expected) => {
   const clear = compare(OUTCOMES, endingAt(own), endingAt(without), intent).filter(({ gain }) => gain !== 0);

@@ -105,7 +105,7 @@ describe('a move', () => {
     ['improves the asked harm', OTHER_FIX, {}, LOSING],
     ['only serves more', OTHER_FIX, { lost: 90, done: 40 }, LOSING],
     ['is the fix for a failure, at any price', fix('lost'), { twice: 99 }, LOSING],
-    ['costs as much as it gains', fix('refused'), { lost: 5 }, REFUSING],
+    ['costs as much as it gains', fix('refused'), { backlog: 40 }, REFUSING],
     ['is a repair that serves more, at any price', REPAIR, { done: 40, twice: 99 }, LOSING],
     ['saves the work in an outage', fix('refused'), IDLE, ask(REFUSED, { done: 0, refused: 11 })],
     ['leaves an idle system without trouble', REPAIR, { done: 0 }, LOSING],
@@ -218,4 +218,8 @@ describe('an offer’s cost', () => {
     const { cost } = describeOffer(tried, { kind: 'ahead', untouched: LOSING.untouched, offers: [tried] });
     expect(cost).toEqual(expected && expect.stringMatching(expected));
   });
+});
+
+it('doesn’t offer a fix that loses the work instead of refusing it', () => {
+  expect(helps(offer(fix('refused'), { lost: 5 }, REFUSING), REFUSING)).toBe(false);
 });

@@ -44,7 +44,10 @@ export function findWin(twin: TwinResult, situation: Situation, world: World): W
 
 function judge(twin: TwinResult, { harm, isFresh }: Situation): Verdict | undefined {
   const { differences, change } = twin;
-  const counted = harm ? withoutInternalGains(differences) : differences;
+  // A figure that is never a harm, such as the time of the last answered read, says nothing to clients in trouble.
+  const counted = harm
+    ? withoutInternalGains(differences).filter(({ outcome, gain }) => gain <= 0 || outcome.describe)
+    : differences;
   const { gain, cost } = selectEffect(counted);
   // The harm that a repair uncovers is another fault's, and not its cost.
   const isRepair = change.gestures.every(({ kind, isCapacity }) => kind === 'repair' && !isCapacity);

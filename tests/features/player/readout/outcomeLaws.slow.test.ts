@@ -57,8 +57,14 @@ function readPictureCounts(text: string): readonly (readonly [label: string, cou
     const count = pattern.exec(text)?.[1];
     return count === undefined ? [] : [[label, count === 'none' ? 0 : Number(count)] as const];
   });
-  const likes = /table counters\|(\d+) likes(?:\|should be (\d+))?/.exec(text);
-  if (likes) return [['Lost likes', Number(likes[2] ?? likes[1]) - Number(likes[1])]];
+  const likes = /started at (\d+) likes\|(\d+) likes(?:\|should be (\d+))?/.exec(text);
+  if (likes) {
+    const [, start, stored, expected = stored] = likes;
+    return [
+      ['Likes counted', Number(stored) - Number(start)],
+      ['Lost likes', Number(expected) - Number(stored)],
+    ];
+  }
   const lags = [...text.matchAll(/\|lag\|? ?(\d+)/g)];
   if (lags.length > 0) counts.push(['Lag', sumBy(lags, ([, lag]) => Number(lag))]);
   return [...counts, ['Leaders', text.match(/^[CS]\d\|(?!paused).*(?<![CS]\d )\bleads\b/gm)?.length ?? 0]];

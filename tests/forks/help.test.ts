@@ -149,7 +149,7 @@ describe('hindsight', () => {
 it.each<[string, Formula, RegExp | undefined]>([
   ['a harm that nothing helps', () => ({ lost: 1 }), /none would clearly help/],
   ['a trial that had to be dropped', ({ keys }) => (keys ? failing() : {}), /too busy/],
-  ['a harm that is over', () => ({}), undefined],
+  ['a harm that is over', () => ({}), /is over/],
   ['a harm with an offer', ({ retries }) => ({ lost: 1 - retries }), undefined],
 ])('says why offers are missing only if they are needed: %s', (_, formula, expected) => {
   expect(describeMissingOffers(ask(LOST, '', formula))).toEqual(expected && expect.stringMatching(expected));
@@ -178,6 +178,14 @@ describe('a harm that ends by itself', () => {
     { name: 'no harm with other damage ahead', formula: (now) => ({ ...passing(now), twice: at(now.t, 135) }) },
   ])('covers $name', ({ subject = LATE, script = '', formula, seconds }) => {
     expect(ask(subject, script, formula).recoveryMicros).toBe(seconds && seconds * SECOND);
+  });
+
+  it.each([
+    { name: 'has stopped', script: '', formula: lateUntil(130), isOver: true },
+    { name: 'stops soon', script: '', formula: passing, isOver: false },
+    { name: 'can strike again at random', script: 'loss=1@100', formula: lateUntil(130), isOver: false },
+  ])('is over if it $name: $isOver', ({ script, formula, isOver }) => {
+    expect(ask(LATE, script, formula).isOver).toBe(isOver);
   });
 
   it('gets no fix, although one would shorten it', () => {

@@ -76,7 +76,7 @@ it.each([
       `#/play?s=sandbox-leader&r=7&do=set:storageChecksTokens=true@6200,pause:leader;forMs=8000@7000&t=${ms}&e=7`,
     ),
   );
-  expect(dare).toMatchObject({ metCount: 0, values: [1] });
+  expect(dare).toMatchObject({ metCount: 0, values: [1, 1] });
   expect(dare!.notice !== undefined).toBe(hasNotice);
 });
 

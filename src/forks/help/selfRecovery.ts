@@ -15,7 +15,7 @@ export const listForecastTimes = (fromMicros: Micros, toMicros: Micros): readonl
     (_, index) => fromMicros + Math.round(((index + 1) * (toMicros - fromMicros)) / SAMPLE_COUNT),
   );
 
-/** How soon the asked harm ends if nobody acts. Undefined if it's already over, or if it or another harm needs a fix. */
+/** How soon the asked harm ends if nobody acts. It's 0 if it's over, and undefined if it or another harm needs a fix. */
 export function findRecoveryMicros(
   forecast: Trial,
   outcomes: readonly Outcome[],
@@ -35,13 +35,17 @@ export function findRecoveryMicros(
   const intervals = samples.map((to, index) => {
     const start = starts[index]!;
     const troubles = [start, to].flatMap((end) => listTroubles(watched, { from: start, to: end }));
-    return { endMicros: to.atMicros, troubles, states: start.states };
+    // A meter that holds its peak rises for as long as the harm really lasts.
+    const isPastPeak = asked?.readCurrent !== undefined && readValue(asked, to) <= readValue(asked, start);
+    const hasAsked = state
+      ? start.states.includes(state)
+      : asked !== undefined && troubles.includes(asked) && !isPastPeak;
+    return { endMicros: to.atMicros, troubles, states: start.states, hasAsked };
   });
   const isQuietLater = intervals
     .slice(MAX_TROUBLED_SHARE * intervals.length)
     .every(({ troubles, states }) => troubles.length === 0 && states.length === 0);
-  const last = intervals.findLast(({ troubles, states }) =>
-    state ? states.includes(state) : asked && troubles.includes(asked),
-  );
-  return isQuietLater && last ? last.endMicros - from.atMicros : undefined;
+  if (!isQuietLater) return undefined;
+  const last = intervals.findLast(({ hasAsked }) => hasAsked);
+  return last ? last.endMicros - from.atMicros : 0;
 }

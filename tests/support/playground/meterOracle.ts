@@ -1,3 +1,4 @@
+import { findBlockingRule } from '../../../src/simulation/kernel/network.ts';
 import { getProcess, getProcesses } from '../../../src/simulation/kernel/processLookup.ts';
 import type { EntryKind, EntryOf, TraceEntry, WorldTypes, WorldView } from '../../../src/simulation/kernel/types.ts';
 import type { Band } from '../../../src/simulation/metrics/metric.ts';
@@ -69,13 +70,19 @@ function countUnfinished(view: unknown, acceptedIds: Iterable<number>): number {
 
 /** Whether the run has a leader that can get work done. */
 export function hasLeader(worldId: string, view: unknown): boolean {
-  if (worldId === 'leader-election') return countActingCoordinators(view as WorldView<LeaderElection>) > 0;
+  if (worldId === 'leader-election') return hasConnectedLeader(view as WorldView<LeaderElection>);
   const cluster = view as WorldView<ReplicatedQueue>;
   return worldId === 'replicated-queue' && listLeaders(cluster).some((leader) => isFollowed(cluster, leader));
 }
 
-const countActingCoordinators = (view: WorldView<LeaderElection>): number =>
-  getProcesses(view, 'coordinator').filter(({ status, data }) => status === 'up' && data?.role === 'leading').length;
+const listActingCoordinators = (view: WorldView<LeaderElection>) =>
+  getProcesses(view, 'coordinator').filter(({ status, data }) => status === 'up' && data?.role === 'leading');
+
+const hasConnectedLeader = (view: WorldView<LeaderElection>): boolean =>
+  listActingCoordinators(view).some(
+    ({ address }) =>
+      !findBlockingRule(view.rules(), 'broker', address) && !findBlockingRule(view.rules(), address, 'storage'),
+  );
 
 /** The first election doesn't count. */
 function getLeaderlessMs({
@@ -144,7 +151,7 @@ function countLeaderElection(run: RunSoFar<LeaderElection>): Counts {
     jobsLost: lost.size,
     staleWritesAccepted: tokens.filter((token, index) => token < Math.max(...tokens.slice(0, index))).length,
     jobsDoneTwice: duplicates,
-    leadersNow: countActingCoordinators(run.view),
+    leadersNow: listActingCoordinators(run.view).length,
     leaderlessMs: getLeaderlessMs(run),
   };
 }

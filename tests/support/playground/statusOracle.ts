@@ -8,6 +8,7 @@ import { type ByWorld, getForWorld } from '../../../src/worlds/registry/ids.ts';
 import type { ProducerData } from '../../../src/worlds/shared/model/producer.ts';
 import { freshUncheckedRun } from '../freshRun.ts';
 import type { PlaygroundDriver } from './driver.ts';
+import { hasLeader } from './meterOracle.ts';
 
 /* An independent account of the status line, from a run without snapshots, samples or the playgrounds' data. */
 
@@ -72,7 +73,7 @@ const WHY_NO_LEADER = /^Why ((is|was) there no leader( with a quorum)?|(does|did
 const NO_LEADER = state(/^There is no leader\.$/, (facts) => facts.level('leadersNow') === 0, WHY_NO_LEADER);
 
 const LEADERLESS: Line = {
-  text: /^There was (?:no leader for )?([\d.]+ m?s)(?: of downtime)?\.$/,
+  text: /^There was ([\d.]+ m?s) of downtime\.$/,
   // The first election may be left out.
   amount: (facts) => [facts.level('leaderlessLongestMs'), facts.total('leaderlessMs')],
   why: WHY_NO_LEADER,
@@ -131,7 +132,22 @@ const LINES: ByWorld<readonly Line[]> = {
   ],
   'leader-election': [
     NO_LEADER,
-    LEADERLESS,
+    state(
+      /^(?:The|Every) leader is cut off, so nobody can assign new jobs\.$/,
+      ({ level, view }) => level('leadersNow') > 0 && !hasLeader('leader-election', view),
+      /nobody assign/,
+    ),
+    {
+      ...LEADERLESS,
+      // No metric has the time in which the leader was cut off. `meterOracle.ts` has the exact sum.
+      amount: ({ level, total, view, getTrace }) => [
+        level('leaderlessLongestMs'),
+        getTrace().some(({ kind }) => kind === 'partitioned' || kind === 'linkCut')
+          ? view.nowMicros / 1_000
+          : total('leaderlessMs'),
+      ],
+      why: /nobody (lead|assign)/,
+    },
     total('stale writes? accepted', 'staleWritesAccepted', /^Why did storage accept/),
     level(/^There are (\d+) leaders\.$/, 'leadersNow', /still lead/, 2),
     duplicates('jobsDoneTwice'),

@@ -8,6 +8,7 @@ import { isAboutJob } from '../entries.ts';
 import { explainCoordinator } from './coordinators.ts';
 import { explainDuplicate } from './duplicates.ts';
 import { explainJobProgress, explainLostJob } from './jobs.ts';
+import { meters } from './meters.ts';
 import { explainGapAfter, explainLockServiceOutage, explainNoLeader } from './noLeader.ts';
 import { explainJobBoard, explainLockService, explainStorage, explainWorker } from './services.ts';
 import { explainStepDown } from './stepDown.ts';
@@ -56,4 +57,5 @@ export const reasons: Reasons<LeaderElection> = {
   // The violation's entry is only the latest disturbance, which need not have caused the gap.
   promise: ({ id, atMicros }, run) => (id === 'someoneLeadsEventually' ? explainNoLeader(run, atMicros) : undefined),
   backlog: getBacklog,
+  meters,
 };

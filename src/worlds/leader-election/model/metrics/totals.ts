@@ -6,7 +6,7 @@ import type { Params } from '../parameters.ts';
 import { ACTING_KINDS } from '../protocol/actingLeaders.ts';
 import type { Entry, Kind, LeaderElection, View } from '../types.ts';
 import { createDetection, DETECTION_KINDS, type Detection, updateDetection } from './detection.ts';
-import { INITIAL_LEADERSHIP_STATS, type LeadershipStats, updateLeadershipStats } from './leadership.ts';
+import { INITIAL_LEADERSHIP_STATS, type LeadershipStats, NETWORK_KINDS, updateLeadershipStats } from './leadership.ts';
 import { countMessage, type MessageCounts, messageCounters } from './messages.ts';
 import { getPhiByObserver, OBSERVER_KINDS, type Observers, type PhiByObserver, updateObservers } from './phi.ts';
 import { createJobStats, type JobStats, markLateJobs, updateJobStats, WORK_KINDS } from './work.ts';
@@ -73,6 +73,7 @@ export const BUCKET_MICROS: Micros = 100_000;
 
 const KINDS: readonly Kind[] = [
   ...ACTING_KINDS,
+  ...NETWORK_KINDS,
   ...OBSERVER_KINDS,
   ...DETECTION_KINDS,
   ...WRITE_KINDS,

@@ -4,6 +4,7 @@ import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import { microsToMs } from '../../../../simulation/kernel/time.ts';
 import { type Dare, type DareMoment, isInStage, typedConditions } from '../../../shared/picture/dare.ts';
 import type { LeaderElectionMetricId } from '../../model/metrics/index.ts';
+import { findCutOff } from '../../model/metrics/leadership.ts';
 import type { LeaderElection } from '../../model/types.ts';
 
 type Moment = DareMoment<LeaderElection>;
@@ -20,10 +21,14 @@ const cutOffLeader = level(
   { min: 1 },
 );
 
-function describeLeaders({ value }: { readonly value: number }): string {
-  if (value === 0) return 'No leader can act right now.';
-  return value === 1 ? 'Only one leader can act right now.' : `${value} leaders can act right now.`;
-}
+const workingLeader = flag('No leader can assign jobs right now.', (view) =>
+  getProcesses(view, 'coordinator').some(
+    ({ address, status, data }) => status === 'up' && data?.isLeading && !findCutOff(address, view),
+  ),
+);
+
+const describeLeaders = ({ value }: { readonly value: number }): string =>
+  value === 1 ? 'There’s only one leader right now.' : `There are ${value} leaders right now.`;
 
 /** A frozen leader keeps its crown in the picture, but the metric counts only running ones. */
 const noticeFrozenLeader = ({ view }: Moment): string | undefined =>
@@ -51,13 +56,13 @@ const twoLeaders: Dare<LeaderElection> = {
     {
       say: 'Cut the network to get two leaders',
       hint: 'Isolate the leader with “Network partition” and wait for its lease to expire. Keep “Network delay” low.',
-      when: [level(describeLeaders, metric('leadersNow'), { min: 2 })],
+      when: [workingLeader, level(describeLeaders, metric('leadersNow'), { min: 2 })],
       findNotice: noticeFrozenLeader,
     },
     {
       say: 'Keep just one leader for 6 s without healing the network',
       hint: 'The old leader won’t hear that its lease has expired, so switch on “Step down in time”.',
-      when: [cutOffLeader, level(describeLeaders, metric('leadersNow'), { min: 1, max: 1 })],
+      when: [cutOffLeader, workingLeader, level(describeLeaders, metric('leadersNow'), { min: 1, max: 1 })],
       forMs: 6_000,
       findNotice: noticeFrozenLeader,
     },

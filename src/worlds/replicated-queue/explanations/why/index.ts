@@ -4,6 +4,7 @@ import { isServer, isVote } from './clusterHistory.ts';
 import { explainElection, explainLeaderElected, explainStepDown } from './elections.ts';
 import { explainFailedWork, explainFinishedWork, explainStartedWork, findLastJobEntry } from './jobs.ts';
 import { explainCommit, explainDiscardedEntries, explainDroppedMessage } from './logs.ts';
+import { explainNoDuplicates } from './noDuplicates.ts';
 import { explainNoLeader } from './noLeader.ts';
 import { explainReply, explainRequester, explainRetry, explainUnknownOutcome } from './requests.ts';
 import { explainServer } from './servers.ts';
@@ -37,6 +38,7 @@ export const reasons: Reasons<ReplicatedQueue> = {
   noLeader: explainNoLeader,
   promise: explainViolation,
   backlog: getBacklog,
+  meters: { jobsDoneTwice: explainNoDuplicates },
   latestCase(metricId, run) {
     if (metricId === 'highestTerm') return run.last('electionStarted', isVote);
     return metricId === 'leadersNow' ? run.last('leaderElected') : undefined;

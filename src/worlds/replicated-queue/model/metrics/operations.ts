@@ -153,6 +153,18 @@ export function findSlowestOperation(
 ): { readonly request: ClientOperation; readonly ms: number } | undefined {
   return [...bySerial.values()]
     .filter(({ end }) => end === undefined || end.atMicros > nowMicros - RECENT_MICROS)
-    .map((request) => ({ request, ms: ((request.end?.atMicros ?? nowMicros) - request.invokedMicros) / 1_000 }))
+    .map((request) => ({ request, ms: getWaitMs(request, nowMicros) }))
     .sort((a, b) => b.ms - a.ms)[0];
 }
+
+/** The longest wait among the open requests and each client's latest ended one. */
+export function getCurrentWaitMs(operations: RecentOperations, nowMicros: Micros): number {
+  const all = operationsInOrder(operations);
+  const open = all.filter(({ end }) => end === undefined);
+  const ended = all.filter(({ end }) => end !== undefined && end.atMicros > nowMicros - RECENT_MICROS);
+  const latestByClient = new Map(ended.map((request) => [request.client, request]));
+  return maxOf([...open, ...latestByClient.values()].map((request) => getWaitMs(request, nowMicros)));
+}
+
+const getWaitMs = ({ end, invokedMicros }: ClientOperation, nowMicros: Micros): number =>
+  ((end?.atMicros ?? nowMicros) - invokedMicros) / 1_000;

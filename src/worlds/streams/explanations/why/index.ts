@@ -3,6 +3,7 @@ import { formatDownQuestion } from '../../../../narration/plannedStops.ts';
 import { cite, type RecordedViolation } from '../../../../narration/runHistory.ts';
 import { explainEntry, type Reasons } from '../../../../narration/why.ts';
 import { explainDown } from '../../../shared/explanations/faultExplanations.ts';
+import { explainIgnoredRepeat } from '../../../shared/explanations/noDuplicates.ts';
 import type { AnyEntry, Entry, Streams } from '../../model/types.ts';
 import { explainDeferral } from './deferrals.ts';
 import { explainDelay } from './delays.ts';
@@ -213,4 +214,5 @@ export const reasons: Reasons<Streams> = {
   inactive: explainInactive,
   promise: explainViolation,
   backlog: getBacklog,
+  meters: { duplicates: (run) => explainIgnoredRepeat(run, 'record') },
 };

@@ -5,6 +5,11 @@ import { timeLink } from '../../../../narration/wording.ts';
 import type { TraceEntry } from '../../../../simulation/kernel/types.ts';
 import { explainDowntime, type Sentences, UNKNOWN_CAUSE } from '../../../shared/explanations/faultExplanations.ts';
 import { explainUndelivered } from '../../../shared/explanations/jobImpediments.ts';
+import {
+  explainIgnoredRepeat,
+  type NoDuplicatesReason,
+  toNoDuplicatesReason,
+} from '../../../shared/explanations/noDuplicates.ts';
 import { BROKER } from '../../../shared/model/addresses.ts';
 import { formatReason } from '../../model/protocol/formatReason.ts';
 import type { WorkQueue } from '../../model/types.ts';
@@ -105,4 +110,34 @@ function explainSecondMessage(first: Delivery, second: Delivery, run: WorkQueueH
   );
   const text = `Job ${itemId} was submitted twice: ${run.name(repeat.address)} had no answer from the queue in time.`;
   return [explainUndelivered(reply ?? original, run, repeat.id), cite(text, earlier, later)];
+}
+
+/** Why no job has two results, although work was repeated or a visibility timeout has expired. */
+export function explainNoDuplicates(run: WorkQueueHistory): NoDuplicatesReason | undefined {
+  const ignored = explainIgnoredRepeat(run);
+  if (ignored !== undefined) return ignored;
+  const expiries = run.all('visibilityExpired');
+  // The latest job may not have had its turn yet, so an earlier one says more.
+  const expired = expiries.findLast((entry) => findNextMove(entry, run)) ?? expiries.at(-1);
+  if (expired === undefined) return undefined;
+  const next = findNextMove(expired, run);
+  return toNoDuplicatesReason(
+    cite(`The visibility timeout of job ${expired.data.itemId} expired ${timeLink(expired)}.`, expired),
+    cite(describeNextMove(next, run), next),
+  );
+}
+
+const findNextMove = (expired: Entry<'visibilityExpired'>, run: WorkQueueHistory) =>
+  run.first(
+    ['itemDeleted', 'itemDelivered', 'itemDeadLettered'],
+    ({ id, data }) => id > expired.id && data.messageId === expired.data.messageId,
+  );
+
+function describeNextMove(move: ReturnType<typeof findNextMove>, run: WorkQueueHistory): string {
+  if (move === undefined) return 'The queue hasn’t delivered the job again yet.';
+  if (move.kind === 'itemDeadLettered') return 'The queue then dead-lettered the job instead of delivering it again.';
+  if (move.kind === 'itemDeleted')
+    return `The job went back into the queue, but ${run.name(move.data.by)} acknowledged it ${timeLink(move)}, before its turn came again. So the queue deleted it instead of giving it to another worker.`;
+  const hasResult = run.last('effectApplied', ({ data }) => data.itemId === move.data.itemId) !== undefined;
+  return `The queue delivered the job again ${timeLink(move)}, but so far ${hasResult ? 'only one' : 'no'} attempt has saved a result.`;
 }

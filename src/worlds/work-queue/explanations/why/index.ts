@@ -3,7 +3,7 @@ import { explainFailedSubmission } from '../../../shared/explanations/jobExplana
 import type { WorkQueue } from '../../model/types.ts';
 import { isAboutItem } from '../runQueries.ts';
 import { explainBatchFailure } from './batches.ts';
-import { explainDuplicate } from './duplicates.ts';
+import { explainDuplicate, explainNoDuplicates } from './duplicates.ts';
 import { explainDeadLetter, explainFailure } from './failures.ts';
 import { explainJobStatus } from './jobStatus.ts';
 import { explainExpiry } from './leases.ts';
@@ -37,5 +37,6 @@ export const reasons: Reasons<WorkQueue> = {
   },
   address: explainProcess,
   backlog: getBacklog,
+  meters: { duplicates: explainNoDuplicates },
   latestCase: (metricId, run) => (metricId === 'leasesExpired' ? run.last('visibilityExpired') : undefined),
 };

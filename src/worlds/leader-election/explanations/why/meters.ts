@@ -1,0 +1,59 @@
+import { joinSentences } from '../../../../narration/lostContact.ts';
+import { findObstacle } from '../../../../narration/obstacles.ts';
+import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
+import type { Reason, Reasons } from '../../../../narration/why.ts';
+import { timeLink } from '../../../../narration/wording.ts';
+import type { Address } from '../../../../simulation/kernel/types.ts';
+import { explainIgnoredRepeat } from '../../../shared/explanations/noDuplicates.ts';
+import { type LeaderElectionTotals, leaderElectionTotals } from '../../model/metrics/totals.ts';
+import { LOCK_SERVICE, STORAGE } from '../../model/protocol/addresses.ts';
+import type { ElectionHistory, LeaderElection } from '../../model/types.ts';
+import { findGrant } from './lockState.ts';
+import { explainBlockedElection } from './noLeader.ts';
+import { getLeaseNoun } from './strategy.ts';
+import { explainRefusedWrite } from './writes.ts';
+
+const getLeadership = (run: ElectionHistory) =>
+  run.recorded.fold<LeaderElectionTotals>(leaderElectionTotals.id).stats.leadership;
+
+/** Undefined unless a leader was cut off during the latest downtime. */
+function explainDowntime(run: ElectionHistory): Reason<LeaderElection> | undefined {
+  const { cutOff, downtime } = getLeadership(run);
+  if (cutOff === undefined) return undefined;
+  const fault = run.last(['partitioned', 'linkCut'], ({ data }) => data.id === cutOff.ruleId);
+  const blocked = cutOff.service === STORAGE ? 'writing its assignments to' : 'getting new jobs from';
+  const cause = [
+    fault && run.explainFault(fault),
+    cite(`That stopped the leader, ${run.name(cutOff.leader)}, from ${blocked} ${run.name(cutOff.service)}.`),
+  ];
+  if (downtime.sinceMicros !== undefined)
+    return {
+      kind: 'trouble',
+      question: 'Why can nobody assign jobs?',
+      sentences: [...cause, explainNoTakeover(cutOff.leader, run)],
+    };
+  const end = downtime.ended && cite(`There was a working leader again ${timeLink(downtime.ended)}.`);
+  return { kind: 'trouble', question: 'Why could nobody assign jobs?', sentences: [...cause, end] };
+}
+
+function explainNoTakeover(leader: Address, run: ElectionHistory): ExplanationSentence | undefined {
+  const blocked = explainBlockedElection(run);
+  if (blocked !== undefined) return joinSentences(...blocked.sentences.slice(1));
+  const grant = findGrant(run);
+  if (grant?.data.holder === leader && findObstacle(leader, LOCK_SERVICE, run) === undefined)
+    return cite(
+      `It can still reach the lock service, and nobody can take over while it renews its ${getLeaseNoun(run)}.`,
+      grant,
+    );
+  return cite('No other coordinator has taken over the work yet.');
+}
+
+export const meters: NonNullable<Reasons<LeaderElection>['meters']> = {
+  leaderlessMs: explainDowntime,
+  leadersNow: (run) => (getLeadership(run).downtime.sinceMicros === undefined ? undefined : explainDowntime(run)),
+  jobsDoneTwice: explainIgnoredRepeat,
+  staleWritesAccepted(run) {
+    const refusal = run.last('writeRefused');
+    return refusal && explainRefusedWrite(refusal, run);
+  },
+};

@@ -1,3 +1,4 @@
+import { BROKER } from '../../shared/model/addresses.ts';
 import { formatCounted } from '../../../format/format.ts';
 import { getCutOffFaults } from '../../../scene/arranging.ts';
 import type { MessageAppearance, Notice } from '../../../scene/scene.ts';
@@ -19,15 +20,6 @@ import { describeNode } from './descriptions.ts';
 import { SESSION_TOKEN } from './jobProps.ts';
 import { getLegend } from './legend.ts';
 
-const VISIT_KINDS: readonly Kind[] = [
-  'itemCreated',
-  'uploadStarted',
-  'rowCommitted',
-  'jobQueued',
-  'workStarted',
-  'effectApplied',
-  'duplicateRecognised',
-];
 
 /** The apps with their programs, and the database, queue and album that they share. */
 export const stage: SceneDescription<SharedState> = {
@@ -54,13 +46,14 @@ export const stage: SceneDescription<SharedState> = {
 
   describeSide: ({ length }) => ({ all: length, here: length, up: length, canProgress: false, words: [] }),
 
-  // A write comes from its app, so the trail follows the links.
-  getVisitedProcesses: (entries) =>
-    entries
-      .filter(({ kind }) => VISIT_KINDS.includes(kind))
-      .flatMap(({ kind, data, address }) =>
-        kind === 'rowCommitted' || kind === 'jobQueued' ? [data.by, address] : [address],
-      ),
+getHops({ kind, address, data }) {
+switch (kind) {
+case 'uploadStarted': return [[PRODUCER, address]];
+case 'statementExecuted': return 'row' in data.result && data.result.row ? [[data.by, address]] : [];
+case 'workStarted': case 'jobSkipped': return address === WORKER ? [[BROKER, address]] : [];
+case 'rowCommitted': case 'jobQueued': case 'effectApplied': case 'duplicateRecognised': return [[data.by, address]];
+default: return [];
+}},
 };
 
 /** Counts the uploads that have no row, while something blocks their way to the database. */

@@ -56,8 +56,13 @@ export const stage: SceneDescription<Streams> = {
 
   describeSide: ({ length }) => ({ all: length, here: length, up: length, canProgress: false, words: [] }),
 
-  getVisitedProcesses: (entries) =>
-    entries.flatMap(({ kind, address }) => (VISIT_KINDS.includes(kind) && address !== undefined ? [address] : [])),
+getHops({ kind, address, data }) {
+switch (kind) {
+case 'recordAppended': return [[PRODUCER, address]];
+case 'workStarted': return [[BROKER, address]];
+case 'effectApplied': case 'duplicateRecognised': case 'resultIgnored': return [[data.by, address]];
+default: return [];
+}},
 };
 
 /** A narrow partition may have no room for the record that blocks it. */
@@ -67,13 +72,6 @@ function getPoisonNotices(view: View): readonly Notice[] {
   return [{ tone: 'failed', labels: [`Record ${latest.recordId} is poison`] }];
 }
 
-const VISIT_KINDS: readonly string[] = [
-  'itemCreated',
-  'recordAppended',
-  'workStarted',
-  'effectApplied',
-  'duplicateRecognised',
-];
 
 /** Records travel as cards. The chatter of an idle group, empty fetches and their answers, is left out. */
 function getMessageAppearance(message: StreamsMessage, _from: Address, view: View): MessageAppearance | undefined {

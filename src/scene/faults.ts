@@ -52,19 +52,29 @@ export function getStatusTone({ status, stop }: Pick<ProcessView, 'status' | 'st
 
 /** Above this, a countdown is in minutes. */
 const MAX_COUNTDOWN_SECONDS = 120;
+/** From here on, a countdown shows tenths, because a whole second would be a visible part of its bar or ring. */
+const PRECISE_COUNTDOWN_MICROS = 10 * MICROS_PER_SECOND;
 
-const getSecondsLeft = (deadlineMicros: Micros, nowMicros: Micros): number =>
-  Math.max(0, Math.ceil((deadlineMicros - nowMicros) / MICROS_PER_SECOND));
-
-/** Rounded up: "23 s". */
-export function formatTimeLeft(deadlineMicros: Micros, nowMicros: Micros): string {
-  const seconds = getSecondsLeft(deadlineMicros, nowMicros);
-  return seconds > MAX_COUNTDOWN_SECONDS ? `${Math.ceil(seconds / 60)} min` : `${seconds} s`;
+/** The time left, rounded up to a multiple of the countdown's resolution. */
+function roundTimeLeft(deadlineMicros: Micros, nowMicros: Micros) {
+  const exactMicros = Math.max(0, deadlineMicros - nowMicros);
+  const resolutionMicros = exactMicros > PRECISE_COUNTDOWN_MICROS ? MICROS_PER_SECOND : MICROS_PER_SECOND / 10;
+  return { resolutionMicros, leftMicros: Math.ceil(exactMicros / resolutionMicros) * resolutionMicros };
 }
 
-/** When a countdown reaches its next whole second. */
-export const getCountdownTickMicros = (deadlineMicros: Micros, nowMicros: Micros): Micros =>
-  deadlineMicros - (getSecondsLeft(deadlineMicros, nowMicros) - 1) * MICROS_PER_SECOND;
+/** "5 min", "23 s", "0.4 s". */
+export function formatTimeLeft(deadlineMicros: Micros, nowMicros: Micros): string {
+  const { leftMicros } = roundTimeLeft(deadlineMicros, nowMicros);
+  const seconds = leftMicros / MICROS_PER_SECOND;
+  if (seconds > MAX_COUNTDOWN_SECONDS) return `${Math.round(seconds / 60)} min`;
+  return `${leftMicros < PRECISE_COUNTDOWN_MICROS ? seconds.toFixed(1) : seconds} s`;
+}
+
+/** When a countdown next ticks. Infinity once it has run out. */
+export function getCountdownTickMicros(deadlineMicros: Micros, nowMicros: Micros): Micros {
+  const { leftMicros, resolutionMicros } = roundTimeLeft(deadlineMicros, nowMicros);
+  return leftMicros > 0 ? deadlineMicros - leftMicros + resolutionMicros : Number.POSITIVE_INFINITY;
+}
 
 function getDrainingFault({ sinceMicros, deadlineMicros }: Termination, nowMicros: Micros): FaultAppearance {
   const fault = { kind: 'draining', labels: ['draining'] } as const;
@@ -73,7 +83,7 @@ function getDrainingFault({ sinceMicros, deadlineMicros }: Termination, nowMicro
   return { ...fault, countdown: { startMicros: sinceMicros, endMicros: deadlineMicros, left } };
 }
 
-/** When a process's countdown reaches its next whole second. Infinity if it has none. */
+/** When a process's countdown next ticks. Infinity if it has none. */
 export function getNextTickMicros({ termination }: ProcessView, nowMicros: Micros): Micros {
   const deadlineMicros = termination?.deadlineMicros;
   if (deadlineMicros === undefined) return Number.POSITIVE_INFINITY;

@@ -1,3 +1,4 @@
+import { getClaimTickMicros } from './databaseProps.ts';
 import { BROKER } from '../../shared/model/addresses.ts';
 import { formatCounted } from '../../../format/format.ts';
 import { getCutOffFaults } from '../../../scene/arranging.ts';
@@ -43,6 +44,8 @@ export const stage: SceneDescription<SharedState> = {
   ],
 
   getFaults: (address, { view }) => getCutOffFaults(address, view),
+
+  getExpiryMicros: getClaimTickMicros,
 
   describeSide: ({ length }) => ({ all: length, here: length, up: length, canProgress: false, words: [] }),
 

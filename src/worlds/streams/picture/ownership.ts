@@ -1,3 +1,4 @@
+import { formatTimeLeft, getCountdownTickMicros } from '../../../scene/faults.ts';
 import { areConnected } from '../../../simulation/kernel/network.ts';
 import { MICROS_PER_SECOND } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros, RunningTimer } from '../../../simulation/kernel/types.ts';
@@ -71,21 +72,19 @@ function findCountdown(member: Member, view: View) {
   const expiry = findExpiryTimer(member, view);
   const isSilent = getSilentMembers(view).includes(member) || !areConnected(view.rules(), member.address, COORDINATOR);
   if (!isSilent || expiry === undefined || member.partitions.length === 0) return undefined;
-  const { dueMicros } = expiry;
-  return { dueMicros, seconds: Math.max(0, Math.ceil((dueMicros - view.nowMicros) / MICROS_PER_SECOND)) };
+  return expiry;
 }
 
 /** "85 s". Undefined unless the member holds leases that it can't renew. */
 export function formatTimeToExpiry(member: Member, view: View): string | undefined {
   const countdown = findCountdown(member, view);
-  return countdown && `${countdown.seconds} s`;
+  return countdown && formatTimeLeft(countdown.dueMicros, view.nowMicros);
 }
 
-/** When the first countdown reaches its next whole second. Infinity if none runs. */
+/** When the first countdown next ticks. Infinity if none runs. */
 export function getExpiryTickMicros(view: View): Micros {
   const ticks = getGroup(view)
     .members.flatMap((member) => findCountdown(member, view) ?? [])
-    .filter(({ seconds }) => seconds > 0)
-    .map(({ dueMicros, seconds }) => dueMicros - (seconds - 1) * MICROS_PER_SECOND);
+.map(({ dueMicros }) => getCountdownTickMicros(dueMicros, view.nowMicros));
   return Math.min(...ticks);
 }

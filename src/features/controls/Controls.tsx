@@ -70,12 +70,13 @@ export function RepairButtons({ buttons, cleanupButton }: RepairButtonsProps) {
 
 type BreakButtonProps = {
   readonly action: PlaygroundButton;
-  readonly isLocked?: boolean;
+  /** Disables the button, even if it has a target. */
+  readonly lockedReason?: string | undefined;
   readonly isShort?: boolean;
   readonly className?: string | undefined;
 };
 
-export function BreakButton({ action, isLocked, isShort, className }: BreakButtonProps) {
+export function BreakButton({ action, lockedReason, isShort, className }: BreakButtonProps) {
   const session = useSessionStore();
   const verb = useSession(({ frame }) => action.command(frame.view)?.do);
   const label = useSession(({ world, frame }) =>
@@ -84,17 +85,29 @@ export function BreakButton({ action, isLocked, isShort, className }: BreakButto
   const sentence = useSession(({ world }) => applyTerms(world, action.sentence));
   const isArmed = useSession((state) => findArmed(state, action) !== undefined);
   const isShown = useSession(({ frame }) => isButtonShown(action, frame.view));
+  const lacksTarget = verb === undefined && !isArmed;
+  const disabledReason = useSession(({ world, frame }) =>
+    lockedReason ?? (lacksTarget ? applyTerms(world, action.getDisabledReason?.(frame.view) ?? action.sentence) : undefined),
+  );
   if (!isShown) return null;
+  const description = action.key === undefined ? sentence : `${sentence} (${action.key})`;
+
+  /** Touch and keyboard users get no tooltip, so a press shows the reason too. */
+  function press(): void {
+    if (disabledReason === undefined) performStageAction(session, action);
+    else session.setState({ notice: disabledReason });
+  }
+
   return (
     <Button
       className={className}
       pressed={action.wait && isArmed}
       kind={!isArmed && verb === 'crash' ? 'danger' : 'quiet'}
       icon={!isShort && ACTION_ICONS[action.icon]}
-      title={action.key === undefined ? sentence : `${sentence} (${action.key})`}
+      title={disabledReason ?? description}
       aria-keyshortcuts={action.key}
-      aria-disabled={isLocked || (verb === undefined && !isArmed)}
-      onClick={() => isLocked || performStageAction(session, action)}
+      aria-disabled={disabledReason !== undefined}
+      onClick={press}
     >
       {isShort ? (action.shortLabel ?? label) : label}
     </Button>

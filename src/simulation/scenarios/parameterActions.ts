@@ -12,6 +12,7 @@ export const createSetParameterAction = <Name extends string, const Value extend
 ) => ({
   ...action,
   kind: 'press' as const,
+  getDisabledReason: () => 'That change is already in effect.',
   command: ({ parameters }: Pick<WorldView, 'parameters'>) =>
     parameters[parameter] === value ? undefined : { do: 'set' as const, parameter, value },
 });

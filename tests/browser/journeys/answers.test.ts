@@ -55,7 +55,7 @@ test.for([
 test('a failure’s name opens its page, and Back returns to the user’s run', async ({ open }) => {
   const { page } = await open('#/play?s=rebalance-loop&t=12000', LAPTOP);
   await waitForPlayer(page);
-  await action(page, '\\+.Consumer').click();
+  await action(page, 'Add a consumer').click();
   await pause(page);
   await scrubTo(page, 40_000);
   await getStatusWhy(page).click();
@@ -70,7 +70,7 @@ test('a failure’s name opens its page, and Back returns to the user’s run', 
 test('on a phone, the fixes scroll below the picture, and give the controls back', async ({ open }) => {
   const { page } = await open('#/play?s=rebalance-loop&t=12000', PHONE);
   await waitForPlayer(page);
-  await action(page, '\\+.Consumer').tap();
+  await action(page, 'Add a consumer').tap();
   await pause(page);
   await scrubTo(page, 40_000);
   await getStatusWhy(page).tap();

@@ -101,7 +101,7 @@ test('on a phone, a tuned goal’s values stay in their place from the text to t
 
 test('a press that ends an attempt early shows why the goal is missed', async ({ open }) => {
   const { page } = await open('#/learn/02-sharing-work?step=end-the-storm', PHONE);
-  const addWorker = panel(page).getByRole('button', { name: /^\+\sWorker$/ });
+  const addWorker = panel(page).getByRole('button', { name: /^Add a worker$/ });
   for (const worker of [5, 6]) {
     await addWorker.tap();
     await page.locator(`[data-address="worker-${worker}"]`).waitFor();
@@ -116,7 +116,7 @@ test('a link opens its goal, although the run’s moment was saved before the st
   // The scenario opens at 12 s.
   await page.addInitScript(() => history.replaceState({ viewMs: 12_000 }, ''));
   await page.goto(new URL('./#/learn/02-sharing-work?step=end-the-storm', page.url()).href);
-  await action(page, '\\+.Worker').waitFor();
+  await action(page, 'Add a worker').waitFor();
 });
 
 test('a link to another step opens it from a wrong option’s verdict', async ({ open }) => {

@@ -156,10 +156,10 @@ for (const [device, viewport] of [
 test('on a phone, the action row still fits after a label changes', async ({ open }) => {
   const { page } = await open('#/play?s=retry-at-once&t=6000', PHONE);
   await waitForPlayer(page);
-  await action(page, 'Photo store back').waitFor();
+  await action(page, 'End the outage').waitFor();
   await page.evaluate(() => document.fonts.ready.then(() => {}));
   await scrubTo(page, 1_000);
-  await action(page, 'Photo store down').waitFor();
+  await action(page, 'Start an outage').waitFor();
   const row = page.getByRole('group', { name: 'What you can do', exact: true });
   await expect.poll(() => row.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
 });

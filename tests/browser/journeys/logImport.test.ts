@@ -40,7 +40,7 @@ test('an imported queue log replays, and its names are never stored or shared', 
   await page.getByTitle(/^In your log: 2026-11-17 09:00:/).waitFor();
 
   // A mid-run change is saved as a draft, and updates the URL.
-  await page.getByRole('button', { name: '+ Worker' }).click();
+  await page.getByRole('button', { name: 'Add a worker' }).click();
   await expect.poll(() => page.url()).toMatch(/asRecorded|d=/);
   const stored = await page.evaluate(() => [
     decodeURIComponent(location.href),

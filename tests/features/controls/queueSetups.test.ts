@@ -112,10 +112,10 @@ describe('sandbox-retries', () => {
   });
 
   it.each([
-    ['running', undefined, 'Kill', 'Photo store down'],
-    ['down', { do: 'outage' }, 'Restart', 'Photo store back'],
-    ['crashed', { do: 'crash', target: 'photo-store' }, 'Restart', 'Photo store back'],
-    ['frozen', { do: 'pause', target: 'photo-store' }, 'Wake', 'Photo store back'],
+    ['running', undefined, 'Kill', 'Start an outage'],
+    ['down', { do: 'outage' }, 'Restart', 'End the outage'],
+    ['crashed', { do: 'crash', target: 'photo-store' }, 'Restart', 'End the outage'],
+    ['frozen', { do: 'pause', target: 'photo-store' }, 'Wake', 'End the outage'],
   ])('gives the tool, the menu and the button one command for a photo store that is %s', (_, fault, verb, label) => {
     const { state, view, playground } = openPlayground('sandbox-retries').perform(fault).wait(1);
     const button = playground.buttons[0]!;

@@ -160,9 +160,9 @@ describe('Actions', () => {
     const session = createTestSession('retry-at-once', { script: [] });
     renderWithSession(session, <Actions />);
     act(() => session.getState().seek(2 * SECOND));
-    expect(screen.queryByRole('button', { name: 'Photo store back' })).toBeNull();
-    await userEvent.click(button('Photo store down'));
-    await userEvent.click(button('Photo store back'));
+    expect(screen.queryByRole('button', { name: 'End the outage' })).toBeNull();
+    await userEvent.click(button('Start an outage'));
+    await userEvent.click(button('End the outage'));
     act(() => session.getState().perform({ do: 'crash', target: 'worker-2' }));
     await userEvent.click(button('Restart worker 2'));
     expect(session.getState().scenario.script.map((entry) => entry.do)).toEqual([

@@ -573,7 +573,7 @@ describe('an on-call round', () => {
       expect(getPanel()).not.toHaveTextContent(/violated|The fix/);
       await pressPrimary('Start');
       screen.getByText('You can act twice');
-      button('Backoff');
+      button('Use backoff');
       expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
       await playOn();
       await panel().findByRole('region', { name: 'Nobody stopped it' });

@@ -79,7 +79,7 @@ describe('a scenario’s action', () => {
 
   it('appears only if the scenario lists it', () => {
     renderWithSession(createTestSession('naive', { actions: ['outage', 'fails'] }), <ScenarioActions actions="all" />);
-    button('Photo store down');
+    button('Start an outage');
     slider('Failure rate');
     expect(screen.queryByRole('button', { name: /^Kill/ })).toBeNull();
   });

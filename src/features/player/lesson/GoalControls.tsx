@@ -31,7 +31,7 @@ export function GoalControls(props: GoalControlsProps) {
             <BreakButton
               key={action.id}
               action={action}
-              isLocked={props.isLocked}
+              lockedReason={props.isLocked ? LOCKED_REASON : undefined}
               isShort={!!props.goal.buttonsLabel}
             />
           ))}
@@ -41,6 +41,8 @@ export function GoalControls(props: GoalControlsProps) {
     </fieldset>
   );
 }
+
+const LOCKED_REASON = 'Wait for your next attempt.';
 
 function Row({ label, children }: { readonly label: string | undefined; readonly children: ReactNode }) {
   const labelId = useId();
@@ -73,10 +75,10 @@ function ValueRow({ goal, action, tuning, isLocked }: GoalControlsProps & { read
       {goal.values?.[action.id]?.map((value) => (
         <Button
           key={value}
-          title={action.sentence}
+          title={isLocked ? LOCKED_REASON : action.sentence}
           pressed={value === (tuning?.parameters[parameter] ?? valueInRun)}
           aria-disabled={isLocked}
-          onClick={() => isLocked || choose(value)}
+          onClick={() => (isLocked ? session.setState({ notice: LOCKED_REASON }) : choose(value))}
         >
           {slider.format(value, frame.view)}
         </Button>

@@ -36,15 +36,19 @@ function isClientIdle(view: RaftView, address: Address): boolean {
   return client?.status === 'up' && client.data?.asker.open.length === 0;
 }
 
+const describeClientObstacle = (view: RaftView, number: number, reasonIfRunning: string): string =>
+ view.process(`client-${number}`)?.status === 'up' ? reasonIfRunning : `Client ${number} isn’t running.`;
+
 function createCandidacyAction(number: number): StageAction<ReplicatedQueue> {
   const target = `server-${number}`;
   return {
     id: `server-${number}-stands`,
     kind: 'press',
-    label: `Server ${number} stands for election`,
+    label: `Nominate server ${number}`,
     shortLabel: `S${number}`,
     icon: 'write',
     sentence: `Server ${number} starts an election now.`,
+getDisabledReason: (view) => `Server ${number} ${view.process(target)?.status === 'up' ? 'is already a leader' : 'isn’t running'}.`,
     command(view) {
       const server = view.process(target);
       return server?.status === 'up' && server.state !== 'leader' ? { do: 'elect', target } : undefined;
@@ -61,6 +65,7 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     icon: 'kill',
     sentence: 'The leader crashes without warning.',
     key: 'K',
+getDisabledReason: () => 'There is no leader right now.',
     command: (view) => (findLeaderAddress(view) === undefined ? undefined : { do: 'crash', target: 'leader' }),
   },
   {
@@ -84,6 +89,7 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     label: 'Write x',
     icon: 'write',
     sentence: 'A client writes a new value of x.',
+getDisabledReason: () => 'No client is running.',
     command(view) {
       const client = getProcesses(view, 'client').find(({ status }) => status === 'up')?.address;
       return client === undefined ? undefined : { do: 'write', client, key: KEY, value: nextValue(view) };
@@ -92,7 +98,7 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
   createSetParameterAction(
     {
       id: 'pre-vote',
-      label: 'Pre-vote',
+      label: 'Use pre-vote',
       icon: 'write',
       sentence: 'From now on, a server asks whether it would win before it starts an election.',
     },
@@ -105,6 +111,7 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     label: 'Kill a follower',
     icon: 'kill',
     sentence: 'A random follower crashes.',
+getDisabledReason: () => 'No follower is running.',
     command: (view) =>
       resolveReplicatedQueueRole('any-follower', view, () => 0) === undefined
         ? undefined
@@ -116,6 +123,7 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     label: 'Lose a request',
     icon: 'lose',
     sentence: 'The next request from client 1 gets lost.',
+getDisabledReason: (view) => describeClientObstacle(view, 1, 'The next request is already set to be lost or delayed.'),
     command: (view) => dropNext(view, { kind: 'request', from: 'client-1' }),
   },
   {
@@ -124,14 +132,16 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     label: 'Lose a reply',
     icon: 'lose',
     sentence: 'The next reply to client 1 gets lost.',
+getDisabledReason: (view) => describeClientObstacle(view, 1, 'The next reply is already set to be lost or delayed.'),
     command: (view) => dropNext(view, { kind: 'reply', to: 'client-1' }),
   },
   {
     id: 'client-2-writes',
     kind: 'press',
-    label: 'Client 2 writes',
+    label: 'Write as client 2',
     icon: 'write',
     sentence: 'Client 2 writes a new value of x.',
+getDisabledReason: (view) => describeClientObstacle(view, 2, 'Client 2 is still waiting for an answer.'),
     command: (view) =>
       isClientIdle(view, 'client-2')
         ? { do: 'write', client: 'client-2', key: KEY, value: nextValue(view) }
@@ -140,9 +150,10 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
   {
     id: 'client-1-reads',
     kind: 'press',
-    label: 'Client 1 reads',
+    label: 'Read as client 1',
     icon: 'write',
     sentence: 'Client 1 reads x from the server that it believes is the leader.',
+getDisabledReason: (view) => describeClientObstacle(view, 1, 'Client 1 is still waiting for an answer.'),
     command: (view) => (isClientIdle(view, 'client-1') ? { do: 'read', client: 'client-1', key: KEY } : undefined),
   },
   {

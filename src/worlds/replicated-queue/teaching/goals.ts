@@ -233,5 +233,5 @@ export const readAnOldValue: Goal = {
   ],
   missTitle: 'No read returned a value that was already old when the read began.',
   hint: 'A value only counts as old once a newer write is confirmed. Write, wait for the OK, then read.',
-  solution: 'Press *Client 2 writes*, wait for its OK, and press *Client 1 reads*.',
+  solution: 'Press *Write as client 2*, wait for its OK, and press *Read as client 1*.',
 };

@@ -35,6 +35,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     icon: 'kill',
     sentence: 'Kills a worker, a busy one if possible. The worker loses everything it had in memory.',
     key: 'K',
+getDisabledReason: () => 'No worker is running.',
     command(view) {
       const target = resolveRole('busy-worker', view) ?? resolveRole('idle-worker', view);
       return target === undefined ? undefined : { do: 'crash', target };
@@ -43,9 +44,10 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
   {
     id: 'add-worker',
     kind: 'press',
-    label: '+\u00a0Worker',
+    label: 'Add a worker',
     icon: 'add',
     sentence: 'Adds one more worker.',
+getDisabledReason: () => `You can’t have more than ${MAX_WORKERS} workers.`,
     command({ parameters }) {
       const value = parameters.workers + 1;
       return value > MAX_WORKERS ? undefined : { do: 'set', parameter: 'workers', value };
@@ -62,10 +64,11 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
   {
     id: 'outage',
     kind: 'press',
-    label: 'Photo store down',
+    label: 'Start an outage',
     icon: 'outage',
-    sentence: 'While it is down, the photo store refuses every call.',
-    getCurrentLabel: (view) => (findStoreRecovery(view) ? 'Photo store back' : 'Photo store down'),
+    sentence: 'During an outage, the photo store refuses every call.',
+    getCurrentLabel: (view) => (findStoreRecovery(view) ? 'End the outage' : 'Start an outage'),
+getDisabledReason: () => 'This run has no photo store.',
     command(view) {
       if (getProcess(view, 'photo-store') === undefined) return undefined;
       return findStoreRecovery(view) ?? { do: 'outage' };
@@ -77,6 +80,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     label: 'Redrive',
     icon: 'redrive',
     sentence: 'Sends all dead letters back to the queue.',
+getDisabledReason: () => 'No dead letter is waiting to be sent back.',
     command(view) {
       const command = { do: 'redrive' } as const;
       return 'missed' in workQueueKernelWorld.perform(command, view, () => 0) ? undefined : command;
@@ -85,7 +89,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
   createSetParameterAction(
     {
       id: 'backoff',
-      label: 'Backoff',
+      label: 'Use backoff',
       icon: 'redrive',
       sentence: 'From now on, a worker waits longer before each attempt.',
     },
@@ -95,7 +99,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
   createSetParameterAction(
     {
       id: 'dead-letters',
-      label: 'Dead-letter queue',
+      label: 'Use dead letters',
       icon: 'add',
       sentence: 'From now on, a job that keeps failing goes to the dead-letter queue instead of being deleted.',
     },
@@ -106,7 +110,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
   createSetParameterAction(
     {
       id: 'longer-grace',
-      label: 'Longer grace period',
+      label: 'Extend grace period',
       icon: 'add',
       sentence: 'From the next SIGTERM on, a worker has 90 seconds before it is killed.',
     },
@@ -126,7 +130,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
   createSetParameterAction(
     {
       id: 'per-job-failures',
-      label: 'Per-job failures',
+      label: 'Fail per job',
       icon: 'add',
       sentence: 'From the next batch on, each job is deleted as soon as it is done.',
     },
@@ -155,7 +159,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
   {
     id: 'bulk-import',
     kind: 'press',
-    label: 'Bulk import',
+    label: 'Import in bulk',
     icon: 'add',
     sentence: `One tenant submits ${IMPORT_SIZE} jobs in one go.`,
     command: () => ({ do: 'bulkImport', count: IMPORT_SIZE }),

@@ -47,7 +47,7 @@ export const loseAJob: Goal = {
   ],
   missTitle: 'No job was lost.',
   hint: 'A job is lost when all its attempts fail, so keep the photo store down until a job has used them up.',
-  solution: 'Press *Photo store down* and leave it down for two seconds.',
+  solution: 'Press *Start an outage* and leave the photo store down for two seconds.',
 };
 
 export const duplicateWithoutACrash: Goal = {

@@ -42,7 +42,7 @@ test('“Lose a request” is disabled until its request is lost', () => {
   expect(playGoal('at-least-once', duplicateAJob, presses).disabled).toEqual([[670, 'lose-request']]);
 });
 
-test('“Client 2 writes” is disabled until its write is answered, and then writes a newer value', () => {
+test('“Write as client 2” is disabled until its write is answered, and then writes a newer value', () => {
   const presses = [950, 960, 1_100].map((atMs): Press => [atMs, 'client-2-writes']);
   const { disabled, metrics } = playGoal('stale-read', readAnOldValue, presses);
   expect(disabled).toEqual([[960, 'client-2-writes']]);

@@ -6,7 +6,7 @@ import { world } from '../../../../src/worlds/shared-state/world.ts';
 import { WorldRun } from '../../../support/worldRun.ts';
 
 it.each([
-  { task: 'claim', labels: ['Kill an app', '+ App', 'Upload a photo', 'Deploy'] },
+  { task: 'claim', labels: ['Kill an app', 'Add an app', 'Upload a photo', 'Deploy'] },
   { task: 'upload', labels: ['Kill the web app', 'Kill the worker', 'Upload a photo'] },
 ])('$task offers only the actions that have a target', ({ task, labels }) => {
   const { view } = new WorldRun(world, { task }).runUntil(1_000).simulation;

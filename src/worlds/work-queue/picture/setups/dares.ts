@@ -133,7 +133,7 @@ const rideOutAnOutage: Dare<WorkQueue> = {
   stages: [
     {
       say: 'Keep the photo store down for 10 s',
-      hint: 'A job can use up its four attempts in seconds, so set “Retries” to “Backoff” before you press “Photo store down”.',
+      hint: 'A job can use up its four attempts in seconds, so set “Retries” to “Backoff” before you press “Start an outage”.',
       when: [
         flag('The photo store is still working.', (view) => !isStoreAvailable(view)),
         count(needNo('giving up a job'), (moment) => rise('lost')(moment) + rise('deadLettered')(moment), { max: 0 }),

@@ -100,7 +100,7 @@ function findHidden(text: string, scene: Scene, addresses: readonly string[]): s
     })
     .map(([, kind]) => `the name of a ${kind!.toLowerCase()}`);
   const lacksIndexes = /\bentr(y|ies) \d/i.test(text) && !/\bentry\b/.test(getAllText(scene));
-  const lacksBacklog = /piling up/.test(text) && !/to assign|\d wait/.test(getAllText(scene));
+  const lacksBacklog = /piling up/.test(text) && !/job board|\d wait/.test(getAllText(scene));
   return [
     ...places,
     ...processes,

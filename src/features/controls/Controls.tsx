@@ -86,8 +86,10 @@ export function BreakButton({ action, lockedReason, isShort, className }: BreakB
   const isArmed = useSession((state) => findArmed(state, action) !== undefined);
   const isShown = useSession(({ frame }) => isButtonShown(action, frame.view));
   const lacksTarget = verb === undefined && !isArmed;
-  const disabledReason = useSession(({ world, frame }) =>
-    lockedReason ?? (lacksTarget ? applyTerms(world, action.getDisabledReason?.(frame.view) ?? action.sentence) : undefined),
+  const disabledReason = useSession(
+    ({ world, frame }) =>
+      lockedReason ??
+      (lacksTarget ? applyTerms(world, action.getDisabledReason?.(frame.view) ?? action.sentence) : undefined),
   );
   if (!isShown) return null;
   const description = action.key === undefined ? sentence : `${sentence} (${action.key})`;

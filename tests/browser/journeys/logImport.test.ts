@@ -36,7 +36,7 @@ test('an imported queue log replays, and its names are never stored or shared', 
   await card.getByText('Can you trust it?').waitFor();
   await card.getByRole('button', { name: 'Play what happened' }).click();
   await pause(page);
-  await page.getByText('new jobs', { exact: true }).waitFor();
+  await page.getByText('producer', { exact: true }).waitFor();
   await page.getByTitle(/^In your log: 2026-11-17 09:00:/).waitFor();
 
   // A mid-run change is saved as a draft, and updates the URL.

@@ -77,6 +77,18 @@ describe('a scenario’s action', () => {
     expect(session.getState().scenario.script).toHaveLength(2);
   });
 
+  it('says why it is disabled, in its tooltip and when it is pressed', async () => {
+    const session = createTestSession('naive', { actions: ['redrive'] });
+    const before = getOutcome(session);
+    renderWithSession(session, <ScenarioActions actions="all" />);
+    for (const press of [() => userEvent.click(button('Redrive')), () => userEvent.keyboard('{Enter}')]) {
+      act(() => session.setState({ notice: undefined }));
+      await press();
+      expect(session.getState().notice).toBe(button('Redrive').title);
+    }
+    expect(getOutcome(session)).toEqual(before);
+  });
+
   it('appears only if the scenario lists it', () => {
     renderWithSession(createTestSession('naive', { actions: ['outage', 'fails'] }), <ScenarioActions actions="all" />);
     button('Start an outage');

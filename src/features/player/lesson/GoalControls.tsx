@@ -31,7 +31,7 @@ export function GoalControls(props: GoalControlsProps) {
             <BreakButton
               key={action.id}
               action={action}
-              lockedReason={props.isLocked ? LOCKED_REASON : undefined}
+              lockedReason={props.isLocked ? getLockedReason(props.goal) : undefined}
               isShort={!!props.goal.buttonsLabel}
             />
           ))}
@@ -42,7 +42,8 @@ export function GoalControls(props: GoalControlsProps) {
   );
 }
 
-const LOCKED_REASON = 'Wait for your next attempt.';
+const getLockedReason = ({ isTuned }: GoalControlsProps['goal']): string =>
+  isTuned ? 'You can only choose values before an attempt of your own.' : 'Wait until your last action has played out.';
 
 function Row({ label, children }: { readonly label: string | undefined; readonly children: ReactNode }) {
   const labelId = useId();
@@ -75,10 +76,10 @@ function ValueRow({ goal, action, tuning, isLocked }: GoalControlsProps & { read
       {goal.values?.[action.id]?.map((value) => (
         <Button
           key={value}
-          title={isLocked ? LOCKED_REASON : action.sentence}
+          title={isLocked ? getLockedReason(goal) : action.sentence}
           pressed={value === (tuning?.parameters[parameter] ?? valueInRun)}
           aria-disabled={isLocked}
-          onClick={() => (isLocked ? session.setState({ notice: LOCKED_REASON }) : choose(value))}
+          onClick={() => (isLocked ? session.setState({ notice: getLockedReason(goal) }) : choose(value))}
         >
           {slider.format(value, frame.view)}
         </Button>

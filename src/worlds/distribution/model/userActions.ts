@@ -24,7 +24,8 @@ export const distributionActions: readonly StageAction<Distribution>[] = [
     label: 'Slow down a worker',
     icon: 'pause',
     sentence: 'Makes the worker with the longest queue take four times as long for each job.',
-getDisabledReason: (view) => getBusiestWorker(view) === undefined ? 'No worker is running.' : 'The busiest worker is already slow.',
+    getDisabledReason: (view) =>
+      getBusiestWorker(view) === undefined ? 'No worker is running.' : 'The busiest worker is already slow.',
     command(view) {
       const target = getBusiestWorker(view);
       return target === undefined || view.process(target)!.slowFactor > 1
@@ -39,7 +40,7 @@ getDisabledReason: (view) => getBusiestWorker(view) === undefined ? 'No worker i
     icon: 'kill',
     sentence: 'Takes down the machine of the worker with the longest queue. Its jobs are lost.',
     key: 'K',
-getDisabledReason: () => 'No worker is running.',
+    getDisabledReason: () => 'No worker is running.',
     command(view) {
       const target = getBusiestWorker(view);
       return target === undefined ? undefined : { do: 'crash', target };
@@ -51,7 +52,7 @@ getDisabledReason: () => 'No worker is running.',
     label: 'Break a worker',
     icon: 'fail',
     sentence: 'Makes a worker fail every job from now on.',
-getDisabledReason: () => 'This button spares worker 1, and no other worker is left to break.',
+    getDisabledReason: () => 'This button spares worker 1, and no other worker is left to break.',
     command(view) {
       const broken = view.parameters.brokenWorkers;
       const next = getProcesses(view, 'worker')
@@ -94,7 +95,7 @@ getDisabledReason: () => 'This button spares worker 1, and no other worker is le
     label: 'Add a worker',
     icon: 'add',
     sentence: 'One more worker joins.',
-getDisabledReason: () => `You can’t have more than ${MAX_WORKERS} workers.`,
+    getDisabledReason: () => `You can’t have more than ${MAX_WORKERS} workers.`,
     command({ parameters }) {
       const value = parameters.workers + 1;
       return value > MAX_WORKERS ? undefined : { do: 'set', parameter: 'workers', value };

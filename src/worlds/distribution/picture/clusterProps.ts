@@ -124,7 +124,7 @@ export function describeClusterProcess(address: Address, context: Context): Node
     ),
   });
   if (address === CLIENTS) return describe('Clients', `${formatCounted(countCreatedPods(context), 'pod')} created`);
-  if (address === RESULTS) return describe('Done', formatCounted(countDonePods(context), 'pod'));
+  if (address === RESULTS) return describe('Result store', `${formatCounted(countDonePods(context), 'pod')} done`);
   if (address === DISPATCHER) {
     const { jobs, count } = getPending(view);
     return describe('Scheduler', `${formatCounted(count, 'pod')} Pending`, jobs.map(toPod), count);

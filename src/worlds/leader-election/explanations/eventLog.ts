@@ -171,9 +171,9 @@ function describeJobEntry(entry: Entry): Sentence | undefined {
     case 'submissionFailed':
       return createSentence('trouble', `${who} gives up submitting job ${data.itemId}: ${data.reason}`, data.itemId);
     case 'jobAdded':
-      return createSentence('detail', `job ${data.jobId} is on the job list`, data.jobId);
+      return createSentence('detail', `job ${data.jobId} is on the job board`, data.jobId);
     case 'jobAssigned':
-      return createSentence('detail', `job ${data.jobId} is assigned, and leaves the job list`, data.jobId);
+      return createSentence('detail', `job ${data.jobId} is assigned, and leaves the job board`, data.jobId);
     case 'assignmentPrepared':
       return createSentence('detail', `${who} assigns job ${data.jobId}, with fencing token ${data.token}`, data.jobId);
     case 'writeAccepted':

@@ -1,4 +1,5 @@
 import type { ProcessDescription } from '../../../simulation/scenarios/types.ts';
+import { getStoreName } from '../../shared/model/plainJobs.ts';
 import { resultStore } from '../../shared/model/resultStore.machine.ts';
 import {
   assignedWorker,
@@ -29,5 +30,10 @@ export const processes: readonly ProcessDescription<LeaderElection>[] = [
   },
   { kind: 'storage', label: 'storage', process: storage },
   { kind: 'worker', label: 'worker', countParameter: 'workers', process: assignedWorker, program: 'assigned-worker' },
-  { kind: 'result-store', label: 'album', process: resultStore },
+  {
+    kind: 'result-store',
+    label: 'album',
+    getTitle: (parameters) => getStoreName({ parameters }),
+    process: resultStore,
+  },
 ];

@@ -54,7 +54,7 @@ const pauseLeader: PressAction = {
   icon: 'pause',
   sentence:
     'The leader freezes until another coordinator has had time to take over. Then it wakes up, unaware that it was frozen.',
-getDisabledReason: (view) => findLeader(view) === undefined ? NO_LEADER : 'The leader is already frozen.',
+  getDisabledReason: (view) => (findLeader(view) === undefined ? NO_LEADER : 'The leader is already frozen.'),
   command(view) {
     const leader = findLeader(view);
     if (leader === undefined || view.process(leader)!.status === 'paused') return undefined;
@@ -86,7 +86,7 @@ export const leaderElectionActions: readonly StageAction<LeaderElection>[] = [
     icon: 'kill',
     sentence: 'The leader crashes without warning anyone.',
     key: 'K',
-getDisabledReason: () => NO_LEADER,
+    getDisabledReason: () => NO_LEADER,
     command: (view) => (findLeader(view) === undefined ? undefined : { do: 'crash', target: 'leader' }),
   },
   pauseLeader,
@@ -110,7 +110,10 @@ getDisabledReason: () => NO_LEADER,
     label: 'Cut its links to the standbys',
     icon: 'cut',
     sentence: 'The leader’s links to the other coordinators fail. It can still reach storage.',
-getDisabledReason: (view) => { if (findLeader(view) === undefined) return NO_LEADER; return getCoordinatorAddresses(view).length < 2 ? 'There is no standby.' : 'The leader already has a cut link.'; },
+    getDisabledReason: (view) => {
+      if (findLeader(view) === undefined) return NO_LEADER;
+      return getCoordinatorAddresses(view).length < 2 ? 'There is no standby.' : 'The leader already has a cut link.';
+    },
     command(view) {
       const leader = findLeader(view);
       const isCutOff = view.rules().some((rule) => rule.kind === 'cut' && rule.from === leader);

@@ -24,7 +24,7 @@ export function getBoardProps(view: View, hasCard = false): PileProps {
   const waiting = listWaitingJobs(view);
   const [id] = waiting;
   return {
-    title: 'to assign',
+    title: 'job board',
     count: waiting.length,
     latestJobId: waiting.at(-1),
     top: id === undefined || !hasCard ? undefined : { id },

@@ -37,7 +37,7 @@ function isClientIdle(view: RaftView, address: Address): boolean {
 }
 
 const describeClientObstacle = (view: RaftView, number: number, reasonIfRunning: string): string =>
- view.process(`client-${number}`)?.status === 'up' ? reasonIfRunning : `Client ${number} isn’t running.`;
+  view.process(`client-${number}`)?.status === 'up' ? reasonIfRunning : `Client ${number} isn’t running.`;
 
 function createCandidacyAction(number: number): StageAction<ReplicatedQueue> {
   const target = `server-${number}`;
@@ -48,7 +48,8 @@ function createCandidacyAction(number: number): StageAction<ReplicatedQueue> {
     shortLabel: `S${number}`,
     icon: 'write',
     sentence: `Server ${number} starts an election now.`,
-getDisabledReason: (view) => `Server ${number} ${view.process(target)?.status === 'up' ? 'is already a leader' : 'isn’t running'}.`,
+    getDisabledReason: (view) =>
+      `Server ${number} ${view.process(target)?.status === 'up' ? 'is already a leader' : 'isn’t running'}.`,
     command(view) {
       const server = view.process(target);
       return server?.status === 'up' && server.state !== 'leader' ? { do: 'elect', target } : undefined;
@@ -65,7 +66,7 @@ export const replicatedQueueActions: readonly StageAction<ReplicatedQueue>[] = [
     icon: 'kill',
     sentence: 'The leader crashes without warning.',
     key: 'K',
-getDisabledReason: () => 'There is no leader right now.',
+    getDisabledReason: () => 'There is no leader right now.',
     command: (view) => (findLeaderAddress(view) === undefined ? undefined : { do: 'crash', target: 'leader' }),
   },
   {
@@ -89,7 +90,7 @@ getDisabledReason: () => 'There is no leader right now.',
     label: 'Write x',
     icon: 'write',
     sentence: 'A client writes a new value of x.',
-getDisabledReason: () => 'No client is running.',
+    getDisabledReason: () => 'No client is running.',
     command(view) {
       const client = getProcesses(view, 'client').find(({ status }) => status === 'up')?.address;
       return client === undefined ? undefined : { do: 'write', client, key: KEY, value: nextValue(view) };
@@ -111,7 +112,7 @@ getDisabledReason: () => 'No client is running.',
     label: 'Kill a follower',
     icon: 'kill',
     sentence: 'A random follower crashes.',
-getDisabledReason: () => 'No follower is running.',
+    getDisabledReason: () => 'No follower is running.',
     command: (view) =>
       resolveReplicatedQueueRole('any-follower', view, () => 0) === undefined
         ? undefined
@@ -123,7 +124,8 @@ getDisabledReason: () => 'No follower is running.',
     label: 'Lose a request',
     icon: 'lose',
     sentence: 'The next request from client 1 gets lost.',
-getDisabledReason: (view) => describeClientObstacle(view, 1, 'The next request is already set to be lost or delayed.'),
+    getDisabledReason: (view) =>
+      describeClientObstacle(view, 1, 'The next request is already set to be lost or delayed.'),
     command: (view) => dropNext(view, { kind: 'request', from: 'client-1' }),
   },
   {
@@ -132,7 +134,8 @@ getDisabledReason: (view) => describeClientObstacle(view, 1, 'The next request i
     label: 'Lose a reply',
     icon: 'lose',
     sentence: 'The next reply to client 1 gets lost.',
-getDisabledReason: (view) => describeClientObstacle(view, 1, 'The next reply is already set to be lost or delayed.'),
+    getDisabledReason: (view) =>
+      describeClientObstacle(view, 1, 'The next reply is already set to be lost or delayed.'),
     command: (view) => dropNext(view, { kind: 'reply', to: 'client-1' }),
   },
   {
@@ -141,7 +144,7 @@ getDisabledReason: (view) => describeClientObstacle(view, 1, 'The next reply is 
     label: 'Write as client 2',
     icon: 'write',
     sentence: 'Client 2 writes a new value of x.',
-getDisabledReason: (view) => describeClientObstacle(view, 2, 'Client 2 is still waiting for an answer.'),
+    getDisabledReason: (view) => describeClientObstacle(view, 2, 'Client 2 is still waiting for an answer.'),
     command: (view) =>
       isClientIdle(view, 'client-2')
         ? { do: 'write', client: 'client-2', key: KEY, value: nextValue(view) }
@@ -153,7 +156,7 @@ getDisabledReason: (view) => describeClientObstacle(view, 2, 'Client 2 is still 
     label: 'Read as client 1',
     icon: 'write',
     sentence: 'Client 1 reads x from the server that it believes is the leader.',
-getDisabledReason: (view) => describeClientObstacle(view, 1, 'Client 1 is still waiting for an answer.'),
+    getDisabledReason: (view) => describeClientObstacle(view, 1, 'Client 1 is still waiting for an answer.'),
     command: (view) => (isClientIdle(view, 'client-1') ? { do: 'read', client: 'client-1', key: KEY } : undefined),
   },
   {

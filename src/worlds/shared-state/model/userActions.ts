@@ -49,7 +49,8 @@ const createStepAction = (address: Address): Action => ({
   label: `Step ${address.replace('-', ' ')}`,
   icon: 'write',
   sentence: 'Runs the next line of its program.',
-getDisabledReason: ({ parameters }) => parameters.byHand ? 'That process isn’t running.' : 'The apps run by themselves in this run.',
+  getDisabledReason: ({ parameters }) =>
+    parameters.byHand ? 'That process isn’t running.' : 'The apps run by themselves in this run.',
   command: (view) => getStepCommand(view, address),
 });
 
@@ -61,7 +62,7 @@ const createKillAction = (address: Address): Action => ({
   label: `Kill the ${address}`,
   icon: 'kill',
   sentence: `The ${address} crashes.`,
-getDisabledReason: () => `The ${address} isn’t running.`,
+  getDisabledReason: () => `The ${address} isn’t running.`,
   command: (view) => crash(view, address),
 });
 
@@ -75,7 +76,8 @@ export const sharedStateActions: readonly Action[] = [
     sentence: 'The app crashes immediately. If there are several apps, the busiest one crashes.',
     key: 'K',
     getCurrentLabel: ({ parameters }) => (parameters.task === 'upload' ? 'Kill the web app' : 'Kill an app'),
-getDisabledReason: ({ parameters }) => parameters.task === 'upload' ? 'The web app isn’t running.' : 'No app is running.',
+    getDisabledReason: ({ parameters }) =>
+      parameters.task === 'upload' ? 'The web app isn’t running.' : 'No app is running.',
     command: (view) => crash(view, view.parameters.task === 'upload' ? WEB_APP : getBusiestApp(view)),
   },
   {
@@ -84,7 +86,7 @@ getDisabledReason: ({ parameters }) => parameters.task === 'upload' ? 'The web a
     label: 'Restart',
     icon: 'add',
     sentence: 'The first app that isn’t running starts again.',
-getDisabledReason: () => 'No app is down.',
+    getDisabledReason: () => 'No app is down.',
     command(view) {
       const target = getApps(view).find(({ status }) => status === 'crashed')?.address;
       return target === undefined ? undefined : { do: 'restart', target };
@@ -96,7 +98,10 @@ getDisabledReason: () => 'No app is down.',
     label: 'Add an app',
     icon: 'add',
     sentence: 'One more app runs the same program.',
-getDisabledReason: ({ parameters }) => parameters.task === 'upload' ? 'This run can have only one web app.' : `You can’t have more than ${MAX_APPS} apps.`,
+    getDisabledReason: ({ parameters }) =>
+      parameters.task === 'upload'
+        ? 'This run can have only one web app.'
+        : `You can’t have more than ${MAX_APPS} apps.`,
     command: ({ parameters: { apps, task } }) =>
       task !== 'upload' && apps < MAX_APPS ? { do: 'set', parameter: 'apps', value: apps + 1 } : undefined,
   },
@@ -109,7 +114,12 @@ getDisabledReason: ({ parameters }) => parameters.task === 'upload' ? 'This run 
     icon: 'add',
     sentence: 'Each app gets one more like to add.',
     // The run pauses at its verdict before the last commit's reply has arrived.
-getDisabledReason: (view) => { if (view.parameters.task !== 'count') return 'This run doesn’t count likes.'; return getApps(view).some(({ data }) => data !== undefined) ? 'An app is still adding its like.' : 'No app is running.'; },
+    getDisabledReason: (view) => {
+      if (view.parameters.task !== 'count') return 'This run doesn’t count likes.';
+      return getApps(view).some(({ data }) => data !== undefined)
+        ? 'An app is still adding its like.'
+        : 'No app is running.';
+    },
     command: (view) => (areAllLikesAdded(view, isIdleOrCommitting) ? { do: 'like' } : undefined),
   },
   {
@@ -118,7 +128,7 @@ getDisabledReason: (view) => { if (view.parameters.task !== 'count') return 'Thi
     label: 'Upload a photo',
     icon: 'add',
     sentence: 'A customer uploads one more photo.',
-getDisabledReason: () => 'This run has no uploads.',
+    getDisabledReason: () => 'This run has no uploads.',
     command: (view) => (view.process('producer') ? { do: 'submit' } : undefined),
   },
   {
@@ -127,7 +137,7 @@ getDisabledReason: () => 'This run has no uploads.',
     label: 'Fail over',
     icon: 'outage',
     sentence: 'The primary fails, and its replica takes over.',
-getDisabledReason: (view) => `You can’t fail over, because ${findFailoverObstacle(view)}.`,
+    getDisabledReason: (view) => `You can’t fail over, because ${findFailoverObstacle(view)}.`,
     command: (view) => (findFailoverObstacle(view) === undefined ? { do: 'failover' } : undefined),
   },
   ...[...listApps(MAX_APPS), WEB_APP, RELAY, WORKER].map(createStepAction),

@@ -113,7 +113,7 @@ function placeProcess(address: Address, body: Box, unit: number, params: Params)
   });
   switch (address) {
     case PRODUCER:
-      return place(chevron, () => ({ name: 'uploads' }), 'named', {
+      return place(chevron, () => ({ name: 'producer' }), 'named', {
         ...body,
         height: body.height + PRODUCER_SIZE.label * unit,
       });

@@ -50,7 +50,7 @@ export function describeNode(address: Address, context: Context): NodeDescriptio
   });
   switch (address) {
     case PRODUCER:
-      return describe('Uploads', 'submitting jobs');
+      return describe('Producer', 'submitting jobs');
     case DATABASE: {
       const { title, tables, detail, summary } = getDatabaseProps(context);
       const sizes = tables.map(({ name, count }) => formatCounted(count, 'row') + (name ? ` in ${name}` : ''));

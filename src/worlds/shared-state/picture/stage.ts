@@ -1,11 +1,10 @@
-import { getClaimTickMicros } from './databaseProps.ts';
-import { BROKER } from '../../shared/model/addresses.ts';
 import { formatCounted } from '../../../format/format.ts';
 import { getCutOffFaults } from '../../../scene/arranging.ts';
 import type { MessageAppearance, Notice } from '../../../scene/scene.ts';
 import type { SceneDescription } from '../../../scene/sceneDescription.ts';
 import { findBlockingRule } from '../../../simulation/kernel/network.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
+import { BROKER } from '../../shared/model/addresses.ts';
 import { getStoredReplyFace } from '../../shared/picture/sceneHelpers.ts';
 import { getSettingNotices } from '../../shared/picture/settingNotices.ts';
 import { formatSharedStateMessage } from '../explanations/messageSummaries.ts';
@@ -14,13 +13,13 @@ import { sendsEmails } from '../model/parameters.ts';
 import { DATABASE, WEB_APP, WORKER } from '../model/protocol/constants.ts';
 import type { SharedStateMessage } from '../model/protocol/messages.ts';
 import { getApp } from '../model/queries.ts';
-import type { Kind, SharedState, View } from '../model/types.ts';
+import type { SharedState, View } from '../model/types.ts';
 import { arrange, getLinks, getUploadTarget, hasWideStores } from './arrangement.ts';
 import { type Context, getAppHue, getTotals, PRODUCER } from './context.ts';
+import { getClaimTickMicros } from './databaseProps.ts';
 import { describeNode } from './descriptions.ts';
 import { SESSION_TOKEN } from './jobProps.ts';
 import { getLegend } from './legend.ts';
-
 
 /** The apps with their programs, and the database, queue and album that they share. */
 export const stage: SceneDescription<SharedState> = {
@@ -49,14 +48,24 @@ export const stage: SceneDescription<SharedState> = {
 
   describeSide: ({ length }) => ({ all: length, here: length, up: length, canProgress: false, words: [] }),
 
-getHops({ kind, address, data }) {
-switch (kind) {
-case 'uploadStarted': return [[PRODUCER, address]];
-case 'statementExecuted': return 'row' in data.result && data.result.row ? [[data.by, address]] : [];
-case 'workStarted': case 'jobSkipped': return address === WORKER ? [[BROKER, address]] : [];
-case 'rowCommitted': case 'jobQueued': case 'effectApplied': case 'duplicateRecognised': return [[data.by, address]];
-default: return [];
-}},
+  getHops({ kind, address, data }) {
+    switch (kind) {
+      case 'uploadStarted':
+        return [[PRODUCER, address]];
+      case 'statementExecuted':
+        return 'row' in data.result && data.result.row ? [[data.by, address]] : [];
+      case 'workStarted':
+      case 'jobSkipped':
+        return address === WORKER ? [[BROKER, address]] : [];
+      case 'rowCommitted':
+      case 'jobQueued':
+      case 'effectApplied':
+      case 'duplicateRecognised':
+        return [[data.by, address]];
+      default:
+        return [];
+    }
+  },
 };
 
 /** Counts the uploads that have no row, while something blocks their way to the database. */

@@ -14,4 +14,3 @@ type View = { readonly parameters: { readonly plainJobs?: unknown } };
 export const hasPlainJobs = ({ parameters }: View): boolean => parameters.plainJobs === true;
 
 export const getStoreName = (view: View): string => (hasPlainJobs(view) ? 'results' : 'album');
-export const getSourceName = (view: View): string => (hasPlainJobs(view) ? 'producer' : 'uploads');

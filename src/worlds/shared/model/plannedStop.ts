@@ -68,7 +68,7 @@ export const deployAction = {
   label: 'Deploy',
   icon: 'redrive',
   sentence: 'Stops each worker in turn and restarts it with a new version.',
-getDisabledReason: () => 'The previous deploy hasn’t finished yet.',
+  getDisabledReason: () => 'The previous deploy hasn’t finished yet.',
   command: (view: WorldView): PoolCommand | undefined =>
     view.addresses().some((address) => view.process(address)?.isOutdated) ? undefined : { do: 'deploy' },
 } as const satisfies StageAction;

@@ -2,11 +2,10 @@ import { getItemHue } from '../../../scene/parts/hue.ts';
 import type { LaneStatus } from '../../../scene/spaceTime/laneWorld.ts';
 import { formatAddress, parseAddress } from '../../../simulation/kernel/addresses.ts';
 import type { Address, WorldView } from '../../../simulation/kernel/types.ts';
-import { getSourceName, getStoreName } from '../model/plainJobs.ts';
+import { getStoreName } from '../model/plainJobs.ts';
 
 /** Display names by process kind, matching the labels in the scene. */
 const SHORT_NAMES: { readonly [kind: string]: string } = {
-  clients: 'uploads',
   dispatcher: 'balancer',
   broker: 'queue',
   'dead-letter-queue': 'dead letters',
@@ -16,7 +15,7 @@ const SHORT_NAMES: { readonly [kind: string]: string } = {
 /** "worker 2", "queue". */
 export function shortName(address: Address, view: Pick<WorldView, 'parameters'> = { parameters: {} }): string {
   const { kind } = parseAddress(address);
-  if (kind === 'producer') return getSourceName(view);
+  if (kind === 'producer') return kind;
   if (kind === 'result-store') return getStoreName(view);
   return SHORT_NAMES[kind] ?? formatAddress(address).replace('-', ' ');
 }

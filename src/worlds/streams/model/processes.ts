@@ -1,5 +1,6 @@
 import type { ProcessDescription } from '../../../simulation/scenarios/types.ts';
 import { createFixedProducer } from '../../shared/model/fixedProducer.ts';
+import { getStoreName } from '../../shared/model/plainJobs.ts';
 import { resultStore } from '../../shared/model/resultStore.machine.ts';
 import type { Params } from './parameters.ts';
 import { broker } from './protocol/broker.machine.ts';
@@ -25,5 +26,10 @@ export const processes: readonly ProcessDescription<Streams>[] = [
   { kind: 'broker', label: 'broker', process: broker },
   { kind: 'coordinator', label: 'coordinator', process: coordinator },
   { kind: 'consumer', label: 'consumer', isMain: true, countParameter: 'consumers', process: consumer },
-  { kind: 'result-store', label: 'album', process: resultStore },
+  {
+    kind: 'result-store',
+    label: 'album',
+    getTitle: (parameters) => getStoreName({ parameters }),
+    process: resultStore,
+  },
 ];

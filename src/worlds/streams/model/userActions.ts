@@ -29,7 +29,7 @@ export const streamsActions: readonly StageAction<Streams>[] = [
     icon: 'kill',
     sentence: 'The consumer with the most uncommitted records crashes.',
     key: 'K',
-getDisabledReason: () => 'No consumer is running.',
+    getDisabledReason: () => 'No consumer is running.',
     command(view) {
       const target = getBusiestConsumer(view);
       return target === undefined ? undefined : { do: 'crash', target };
@@ -41,7 +41,7 @@ getDisabledReason: () => 'No consumer is running.',
     label: 'Restart a consumer',
     icon: 'add',
     sentence: 'The first consumer that isn’t running starts again.',
-getDisabledReason: () => 'No consumer is down.',
+    getDisabledReason: () => 'No consumer is down.',
     command(view) {
       const target = getDownConsumers(view)[0]?.address;
       return target === undefined ? undefined : { do: 'restart', target };
@@ -53,7 +53,7 @@ getDisabledReason: () => 'No consumer is down.',
     label: 'Add a consumer',
     icon: 'add',
     sentence: 'One more consumer joins the group.',
-getDisabledReason: () => `You can’t have more than ${MAX_CONSUMERS} consumers.`,
+    getDisabledReason: () => `You can’t have more than ${MAX_CONSUMERS} consumers.`,
     command: ({ parameters: { consumers } }) =>
       consumers < MAX_CONSUMERS ? { do: 'set', parameter: 'consumers', value: consumers + 1 } : undefined,
   },
@@ -71,7 +71,7 @@ getDisabledReason: () => `You can’t have more than ${MAX_CONSUMERS} consumers.
     label: 'Freeze a consumer',
     icon: 'pause',
     sentence: `The consumer with the most uncommitted records freezes for ${formatMsInWords(PAUSE_MS)}.`,
-getDisabledReason: () => 'No consumer is running.',
+    getDisabledReason: () => 'No consumer is running.',
     command(view) {
       const target = getBusiestConsumer(view);
       return target === undefined ? undefined : { do: 'pause', target, forMs: PAUSE_MS };
@@ -85,7 +85,7 @@ getDisabledReason: () => 'No consumer is running.',
     icon: 'outage',
     sentence: 'Stops all consumers cleanly, or starts them again.',
     getCurrentLabel: (view) => (getStoppableConsumers(view).length > 0 ? 'Stop all' : 'Start all'),
-getDisabledReason: () => 'The consumers haven’t all stopped yet.',
+    getDisabledReason: () => 'The consumers haven’t all stopped yet.',
     command(view) {
       if (getStoppableConsumers(view).length > 0) return { do: 'stopAll' };
       return getLiveConsumers(view).length === 0 ? { do: 'startAll' } : undefined;
@@ -97,7 +97,10 @@ getDisabledReason: () => 'The consumers haven’t all stopped yet.',
     label: 'Reset offsets',
     icon: 'redrive',
     sentence: 'The group will read every log from its start. Stop all consumers first, and wait until they have left.',
-getDisabledReason: (view) => getLiveConsumers(view).length > 0 ? 'All consumers have to stop first.' : 'The group still has a member, so wait until it’s removed.',
+    getDisabledReason: (view) =>
+      getLiveConsumers(view).length > 0
+        ? 'All consumers have to stop first.'
+        : 'The group still has a member, so wait until it’s removed.',
     command: (view) =>
       getGroup(view).members.length === 0 && getLiveConsumers(view).length === 0 ? { do: 'resetOffsets' } : undefined,
   },
@@ -107,7 +110,7 @@ getDisabledReason: (view) => getLiveConsumers(view).length > 0 ? 'All consumers 
     label: 'Poison a record',
     icon: 'fail',
     sentence: 'Makes the next record a poison message, which fails when it’s processed.',
-getDisabledReason: () => 'This run has had too many records to poison another. Restart it first.',
+    getDisabledReason: () => 'This run has had too many records to poison another. Restart it first.',
     command: (view) => poisonNextJob(view.parameters.poisonItems, getProcess(view, 'producer')?.disk),
   },
 ];

@@ -17,7 +17,6 @@ import { getRowBoxes, type Port, type TopicProps, topic } from '../../../scene/s
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { clamp } from '../../../utils/math.ts';
 import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
-import { getSourceName } from '../../shared/model/plainJobs.ts';
 import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
 import { COORDINATOR } from '../model/protocol/constants.ts';
 import { listPartitions, type Partition, RETRY_TOPIC } from '../model/protocol/records.ts';
@@ -141,8 +140,8 @@ function placeProducer(area: Box, width: number, unit: number): PlacedGroup<Stre
   const [size, height] = width === COLUMNS[0].producer ? ['named', 66] : ['plain', 40];
   const body = { x: area.x, y: getCentre(area).y - (height * unit) / 2, width: width * unit, height: height * unit };
   const box = size === 'named' ? { ...body, height: body.height + 26 * unit } : body;
-  return placeOne(chevron, place(PRODUCER, box, size, body), (context: Context) => ({
-    name: getSourceName(context.view),
+  return placeOne(chevron, place(PRODUCER, box, size, body), () => ({
+    name: 'producer',
     notes: ['the key picks', 'the partition'],
   }));
 }

@@ -32,7 +32,7 @@ export const getAwaited = (view: View): Address[] => {
   return isRebalancing ? members.filter(({ hasJoined }) => !hasJoined).map(({ address }) => address) : [];
 };
 
-const GROUP_TITLE = ['consumer group', 'group'];
+const GROUP_TITLE = ['group coordinator', 'coordinator', 'group'];
 
 export function getGroupProps(view: View): Omit<ConsumerGroupProps, 'framePx'> {
   const { generation: number, members, isRebalancing } = getGroup(view);

@@ -5,7 +5,7 @@ import { getProcess } from '../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
-import { getSourceName, getStoreName } from '../../shared/model/plainJobs.ts';
+import { getStoreName } from '../../shared/model/plainJobs.ts';
 import { getAlbumPile, toAlbumNote } from '../../shared/picture/album.ts';
 import {
   describeProcessStatus,
@@ -37,7 +37,7 @@ export function describeNode(address: Address, context: Context): NodeDescriptio
   switch (address) {
     case PRODUCER:
       return {
-        name: capitalize(getSourceName(view)),
+        name: 'Producer',
         state: withStatus('sending each record to its key’s partition'),
         holds: '',
       };

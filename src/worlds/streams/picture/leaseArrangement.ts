@@ -15,7 +15,6 @@ import { leaseCards } from '../../../scene/shapes/leaseCards.ts';
 import { getHeadingY, getMaxShardsHeight, getShardRows, shards } from '../../../scene/shapes/shards.ts';
 import type { Address } from '../../../simulation/kernel/types.ts';
 import { BROKER, RESULT_STORE } from '../../shared/model/addresses.ts';
-import { getSourceName } from '../../shared/model/plainJobs.ts';
 import { getAddressesOfKind } from '../../shared/picture/sceneHelpers.ts';
 import { usesLeases } from '../model/parameters.ts';
 import { COORDINATOR } from '../model/protocol/constants.ts';
@@ -84,7 +83,11 @@ export function arrangeLeases(context: Context, whole: Box, unit: number): Arran
         shards: getShardsProps(now, partitions),
       })),
       placeOne(leaseCards, place(COORDINATOR, leasesBox, 'wide'), (now: Context) => ({
-        title: [`leases, expiry ${formatExactMs(now.view.parameters.sessionTimeoutMs)}`, 'leases'],
+        title: [
+          `lease store, expiry ${formatExactMs(now.view.parameters.sessionTimeoutMs)}`,
+          `leases, expiry ${formatExactMs(now.view.parameters.sessionTimeoutMs)}`,
+          'leases',
+        ],
         leases: partitions.map((partition) => getLeaseCardProps(partition, now, ports)),
         inletPx: widths.inlet * unit,
       })),
@@ -133,7 +136,7 @@ const UPLOADS: TallyItem<Streams> = {
   address: PRODUCER,
   minWidth: 100,
   getTally: (context) => ({
-    labels: [`${getSourceName(context.view)}: ${getTotals(context).counts.arrivals}`],
+    labels: [`producer: ${getTotals(context).counts.arrivals}`],
     tone: 'waiting',
   }),
 };

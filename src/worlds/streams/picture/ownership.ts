@@ -1,6 +1,5 @@
 import { formatTimeLeft, getCountdownTickMicros } from '../../../scene/faults.ts';
 import { areConnected } from '../../../simulation/kernel/network.ts';
-import { MICROS_PER_SECOND } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros, RunningTimer } from '../../../simulation/kernel/types.ts';
 import { getSilentMembers } from '../model/members.ts';
 import { COORDINATOR } from '../model/protocol/constants.ts';
@@ -85,6 +84,6 @@ export function formatTimeToExpiry(member: Member, view: View): string | undefin
 export function getExpiryTickMicros(view: View): Micros {
   const ticks = getGroup(view)
     .members.flatMap((member) => findCountdown(member, view) ?? [])
-.map(({ dueMicros }) => getCountdownTickMicros(dueMicros, view.nowMicros));
+    .map(({ dueMicros }) => getCountdownTickMicros(dueMicros, view.nowMicros));
   return Math.min(...ticks);
 }

@@ -56,13 +56,20 @@ export const stage: SceneDescription<Streams> = {
 
   describeSide: ({ length }) => ({ all: length, here: length, up: length, canProgress: false, words: [] }),
 
-getHops({ kind, address, data }) {
-switch (kind) {
-case 'recordAppended': return [[PRODUCER, address]];
-case 'workStarted': return [[BROKER, address]];
-case 'effectApplied': case 'duplicateRecognised': case 'resultIgnored': return [[data.by, address]];
-default: return [];
-}},
+  getHops({ kind, address, data }) {
+    switch (kind) {
+      case 'recordAppended':
+        return [[PRODUCER, address]];
+      case 'workStarted':
+        return [[BROKER, address]];
+      case 'effectApplied':
+      case 'duplicateRecognised':
+      case 'resultIgnored':
+        return [[data.by, address]];
+      default:
+        return [];
+    }
+  },
 };
 
 /** A narrow partition may have no room for the record that blocks it. */
@@ -71,7 +78,6 @@ function getPoisonNotices(view: View): readonly Notice[] {
   if (latest === undefined) return [];
   return [{ tone: 'failed', labels: [`Record ${latest.recordId} is poison`] }];
 }
-
 
 /** Records travel as cards. The chatter of an idle group, empty fetches and their answers, is left out. */
 function getMessageAppearance(message: StreamsMessage, _from: Address, view: View): MessageAppearance | undefined {

@@ -1,4 +1,5 @@
 import type { ProcessDescription } from '../../../simulation/scenarios/types.ts';
+import { getStoreName } from '../../shared/model/plainJobs.ts';
 import { producer } from '../../shared/model/producer.machine.ts';
 import { resultStore } from '../../shared/model/resultStore.machine.ts';
 import { broker, deadLetterQueue, photoStore, worker } from './protocol/index.ts';
@@ -15,5 +16,10 @@ export const processes: readonly ProcessDescription<WorkQueue>[] = [
     label: 'photo store',
     selectProcess: ({ dependencyConcurrency }) => (dependencyConcurrency > 0 ? photoStore : undefined),
   },
-  { kind: 'result-store', label: 'album', process: resultStore },
+  {
+    kind: 'result-store',
+    label: 'album',
+    getTitle: (parameters) => getStoreName({ parameters }),
+    process: resultStore,
+  },
 ];

@@ -35,7 +35,7 @@ export const workQueueActions: readonly StageAction<WorkQueue>[] = [
     icon: 'kill',
     sentence: 'Kills a worker, a busy one if possible. The worker loses everything it had in memory.',
     key: 'K',
-getDisabledReason: () => 'No worker is running.',
+    getDisabledReason: () => 'No worker is running.',
     command(view) {
       const target = resolveRole('busy-worker', view) ?? resolveRole('idle-worker', view);
       return target === undefined ? undefined : { do: 'crash', target };
@@ -47,7 +47,7 @@ getDisabledReason: () => 'No worker is running.',
     label: 'Add a worker',
     icon: 'add',
     sentence: 'Adds one more worker.',
-getDisabledReason: () => `You can’t have more than ${MAX_WORKERS} workers.`,
+    getDisabledReason: () => `You can’t have more than ${MAX_WORKERS} workers.`,
     command({ parameters }) {
       const value = parameters.workers + 1;
       return value > MAX_WORKERS ? undefined : { do: 'set', parameter: 'workers', value };
@@ -68,7 +68,7 @@ getDisabledReason: () => `You can’t have more than ${MAX_WORKERS} workers.`,
     icon: 'outage',
     sentence: 'During an outage, the photo store refuses every call.',
     getCurrentLabel: (view) => (findStoreRecovery(view) ? 'End the outage' : 'Start an outage'),
-getDisabledReason: () => 'This run has no photo store.',
+    getDisabledReason: () => 'This run has no photo store.',
     command(view) {
       if (getProcess(view, 'photo-store') === undefined) return undefined;
       return findStoreRecovery(view) ?? { do: 'outage' };
@@ -80,7 +80,7 @@ getDisabledReason: () => 'This run has no photo store.',
     label: 'Redrive',
     icon: 'redrive',
     sentence: 'Sends all dead letters back to the queue.',
-getDisabledReason: () => 'No dead letter is waiting to be sent back.',
+    getDisabledReason: () => 'No dead letter is waiting to be sent back.',
     command(view) {
       const command = { do: 'redrive' } as const;
       return 'missed' in workQueueKernelWorld.perform(command, view, () => 0) ? undefined : command;

@@ -45,3 +45,24 @@ test('an entry’s card leads to the next entry, and not before the first', asyn
   await userEvent.click(screen.getByRole('button', { name: 'Next entry' }));
   expect(useCardStore.getState().card).toMatchObject({ kind: 'logEntry', index: 2, term: 1 });
 });
+
+test.for([
+  'sandbox-retries',
+  'sandbox-uneven',
+  'sandbox-leader',
+  'sandbox-exactly-once',
+  'sandbox-stream',
+  'sandbox-database',
+  'sandbox-outbox',
+])('a job’s card in %s opens the process that worked on it', async (preset) => {
+  const session = await openAt(preset, 8_000, []);
+  const { entry } = session
+    .getState()
+    .queryEventLog({ itemId: 1 })
+    .find((row) => row.entry.kind === 'workStarted')!;
+  renderWithSession(session, <JobCard id={1} />);
+  await userEvent.click(
+    screen.getByRole('button', { name: new RegExp(`^Open .*${entry.address.replace('-', '.')}$`) }),
+  );
+  expect(useCardStore.getState().card).toMatchObject({ kind: 'process', address: entry.address });
+});

@@ -131,7 +131,7 @@ const pictureOfRun = (scenario: Scenario) => {
 test('on the stage, recorded jobs are cards without a photo, with generic wording', () => {
   const checked = scenarioWith();
   const record = checked.ok ? pictureOfRun(checked.value) : checked.problem.sentence;
-  expect(record).toContain('new jobs');
+  expect(record).toContain('producer');
   expect(record).not.toMatch(/album|uploads/);
   const hasPhoto = (picture: string) => [1, 2, 3, 4, 5].some((id) => picture.includes(getPhotoLayers(id)[0]![1]));
   expect(hasPhoto(record)).toBe(false);
@@ -142,7 +142,7 @@ test('the scene contains no names, even if the record keeps them', () => {
   const names = JOBS.map((_, place) => `invoice-${place}-of-ACME`).join('\n');
   const checked = scenarioWith({}, [], { ...RECORD, names });
   const picture = checked.ok ? pictureOfRun(checked.value) : checked.problem.sentence;
-  expect(picture).toContain('new jobs');
+  expect(picture).toContain('producer');
   expect(picture).not.toContain('ACME');
 });
 

@@ -140,6 +140,7 @@ const config: ConfigOf<typeof workerSetup> = {
     },
     leaving: {
       description: 'Finishes the jobs that it has, then stops.',
+      meta: { label: 'draining' },
       entry: 'startDraining',
       on: {
         checkHealth: { actions: 'handleHealthCheck' },

@@ -6,7 +6,7 @@ import { BROKER } from '../../../shared/model/addresses.ts';
 import { isCoordinator } from '../../model/protocol/actingLeaders.ts';
 import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 
-const NAMES: { readonly [address: Address]: string } = { [BROKER]: 'job list', [LOCK_SERVICE]: 'lock service' };
+const NAMES: { readonly [address: Address]: string } = { [BROKER]: 'job board', [LOCK_SERVICE]: 'lock service' };
 
 export const getName = (address: Address): string =>
   isCoordinator(address) ? `C${parseAddress(address).number}` : (NAMES[address] ?? formatAddress(address));

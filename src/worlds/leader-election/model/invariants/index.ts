@@ -54,7 +54,7 @@ function createChecker(id: string, title: string, sentence: string): Checker<Ele
 const noJobLost: Checker<JobTracker, LeaderElection> = {
   id: 'noJobLost',
   title: 'No job is lost',
-  sentence: 'Every job that was accepted is done, or still on the job list, assigned or on its way.',
+  sentence: 'Every job that was accepted is done, or still on the job board, assigned or on its way.',
   entryKinds: jobTrackerFold.entryKinds,
   start: jobTrackerFold.start,
   step: jobTrackerFold.step,

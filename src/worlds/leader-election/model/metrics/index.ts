@@ -42,7 +42,7 @@ function getValues({ stats, messages, buckets }: LeaderElectionTotals, nowMicros
     duration('timeToDetectLastMs', 'Time to detect a crashed leader, the last one', detection.lastMicros),
     ...durationStats('timeToDetect', 'Time to detect a crashed leader', detection.timeToDetect, STATISTICS, nowMicros),
     ...durationStats('timeToAssign', 'Time until a job is assigned', work.timeToAssign, STATISTICS, nowMicros),
-    count('jobsWaiting', 'Jobs on the job list', work.waiting, 'now'),
+    count('jobsWaiting', 'Jobs on the job board', work.waiting, 'now'),
     count('openJobs', 'Jobs not done yet', work.tracker.submitted - work.tracker.done - work.tracker.lost, 'now'),
     count('highestToken', 'Highest fencing token that storage accepted (0: none)', writes.fence.token, 'now'),
   ];

@@ -104,6 +104,7 @@ const config: ConfigOf<typeof workerSetup> = {
     off: { on: { boot: { target: 'asking', actions: 'boot', description: 'starts up' } } },
     asking: {
       description: 'Waits for the next job from the queue.',
+      meta: { label: 'waiting' },
       entry: 'receive',
       on: {
         received: [
@@ -234,6 +235,7 @@ const config: ConfigOf<typeof workerSetup> = {
         },
         processing: {
           description: 'Works on the job.',
+          meta: { label: 'working' },
           on: {
             'timer.work': [
               {

@@ -88,10 +88,10 @@ describe.each(Object.entries(SCREENS))('on the %s', (_, { compared, single }) =>
 
   it('requests break on a stopped task while its address is cached', () => {
     const scene = draw('cached-address', 'first', 6_500);
-    expect(getText(scene, 'worker-3')).toMatch(/stopped.*cached (for )?3 s/);
-    expect(getState(scene, 'worker-3')).toContain('cached for 3 s more');
+    expect(getText(scene, 'worker-3')).toMatch(/stopped.*cached (for )?2\.5 s/);
+    expect(getState(scene, 'worker-3')).toContain('cached for 2.5 s more');
     expect(hasTornCard(scene, 'worker-3')).toBe(true);
-    expect(scene.expiresAtMicros).toBe(7e6);
+    expect(scene.expiresAtMicros).toBe(6.6e6);
     expect(getText(draw('cached-address', 'second', 6_500), 'worker-3')).toContain('cached');
     expect(getText(draw('cached-address', 'first', 9_100), 'worker-3')).not.toContain('cached');
   });

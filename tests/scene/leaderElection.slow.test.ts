@@ -35,7 +35,7 @@ describe('a leader whose link to the lock service is cut', () => {
 
   it('holds a lease that counts down', () => {
     expect(read(drawAt(2_900), 'lock-service')).toBe('lock service|C1 holds the lease|3 s lease');
-    expect(read(drawAt(4_500), 'lock-service')).toBe('lock service|C1 holds the lease, not renewed|2 s left');
+    expect(read(drawAt(4_500), 'lock-service')).toBe('lock service|C1 holds the lease, not renewed|1.5 s left');
   });
 
   it('then only thinks that it leads, with no change of role', () => {

@@ -20,10 +20,10 @@ describe.each([
 ])('on %s', (_, viewport) => {
   test('a draining worker counts its grace period down', () => {
     const { text, state, gauges, scene } = drawWorker(createStopScenario(DEPLOY), 6_500, viewport);
-    expect(text).toMatch(/\b3 s\b/);
-    expect(state).toMatch(/draining.*3 s of its grace period left/);
+    expect(text).toMatch(/\b2\.5 s\b/);
+    expect(state).toMatch(/draining.*2\.5 s of its grace period left/);
     expect(gauges).toContainEqual(expect.objectContaining({ startMicros: 4e6, endMicros: 9e6, shows: 'left' }));
-    expect(scene.expiresAtMicros).toBe(7e6);
+    expect(scene.expiresAtMicros).toBe(6.6e6);
   });
 
   test('without a limit, it is just draining', () => {

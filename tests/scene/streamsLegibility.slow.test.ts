@@ -53,7 +53,7 @@ function findMissing(scene: Scene, view: View, words: string): string[] {
   const customers = new Set<string>();
   // With leases, a line marks the checkpoint, and there are no offsets and no lag.
   const hasLeases = view.parameters.ownership === 'leases';
-  if (hasLeases) for (const pattern of ['^checkpoint$', '^leases']) need(pattern);
+  if (hasLeases) for (const pattern of ['^checkpoint$', '^lease(s| store)']) need(pattern);
   for (const partition of getShownPartitions(view)) {
     need(partition === 'retry' ? '^retry' : `^(P|partition )${partition}$`);
     if (hasLeases) continue;

@@ -127,7 +127,7 @@ describe('leases', () => {
     expect(getLeases(draw(13_500).scene)).toEqual([...kept, 'consumer 2', 'renewed', 'consumer 2', 'renewed']);
   });
 
-  it('of a crashed consumer count down second by second, and are then free', () => {
+  it('of a crashed consumer count down, and are then free', () => {
     const draw = start(
       getScenario('lease-stolen', {
         script: [{ atMs: 5_000, do: 'crash', target: 'consumer-1' }],
@@ -136,9 +136,9 @@ describe('leases', () => {
     );
     // The last renewal was just after 3.3 s.
     const { scene } = draw(6_000);
-    expect(getLeases(scene)).toContain('expires in 3 s');
-    expect(scene.expiresAtMicros).toBeLessThanOrEqual(msToMicros(7_000));
-    expect(getLeases(draw(scene.expiresAtMicros / 1_000).scene)).toContain('expires in 2 s');
+    expect(getLeases(scene)).toContain('expires in 2.4 s');
+    expect(scene.expiresAtMicros).toBeLessThanOrEqual(msToMicros(6_100));
+    expect(getLeases(draw(scene.expiresAtMicros / 1_000).scene)).toContain('expires in 2.3 s');
     expect(getLeases(draw(8_950).scene)).toEqual(['free', 'free', 'free', 'free']);
   });
 

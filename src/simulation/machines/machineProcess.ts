@@ -52,7 +52,7 @@ export function machineProcess<D>({
   };
 }
 
-const isMachineProcess = (implementation: object): implementation is MachineProcess<unknown> =>
+export const isMachineProcess = (implementation: object): implementation is MachineProcess<unknown> =>
   'machine' in implementation;
 
 /** Undefined if the process is not run by a machine. */

@@ -9,8 +9,8 @@ const NEVER_DISABLED = ['bulk-import', 'send-job'];
 
 test.for(SETUP_IDS)('the buttons of %s and its world are verbs, and a disabled one has a reason', (preset) => {
   const player = openPlayground(preset, 0);
-  const { buttons, repairButtons = [] } = player.playground;
-  const all = [...buttons, ...repairButtons, ...player.state.world.actions.filter((action) => action.kind === 'press')];
+  const { buttons } = player.playground;
+  const all = [...buttons, ...player.state.world.actions.filter((action) => action.kind === 'press')];
   expect(all.filter(({ id, getDisabledReason }) => !getDisabledReason && !NEVER_DISABLED.includes(id))).toEqual([]);
   for (const pressed of all) {
     const command = pressed.command(player.view);

@@ -61,7 +61,8 @@ export const stage: SceneDescription<SharedState> = {
       case 'jobQueued':
       case 'effectApplied':
       case 'duplicateRecognised':
-        return [[data.by, address]];
+        // The database itself commits the end of an expired claim.
+        return data.by === address ? [] : [[data.by, address]];
       default:
         return [];
     }

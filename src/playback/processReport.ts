@@ -71,8 +71,9 @@ export function readProcess(input: Input, address: Address): ProcessReport | und
   const { facts, table } = readKnowledge(process, notes, context);
   const display = (text: string) => keepUnitsAttached(applyTerms(world, text));
   const displayAll = (sentences: Sentences) => sentences.flatMap((sentence) => (sentence ? [display(sentence)] : []));
+  const title = world.processes.find(({ kind }) => kind === process.kind)?.getTitle?.(view.parameters);
   return {
-    title: capitalize(display(context.getName(address)).replace(/^the /, '')),
+    title: capitalize(title ?? display(context.getName(address)).replace(/^the /, '')),
     state: display({ up: findStateLabel(process) ?? '', paused: 'frozen', crashed: 'down' }[process.status]),
     purpose: display(notes.getPurpose(context)),
     conditions: displayAll(describeConditions(process, view, context)),

@@ -3,7 +3,7 @@ import { createDecisionReader } from '../../../playback/lastDecision.ts';
 import { MICROS_PER_MS } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import { formatDuration } from '../../../ui/index.ts';
-import { useSessionStore } from '../useSession.ts';
+import { useSession, useSessionStore } from '../useSession.ts';
 import styles from './ProcessCard.module.css';
 import { getStepRules } from './stepActions.ts';
 import { useStepOnCard, useStepStore } from './stepStore.ts';
@@ -12,6 +12,8 @@ import { useStepOnCard, useStepStore } from './stepStore.ts';
 const MAX_SENTENCES = 2;
 /** Leaves a frame between two slices of a long search. */
 const SEARCH_GAP_MS = 20;
+/** Fast playback can outrun a search, which must then stay a small share of the CPU time. */
+const PLAYING_SEARCH_GAP_MS = 120;
 
 function describeAge(micros: Micros): string {
   return micros < MICROS_PER_MS ? 'just now' : `${formatDuration(micros - (micros % MICROS_PER_MS))} ago`;
@@ -24,11 +26,12 @@ export function LastDecision({ address, nowMicros }: { readonly address: Address
   const [, searchOn] = useReducer((count: number) => count + 1, 0);
   const result = read();
   const isSearching = result === 'searching';
+  const gapMs = useSession(({ playing }) => (playing ? PLAYING_SEARCH_GAP_MS : SEARCH_GAP_MS));
   useEffect(() => {
     if (!isSearching) return;
-    const timer = setInterval(searchOn, SEARCH_GAP_MS);
+    const timer = setInterval(searchOn, gapMs);
     return () => clearInterval(timer);
-  }, [isSearching]);
+  }, [isSearching, gapMs]);
 
   const decision = isSearching ? undefined : result;
   const text = decision?.sentences.slice(0, MAX_SENTENCES).join(' ');

@@ -36,7 +36,8 @@ const SCENARIO_TAPS = [
 
 /** @type {Tap[]} */
 const PLAYGROUND_TAPS = [
-  { label: 'Kill', ...THIRD_PROCESS },
+  { label: 'a process', ...THIRD_PROCESS },
+  { label: 'Kill', selector: '[data-card] button', name: 'Kill' },
   { label: 'Fix it', name: 'Fix it' },
   { label: 'a fix', selector: '[role="switch"]' },
   { label: 'tools', name: 'What a click does', opens: true },

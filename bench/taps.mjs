@@ -8,7 +8,7 @@ import { sleep } from './tab.mjs';
 
 export const PHONE = { width: 390, height: 664, isPhone: true };
 
-/** In a playground, a tap on a process kills it. */
+/** A tap on it opens its card, or kills it after `chooseKill`. */
 export const THIRD_PROCESS = { selector: '[data-address="worker-3"], [data-address="server-3"]' };
 
 /**
@@ -27,6 +27,14 @@ function findCentre({ selector = 'button', name = '' }) {
  * @param {Target} target
  */
 export const tap = async (tab, target) => tab.tap(await tab.until(findCentre, target));
+
+/** @param {Tab} tab */
+export async function chooseKill(tab) {
+  await tap(tab, { name: 'What a click does' });
+  await sleep(500);
+  await tap(tab, { selector: '[role="menuitemradio"]', name: 'Kill' });
+  await sleep(500);
+}
 
 /**
  * CPU milliseconds from pointerup to the next frame, and in the half second from pointerup. The latter includes

@@ -36,7 +36,7 @@ export type MetricResults = {
   readonly [id in MetricId]?: number | null | { readonly [window: string]: number | null };
 };
 
-/** A process at the end, as the inspector shows it; a crashed one shows no data. */
+/** A process at the end, as a card's raw data shows it; a crashed one shows no data. */
 type FinalProcess = {
   readonly kind: string;
   readonly status: 'up' | 'paused' | 'crashed';

@@ -17,7 +17,13 @@ export function describeConditions(process: ProcessView, view: WorldView, contex
   ];
 }
 
-function describeStatus({ status, statusSinceMicros, stop, refusesConnections, heldCount }: ProcessView): Sentences {
+export function describeStatus({
+  status,
+  statusSinceMicros,
+  stop,
+  refusesConnections,
+  heldCount,
+}: ProcessView): Sentences {
   if (status === 'up') return [];
   const time = formatTime(statusSinceMicros);
   if (status === 'paused')
@@ -36,7 +42,7 @@ function describeStatus({ status, statusSinceMicros, stop, refusesConnections, h
   ];
 }
 
-function describePlannedStop({ termination, version, isOutdated }: ProcessView): Sentences {
+export function describePlannedStop({ termination, version, isOutdated }: ProcessView): Sentences {
   const limit =
     termination?.deadlineMicros === undefined
       ? 'It may take as long as it needs.'

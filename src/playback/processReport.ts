@@ -22,7 +22,7 @@ import { applyTerms } from '../simulation/scenarios/terms.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import { capitalize } from '../utils/text.ts';
 
-export type Fact = { readonly label: string; readonly text: string; readonly value: FactValue };
+type Fact = { readonly label: string; readonly text: string; readonly value: FactValue };
 
 type Table = {
   readonly title: string;

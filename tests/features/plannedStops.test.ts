@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { getAvailableActions } from '../../src/features/panels/Actions/availableActions.ts';
 import { getNodeActions } from '../../src/features/panels/NodeMenu/nodeActions.ts';
-import { describeDown, describePlannedStop } from '../../src/narration/processConditions.ts';
+import { formatTime } from '../../src/format/clock.ts';
+import { describePlannedStop, describeStatus } from '../../src/narration/processConditions.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { runTo } from '../scene/support.ts';
 import { createStopScenario } from '../support/plannedStops.ts';
@@ -27,7 +28,7 @@ test('a deploy is offered unless one is running', () => {
 
 test('the inspector gives the deadline, the kill, the restart and the version', () => {
   const [draining, killed] = [6_000, 9_500].map((atMs) => getViewAt(atMs).process('worker-1')!);
-  expect(describePlannedStop(draining!).join(' ')).toMatch(/told to stop at 0:04.*killed at 0:09.*version 1, the old/);
-  expect(describeDown(killed!)).toContain('killed at the end of its grace period');
-  expect(describePlannedStop(killed!)[0]).toMatch(/restarts at 0:10/);
+  expect(describePlannedStop(draining!).join(' ')).toMatch(/told to stop at 0:04.*killed at 0:09.*version 1, an old/);
+  expect(describeStatus(killed!)[0]).toMatch(/killed.*grace period/);
+  expect(formatTime(killed!.restartAtMicros!)).toMatch(/^0:10/);
 });

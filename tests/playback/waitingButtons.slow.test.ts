@@ -61,10 +61,12 @@ describe('an armed button', () => {
     expect(player.state.armed).toEqual([]);
   });
 
-  test('resumes a paused run', () => {
+  test('waits for Play in a paused run', () => {
     const player = openIdleOutbox();
     player.state.pause();
-    expect(player.toggleArmed(KILL).state.playing).toBe(true);
+    expect(player.toggleArmed(KILL).state.playing).toBe(false);
+    player.state.play();
+    expect(getScript(player.wait(8.1)).at(-1)).toMatchObject({ do: 'crash', target: 'web-app' });
   });
 
   test.each<[string, (player: PlaygroundDriver) => void]>([

@@ -104,7 +104,7 @@ export interface Process<S = unknown, D = unknown> {
   lastTransitions?(state: S): readonly StateTransition[] | undefined;
   /** The data that invariants and metrics read. */
   getData(state: S): unknown;
-  /** The state as shown by the page, the CLI and the inspector. */
+  /** The state as shown by the CLI and a card's raw data. */
   inspect(state: S): Json;
   /**
    * What the next process at this address boots from if its disk is empty, after a wipe or a scale-in. Ids identify jobs,

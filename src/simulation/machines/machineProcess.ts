@@ -10,9 +10,9 @@ export type KeyFacts = { readonly [label: string]: string | number | boolean | u
 
 export type MachineProcessOptions<D> = {
   readonly machine: AnyStateMachine;
-  /** What the inspector and the CLI show; by default all data. */
+  /** What a card's raw data and the CLI show; by default all data. */
   readonly inspect?: (data: D, state: string) => Json;
-  /** Up to six values that the States view and the inspector show first. */
+  /** Up to six values that the States view and a step's card show. */
   keyFacts?(data: D, parameters: Parameters): KeyFacts;
   /** See `Process.getIdCounters`. The machine gets the result as the `disk` of its `boot` event. */
   readonly getIdCounters?: (data: D) => unknown;
@@ -63,14 +63,3 @@ export function getMachineProcess(process: ProcessView | undefined): MachineProc
 
 /** A machine with only one state besides `off` offers no chart. */
 export const hasStatechart = (machine: AnyStateMachine): boolean => getLeaves(machine.root).length > 2;
-
-/** The `description` of each state, by its path. */
-export function describeStates(machine: AnyStateMachine): ReadonlyMap<string, string> {
-  const descriptions = new Map<string, string>();
-  const visit = (node: AnyStateMachine['root']): void => {
-    if (node.description !== undefined) descriptions.set(node.path.join('.'), node.description);
-    for (const child of Object.values(node.states)) visit(child);
-  };
-  visit(machine.root);
-  return descriptions;
-}

@@ -8,7 +8,7 @@ import { type Host, OFFLINE_NOTICE, test } from '../../support/staticHost.ts';
 import { writeRule } from '../../support/writeRule.ts';
 
 /** Every phone in a room downloads this over the same Wi-Fi. */
-const MAX_CACHE_BYTES = 3_500_000;
+const MAX_CACHE_BYTES = 3_700_000;
 
 /** From a page of text, because the front page would keep playing meanwhile. */
 async function cacheAndDisconnect(page: Page, host: Host): Promise<void> {

@@ -124,6 +124,7 @@ describe.each(catalogue.worlds.map((world) => [world.id, world] as const))('stag
       if (actions.some((action) => !available.has(action))) {
         performKeyAction(session, 'K');
         // In a playground, the kill waits for its moment.
+        session.getState().play();
         while (session.getState().armed.length > 0) session.getState().advance(250);
         collect();
       }

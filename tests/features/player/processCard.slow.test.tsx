@@ -96,7 +96,7 @@ it('shows a server’s own term and vote, and folds the raw data', async () => {
 
 it.each([
   [200, /200.ms ahead/],
-  [-200, /200.ms back/],
+  [-200, /200.ms behind/],
 ])('shows a clock offset of %i ms', async (offsetMs, text) => {
   await visit('s=sandbox-raft&t=900&sel=server-1');
   act(() => getRun().perform({ do: 'skew', target: 'server-1', offsetMs }));

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { assign, createMachine, not, raise, sendTo } from 'xstate';
 import type { Effect, Env, Process } from '../../../src/simulation/kernel/types.ts';
-import { describeStates, machineProcess } from '../../../src/simulation/machines/machineProcess.ts';
+import { machineProcess } from '../../../src/simulation/machines/machineProcess.ts';
 import type { MachineEvent } from '../../../src/simulation/machines/types.ts';
 import { findUnsupportedFeature } from '../../support/refusals.ts';
 import { act, delay, when } from '../../support/untypedMachine.ts';
@@ -144,10 +144,6 @@ describe('a machine as a process', () => {
       states: { off: { on: { boot: 'left' } }, left: { always: 'right' }, right: { always: 'left' } },
     });
     expect(() => booted(machineProcess({ machine: circle }) as unknown as Process)).toThrow(/circle .* never rests/);
-  });
-
-  it('exposes the state descriptions', () => {
-    expect(describeStates(lamp).get('lit.blinking')).toBe('Pressed too often.');
   });
 });
 

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { formatPlaybackClock } from '../../../format/clock.ts';
 import { formatDuration } from '../../../format/duration.ts';
-import { describeDown } from '../../../narration/processConditions.ts';
+import { describeStatus } from '../../../narration/processConditions.ts';
 import { OFF } from '../../../simulation/machines/statechart.ts';
 import { Button, ChevronDownIcon, cx, Menu, MenuButton, type MenuItem } from '../../../ui/index.ts';
 import { capitalize } from '../../../utils/text.ts';
@@ -69,7 +69,7 @@ export function Details({ model, kinds, placement, stepper }: DetailsProps) {
       <div className={styles.summary} aria-live={isPlaying ? 'off' : 'polite'}>
         {(!isCompact || lastStep === undefined) && (
           <p className={styles.description}>
-            {stateId === OFF ? describeDown(focused) : model.getState(stateId).description}
+            {stateId === OFF ? describeStatus(focused).filter(Boolean).join(' ') : model.getState(stateId).description}
           </p>
         )}
         {lastStep && (

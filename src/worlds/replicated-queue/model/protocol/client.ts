@@ -78,7 +78,7 @@ export function copyClient(client: Client): MutableCopy<Client> {
   };
 }
 
-/** A client as the inspector shows it. */
+/** A client as a card's raw data shows it. */
 export function inspectClient(client: Client): Json {
   const { waiting, ...rest } = client;
   return { ...rest, waiting: waiting.size + client.owed };

@@ -4,10 +4,10 @@ import { entriesFrom } from './log.ts';
 import type { Leadership, Server } from './server.ts';
 import { machineJson } from './stateMachine.ts';
 
-/** How many entries of a log the inspector and the terminal show. */
+/** How many entries of a log a card's raw data and the terminal show. */
 const MAX_ENTRIES_SHOWN = 20;
 
-/** A server as the page, the terminal and the inspector show it: its own view, in the terms of Raft. */
+/** A server as the page and the terminal show it: its own view, in the terms of Raft. */
 export function inspectServer(server: Server, state: string): Json {
   const { disk, commitIndex, lastApplied, configuration, leaderId, candidacy, leadership, incoming } = server;
   const { currentTerm, votedFor, log } = disk;

@@ -153,10 +153,10 @@ function settled(machine: StateMachine, queue: JobQueue): Performed {
   return { machine: withQueue(machine, queue), result: { isAccepted: queue !== machine.queue } };
 }
 
-/** The longest list that the inspector shows. */
+/** The longest list that a card's raw data shows. */
 const MAX_ITEMS_SHOWN = 50;
 
-/** The state as the inspector shows it: all counts, and at most fifty items of each list (the last fifty of finished jobs). */
+/** The state as a card's raw data shows it: all counts, and at most fifty items of each list (the last fifty of finished jobs). */
 export function machineJson(machine: StateMachine): Json {
   const { queue, values, sessions } = machine;
   const counts = countJobs(queue);

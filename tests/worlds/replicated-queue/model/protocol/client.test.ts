@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeStates } from '../../../../../src/simulation/machines/machineProcess.ts';
+import { getLeaves } from '../../../../../src/simulation/machines/flatMachine.ts';
 import { clientMachine } from '../../../../../src/worlds/replicated-queue/model/protocol/client.machine.ts';
 import type { ClientRequest } from '../../../../../src/worlds/replicated-queue/model/protocol/index.ts';
 import { NEW_REQUESTER } from '../../../../../src/worlds/replicated-queue/model/protocol/requester.ts';
@@ -431,7 +431,8 @@ describe('the workload', () => {
 
 describe('a client’s description on the stage', () => {
   it('has a sentence for each state', () => {
-    expect([...describeStates(clientMachine).keys()].sort()).toEqual(['gone', 'idle', 'registering', 'waiting']);
+    const described = getLeaves(clientMachine.root).filter(({ description }) => description);
+    expect(described.map(({ key }) => key).sort()).toEqual(['gone', 'idle', 'registering', 'waiting']);
   });
 
   it('shows the backlog as a count', () => {

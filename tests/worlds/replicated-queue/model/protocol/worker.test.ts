@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeStates } from '../../../../../src/simulation/machines/machineProcess.ts';
+import { getLeaves } from '../../../../../src/simulation/machines/flatMachine.ts';
 import { queueCounts } from '../../../../../src/worlds/replicated-queue/model/protocol/stateMachine.ts';
 import { workerMachine } from '../../../../../src/worlds/replicated-queue/model/protocol/worker.machine.ts';
 import { FakeClusterRun, respondAsLeader } from '../../../../support/fakeCluster.ts';
@@ -138,6 +138,7 @@ describe('a worker of the replicated queue', () => {
 
   it('has a sentence for each state', () => {
     const states = ['asking', 'gone', 'registering', 'resting', 'settling', 'working'];
-    expect([...describeStates(workerMachine).keys()].sort()).toEqual(states);
+    const described = getLeaves(workerMachine.root).filter(({ description }) => description);
+    expect(described.map(({ key }) => key).sort()).toEqual(states);
   });
 });

@@ -83,7 +83,7 @@ function findProblems(stage: ReturnType<typeof openStage>, { missPx }: Device): 
     }
     for (const { box, subject } of getDataAreas(object).filter(({ isHeld }) => !isHeld)) {
       const centre = getCentre(box);
-      const opensOwner = findTarget(centre)?.kind === 'contents' && contains(box, object.body);
+      const opensOwner = findTarget(centre)?.kind === 'contents' && scene.nodes.some(({ body }) => contains(box, body));
       if (
         subject &&
         !opensOwner &&

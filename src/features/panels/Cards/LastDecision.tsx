@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useReducer, useRef } from 'react';
-import { createDecisionReader } from '../../../playback/lastDecision.ts';
+import { createDecisionReader, type Decision } from '../../../playback/lastDecision.ts';
 import { MICROS_PER_MS } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../../simulation/kernel/types.ts';
 import { formatDuration } from '../../../ui/index.ts';
@@ -33,7 +33,12 @@ export function LastDecision({ address, nowMicros }: { readonly address: Address
     return () => clearInterval(timer);
   }, [isSearching, gapMs]);
 
-  const decision = isSearching ? undefined : result;
+  // A slow device needs several slices to catch up with playback, and the text must not flicker meanwhile.
+  const latest = useRef<Decision>(undefined);
+  const isCatchingUp = session.getState().playing && (latest.current?.atMicros ?? 0) <= nowMicros;
+  if (!isSearching) latest.current = result;
+  else if (!isCatchingUp) latest.current = undefined;
+  const decision = latest.current;
   const text = decision?.sentences.slice(0, MAX_SENTENCES).join(' ');
   const step = useStepStore(({ shown }) => (text && shown?.text.includes(text) ? shown : undefined));
   useStepOnCard(step !== undefined);

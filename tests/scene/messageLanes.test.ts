@@ -133,7 +133,7 @@ describe.each(['sandbox-retries', 'sandbox-uneven'])('the job in front in %s', (
     const names = [legs[0]![1], ...legs.map((line) => line[3])].map(
       (at) => lanes.lanes.find((lane) => lane.at === at)?.name,
     );
-    expect(names.join()).toMatch(/^uploads,(queue|balancer),worker \d,album$/);
+    expect(names.join()).toMatch(/^(producer,queue|clients,balancer),worker \d,album$/);
     expect(new Set(symbols.map(({ appearance }) => appearance.job?.id))).toEqual(new Set([jobId]));
   });
 

@@ -107,7 +107,6 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   views: [
     'features/panels/secondaryViews.ts',
     'features/panels/Transport/WindowFrame.tsx',
-    'features/player/stage/Pane.tsx',
     'simulation/machines/statechart.ts',
   ],
   // A library link loads these during its first run.

@@ -167,6 +167,8 @@ export const action = (page: Page, name: string) =>
 export const unfoldActions = (page: Page): Promise<void> =>
   page.getByRole('button', { name: 'What you can do', expanded: false }).click();
 
+export const processCard = (page: Page) => page.getByRole('region', { name: 'Process', exact: true });
+
 /** Picks a tool from the row, or from the menu that it is folded into. */
 export async function pickTool(page: Page, name: 'Kill' | 'Freeze' | 'Slow' | 'Cut' | 'Inspect'): Promise<void> {
   const row = page.getByRole('radiogroup', { name: 'What a click does' });

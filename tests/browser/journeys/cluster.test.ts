@@ -12,6 +12,7 @@ import {
   menuItem,
   node,
   PHONE,
+  processCard,
   readDetails,
   scrubTo,
   test,
@@ -83,10 +84,7 @@ test('a server’s menu cuts a link in one direction', async ({ open }) => {
   const { page } = await open('#/play?s=kill-the-leader&t=300', PHONE);
   await waitForPlayer(page);
   await node(page, 'server-1').tap();
-  await page
-    .getByRole('complementary', { name: 'State machine of server 1' })
-    .getByRole('button', { name: 'More' })
-    .tap();
+  await processCard(page).getByRole('button', { name: 'More' }).tap();
   await menuItem(page, /^Cut the link to/).tap();
   await menuItem(page, /^To server 3/).tap();
   await menuItem(page, /^Only from server 1 to server 3/).tap();

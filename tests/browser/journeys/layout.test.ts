@@ -22,6 +22,7 @@ import {
   pause,
   play,
   primaryButton,
+  processCard,
   readDetails,
   scrubTo,
   speedUpPlayback,
@@ -285,26 +286,25 @@ test.for([
   ['light', LAPTOP],
   ['dark', PHONE],
   ['projector', PROJECTOR],
-] as const)('in the %s theme, the pane, a menu and Details are accessible', async ([theme, device], { open }) => {
-  const { page } = await open(`#/play?s=naive&t=3000&sel=worker-1&theme=${theme}`, {
-    ...device,
-    reducedMotion: 'reduce',
-  });
-  await page
-    .getByRole('complementary', { name: /^State machine/ })
-    .getByRole('group')
-    .first()
-    .waitFor();
-  expect.soft(await findAccessibilityViolations(page), 'the pane').toEqual([]);
-  await button(page, 'Menu$').click();
-  await page.getByRole('menu').waitFor();
-  expect.soft(await findAccessibilityViolations(page), 'the menu').toEqual([]);
-  await page.keyboard.press('Escape');
-  for (const tab of ['What if', 'Guarantees']) {
-    await readDetails(page, tab);
-    expect.soft(await findAccessibilityViolations(page), tab).toEqual([]);
-  }
-});
+] as const)(
+  'in the %s theme, a process’s card, a menu and Details are accessible',
+  async ([theme, device], { open }) => {
+    const { page } = await open(`#/play?s=naive&t=3000&sel=worker-1&theme=${theme}`, {
+      ...device,
+      reducedMotion: 'reduce',
+    });
+    await processCard(page).getByRole('heading', { name: 'Now' }).last().waitFor();
+    expect.soft(await findAccessibilityViolations(page), 'the card').toEqual([]);
+    await button(page, 'Menu$').click();
+    await page.getByRole('menu').waitFor();
+    expect.soft(await findAccessibilityViolations(page), 'the menu').toEqual([]);
+    await page.keyboard.press('Escape');
+    for (const tab of ['What if', 'Guarantees']) {
+      await readDetails(page, tab);
+      expect.soft(await findAccessibilityViolations(page), tab).toEqual([]);
+    }
+  },
+);
 
 /**
  * The controls that don't respond across 44 px in both directions. Hit testing counts pseudo-elements, and finds

@@ -1,5 +1,16 @@
 import type { Page } from 'playwright';
-import { button, expect, expectAbsent, node, PROJECTOR, panel, pause, play, showTools } from '../../support/journey.ts';
+import {
+  button,
+  expect,
+  expectAbsent,
+  node,
+  PROJECTOR,
+  panel,
+  pause,
+  play,
+  processCard,
+  showTools,
+} from '../../support/journey.ts';
 import { expectSameRun, liveTest as test } from '../../support/liveSession.ts';
 
 const controls = (page: Page) => page.getByRole('region', { name: 'Controls' });
@@ -45,7 +56,7 @@ test('phones follow the wall out of a workshop and into a playground, and break 
   expect(await slider(phone, 'Network delay').isDisabled()).toBe(true);
   const server = await getCentre(phone, 'server-2', 'circle');
   await phone.touchscreen.tap(server.x, server.y);
-  await phone.getByRole('complementary', { name: 'State machine of server 2' }).getByLabel('Close').click();
+  await processCard(phone).getByLabel('Close').click();
   await expectAbsent(phone.locator('[data-notice]'));
 
   await button(wall, '1 here').click();

@@ -19,6 +19,7 @@ import {
   PHONE,
   pickTool,
   pressProcess,
+  processCard,
   scrubTo,
   tapView,
   test,
@@ -90,10 +91,11 @@ const INPUTS = [
 describe.each(INPUTS)('by $input', ({ input, device, press }) => {
   test('each tool acts on a process, a second press takes it back, and the run plays on', async ({ open }) => {
     const page = await openPlaying(open, 'sandbox-queue', device);
-    await node(page, 'worker-1', /kill$/).waitFor();
+    await node(page, 'worker-1', input === 'touch' ? /inspect$/ : /kill$/).waitFor();
     await press(page, 'worker-1');
-    await node(page, 'worker-1', /crashed.*restart$/).waitFor();
+    if (input === 'touch') await processCard(page).getByRole('button', { name: 'Kill' }).tap();
     await pickTool(page, 'Freeze');
+    await node(page, 'worker-1', /crashed.*restart$/).waitFor();
     await press(page, 'worker-1');
     await press(page, 'worker-2');
     await node(page, 'worker-2', /wake$/).waitFor();
@@ -101,7 +103,7 @@ describe.each(INPUTS)('by $input', ({ input, device, press }) => {
     for (let count = 0; count < 3; count++) await press(page, 'worker-2');
     await pickTool(page, 'Kill');
     await press(page, 'result-store');
-    await page.keyboard.press('Escape');
+    await processCard(page).getByLabel('Close').click();
     await expectActions(page, [
       'crash:worker-1',
       'restart:worker-1',
@@ -112,23 +114,26 @@ describe.each(INPUTS)('by $input', ({ input, device, press }) => {
     ]);
     await pickTool(page, 'Inspect');
     await press(page, 'worker-3');
-    const pane = page.getByRole('complementary', { name: 'State machine of worker 3' });
-    await pane.getByRole('group').first().waitFor();
-    await expect.poll(() => page.url()).toContain('sel=worker-3');
-    await pane.getByRole('button', { name: 'Close' }).click();
+    await processCard(page)
+      .getByRole('heading', { name: /^Worker 3/ })
+      .waitFor();
+    await expect.poll(() => page.url()).toContain('card=process-worker-3');
+    await processCard(page).getByRole('button', { name: 'Close' }).click();
     await expectPlaying(page);
   });
 
   test('the dead-letter queue lists its jobs, and Redrive sends one back', async ({ open }) => {
     const page = await openPlaying(open, 'sandbox-queue&set=maxReceiveCount:5,failureProbability:1', device);
+    await pickTool(page, 'Inspect');
     await press(page, 'dead-letter-queue');
-    const pane = page.getByRole('complementary', { name: 'Dead-letter queue' });
-    await fastForwardTo(pane.getByRole('listitem').filter({ hasText: 'A transient failure' }).first());
-    await pane.getByRole('button', { name: 'Redrive job 1', exact: true }).click();
+    await fastForwardTo(processCard(page).getByRole('listitem').filter({ hasText: 'A transient failure' }).first());
+    await processCard(page).getByRole('button', { name: 'Redrive job 1', exact: true }).click();
     await press(page, 'broker');
-    await button(page, 'Kill the queue').click();
+    await processCard(page)
+      .getByRole('heading', { name: /^Queue/ })
+      .waitFor();
+    await processCard(page).getByRole('button', { name: 'Kill' }).click();
     await expectActions(page, ['redrive:1', 'crash:broker']);
-    await button(page, 'Close').click();
     await expectPlaying(page);
   });
 
@@ -175,7 +180,7 @@ test('a mouse is told what a click does, cuts and restores a link, and a swipe i
 
 test('a finger that misses a process hits it and not its link, and a swipe cuts links', async ({ open }) => {
   const page = await openPlaying(open, 'sandbox-queue', PHONE);
-  await node(page, 'worker-2').waitFor();
+  await pickTool(page, 'Kill');
   const box = (await node(page, 'worker-2').locator('> rect').first().boundingBox())!;
   await page.touchscreen.tap(box.x + box.width / 2, box.y - 10);
   await expectActions(page, ['crash:worker-2']);
@@ -390,7 +395,7 @@ test('Share opens the same moment with the same playground, paused, and rewindin
   const { page: other } = await open(link, LAPTOP);
   await waitForIdle(other);
   await button(other, 'Play').waitFor();
-  await other.getByRole('complementary', { name: /^State machine/ }).waitFor();
+  await processCard(other).getByLabel('Close').click();
   expect(await getPositionMicros(other)).toBe(await getPositionMicros(page));
   await readout(other).locator('[data-meter]').first().waitFor();
   expect(await readout(other).locator('[data-meter]').evaluateAll(toMarkup)).toEqual(

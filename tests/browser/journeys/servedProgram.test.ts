@@ -8,6 +8,7 @@ import {
   LAPTOP,
   newDevice,
   node,
+  pickTool,
   pressProcess,
   test as visit,
   waitForIdle,
@@ -35,6 +36,7 @@ test('a learner saves a file, kills its worker in the tab, and shares the run', 
   writeFileSync(file, starter);
   await page.getByRole('region', { name: 'What happened' }).locator('[data-status="failed"]').waitFor();
   expect(await findAccessibilityViolations(page)).toEqual([]);
+  await pickTool(page, 'Kill');
   await pressProcess(page, 'worker-3');
   await page.getByText(/^Worker 3 was killed in line \d/).waitFor();
   expect(Object.keys(requests.at(-1)!)).toEqual(['version', 'level', 'seed', 'actions']);

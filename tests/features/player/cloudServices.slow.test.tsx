@@ -1,4 +1,4 @@
-import { act, screen } from '@testing-library/react';
+import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it } from 'vitest';
 import type { ServiceId } from '../../../src/curriculum/reference/services.ts';
@@ -54,11 +54,11 @@ it.each([
   screen.getByText('No setting here has this name or key.');
 });
 
-it('the inspector uses the service’s words', async () => {
-  open('s=cold-start&t=11000&p=inspector');
-  await getTitle();
-  act(() => getRun().select({ kind: 'address', id: 'dispatcher' }));
-  expect((await screen.findByText('Without an instance')).closest('dl')).not.toHaveTextContent(/worker/i);
+it('a process’s card uses the service’s words', async () => {
+  open('s=cold-start&t=11000&p=inspector&sel=dispatcher');
+  const card = (await screen.findByText('Knows')).closest('[data-card]');
+  expect(card).toHaveTextContent(/instance/i);
+  expect(card).not.toHaveTextContent(/worker/i);
 });
 
 it('a side of DynamoDB can’t get a session token', async () => {

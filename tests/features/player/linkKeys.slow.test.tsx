@@ -21,7 +21,6 @@ setUpPlayer();
 
 const COMPARISON = 's=naive&vs=exponential';
 const STEP = 'lesson=04-consensus&stage=context&step=kill-the-leader';
-const PANE = /^State machine of/;
 
 const findAside = (name: string | RegExp) => screen.findByRole('complementary', { name });
 
@@ -65,12 +64,12 @@ it.each([
   ['actions', 'What if'],
   ['promises', 'Guarantees'],
   ['log', 'Events'],
-  ['inspector', 'Events'],
   ['charts', 'Charts'],
   ['leadership', 'Charts'],
   ['log-grid', 'Charts'],
   ['operations', 'Charts'],
-  ['jobs', 'Jobs'],
+  // This run has no workers, and so no Jobs tab.
+  ['jobs', 'Events'],
   ['editor', 'Lesson editor'],
 ])('p=%s opens %s', async (panel, name) => {
   await visit(`s=kill-the-leader&p=${panel}`);
@@ -89,15 +88,15 @@ it.each([
 });
 
 describe('sel', () => {
-  it.each(['sandbox-raft', 'kill-the-leader'])('opens a process’s pane in %s', async (id) => {
+  it.each(['sandbox-raft', 'kill-the-leader'])('opens a process’s card in %s', async (id) => {
     await visit(`s=${id}&sel=server-2`);
-    expect(await findAside(PANE)).toHaveAccessibleName(/2$/);
+    expect(await screen.findByRole('heading', { name: /^Server 2/ })).toBeVisible();
   });
 
-  it('opens no pane beside a panel', async () => {
-    await visit('s=sandbox-raft&sel=server-2&p=inspector');
-    await findAside('Events');
-    expect(screen.queryByRole('complementary', { name: PANE })).toBeNull();
+  it('opens no card over a panel', async () => {
+    await visit('s=sandbox-raft&sel=server-2&p=charts');
+    await findAside('Charts');
+    expect(screen.queryByRole('region', { name: 'Process' })).toBeNull();
   });
 
   it.each([

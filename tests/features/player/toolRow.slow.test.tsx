@@ -28,19 +28,18 @@ setUpPlayer();
 describe('a lesson step', () => {
   const queryTools = () => screen.queryByText(/^What a click does/);
 
-  async function openWorkerMenu(): Promise<HTMLElement> {
+  async function openWorkerCard(): Promise<HTMLElement> {
     act(() => getRun().setStageView('picture'));
     fireEvent.click(await screen.findByRole('button', { name: /^Worker 1,/ }));
-    const pane = await screen.findByRole('complementary', { name: /^State machine of/ });
-    await userEvent.click(within(pane).getByRole('button', { name: /^More/ }));
-    return screen.findByRole('menu');
+    await screen.findByRole('heading', { name: /^Worker 1/ });
+    return screen.getByRole('region', { name: 'Process' });
   }
 
   async function expectNoFaults(): Promise<void> {
-    expect(await openWorkerMenu()).not.toHaveTextContent(/Kill|Freeze|Slow|Cut/);
+    expect(await openWorkerCard()).not.toHaveTextContent(/Kill|Freeze|Slow|Cut/);
     expect(queryTools()).toBeNull();
     expect(screen.queryByRole('group', { name: 'What you can do' })).toBeNull();
-    await userEvent.keyboard('{Escape}{Escape}');
+    await userEvent.keyboard('{Escape}');
     expect(getRun().edited).toBe(false);
   }
 
@@ -54,11 +53,10 @@ describe('a lesson step', () => {
     await skipToResult();
     await heading('At-most-once delivery');
 
-    await userEvent.click(within(await openWorkerMenu()).getByRole('menuitem', { name: 'Kill' }));
-    await userEvent.keyboard('{Escape}');
+    await userEvent.click(within(await openWorkerCard()).getByRole('button', { name: 'Kill' }));
     await waitFor(() => expect(getPanel()).not.toHaveTextContent('At-most-once delivery'));
     expect(queryTools()).toBeInTheDocument();
-    await userEvent.click(within(await openWorkerMenu()).getByRole('menuitem', { name: /^Restart/ }));
+    await userEvent.click(within(await openWorkerCard()).getByRole('button', { name: /^Restart/ }));
     expect(getRun().frame.view.process('worker-1')?.status).not.toBe('crashed');
   });
 

@@ -162,6 +162,16 @@ test('a worker’s card doesn’t reveal that its work is going to fail', async 
   expect(cards[1]).toBe(cards[0]);
 });
 
+test('the load balancer’s next turn is the worker that gets the next job, also while one is out of rotation', async () => {
+  const { run, facts, find } = await play('sandbox-uneven&r=7&do=set:healthCheckMs=500@1,crash:worker-2@1000', 12_000);
+  for (let turn = 0; turn < 6; turn++) {
+    const next = facts('dispatcher')['Next turn'];
+    const count = find('jobDispatched').length;
+    run.runUntil(run.nowMicros + 2_000_000);
+    expect(toName(find('jobDispatched')[count]!.data.to)).toBe(next);
+  }
+});
+
 test('the load balancer has no column for health that it never checks, and counts the rows that don’t fit', async () => {
   const { table } = (await play('sandbox-uneven&do=set:workers=12@1', 3_000)).read('dispatcher');
   expect(table!.columns).toHaveLength(1);

@@ -55,7 +55,7 @@ export const stepRules: StepRules<LeaderElection> = {
     if (parameters.strategy === 'session') return `${name(data.holder)} has the lowest sequence number`;
     return isJudgedByService(parameters)
       ? 'nobody else holds it'
-      : `the lease hasn’t changed since ${name(data.holder)} read it`;
+      : `nobody has renewed or taken the lease since ${name(data.holder)} last checked`;
   },
   isRoutine: ({ kind, data }) => (kind === 'effectApplied' ? data.times === 1 : ROUTINE_KINDS.includes(kind)),
   isPassive: ({ kind }) => kind === 'suspicionWrong',

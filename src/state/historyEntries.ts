@@ -84,7 +84,7 @@ export function updateHistoryEntry(entry: string, update: EntryUpdate): void {
   }
 }
 
-/** Whether the current entry's playground was paused before a reload or Back. */
+/** Whether the user had paused the current entry's run before a reload or Back. */
 export const wasLeftPaused = (): boolean => history.state?.isPaused === true;
 
 /** Returns the playback time saved in the current entry, which reload and Back restore. Undefined if there is none. */

@@ -16,6 +16,10 @@ export function hasBegun({
   return playing || Math.max(viewMicros, pendingSeekMicros) > msToMicros(opened.opensAtMs ?? 0);
 }
 
+/** Until a run with a question begins, the picture and the cards leave out what would give away its answer. */
+export const isBetOpen = (state: SessionState): boolean =>
+  state.scenario.question !== undefined && !state.isPlayground && !hasBegun(state);
+
 /**
  * Whether the run has revealed the answer to the scenario's question. Without `shownWhen`, that is at the end of the
  * run.

@@ -27,11 +27,12 @@ import { toPlaygroundState } from '../../playback/playground.ts';
 import type { RemoteControl } from '../../playback/remoteControl.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
-import { parseCardSubject } from '../../simulation/scenarios/cardSubject.ts';
+import { formatCardSubject, parseCardSubject } from '../../simulation/scenarios/cardSubject.ts';
 import type { OpenedLink } from '../../simulation/scenarios/linkFormat.ts';
 import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
 import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { useCardStore } from '../../state/cardStore.ts';
 import { getLoadedPreset, getLoadedWorld } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';
 import {
@@ -44,7 +45,7 @@ import {
 import { createLink, toLessonLink } from '../../state/links.ts';
 import { openLink } from '../../state/openLink.ts';
 import { PLAYGROUND_PANEL_ID } from '../../state/panelIds.ts';
-import { setPresentedPosition } from '../../state/positionStore.ts';
+import { setPresentedPosition, usePositionStore } from '../../state/positionStore.ts';
 import { getSolvedDares, subscribeToSolvedDares } from '../../state/solvedDares.ts';
 import { readTabValue, writeTabValue } from '../../state/tabStorage.ts';
 import { lazyModule } from '../../ui/index.ts';
@@ -263,6 +264,12 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     else openCard(getSelectedSession(session), card);
   }
 
+  /** It would hide the wall's next question. The trainer's card stays. */
+  function discardOwnCard(): void {
+    const { card } = useCardStore.getState();
+    if (card && formatCardSubject(card) !== view?.card) discardCard();
+  }
+
   /** Everyone plays a workshop's playground by themselves. A run that is already open there, as after a reload, stays. */
   function openOwnPlayground({ lesson, stage }: PresenterLocation): void {
     const link = `#/learn/${lesson}?stage=${stage}&step=${PLAYGROUND_STEP_ID}`;
@@ -285,6 +292,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (clock?.speed && original !== undefined)
       sessionLog.recordRun(original, { opened: createLink(original) ?? run.opened, now: run.now });
     const { lesson, stage, step = '', phase, own, poll, tried } = presenterLocation ?? {};
+    const { presented } = usePositionStore.getState();
+    if (phase && (presented?.step !== step || presented.phase !== phase)) discardOwnCard();
     setPresentedPosition(phase && { step, phase });
     const needsPlaygroundKey = isPlayground && original !== undefined && !isPlaygroundPreset(original);
     const playgroundLink = needsPlaygroundKey ? createLink(original, { panel: PLAYGROUND_PANEL_ID }) : undefined;

@@ -149,12 +149,14 @@ function Calls({ evidence, harm, hasHandlers, isActionPending }: CallsProps) {
 function KillInstruction({ hasHandlers }: { readonly hasHandlers: boolean }) {
   const verb = useClickVerb();
   const showsMessages = useSession(({ stageView }) => stageView === 'messages');
-  if (useTool() !== 'kill' || showsMessages) return null;
+  const tool = useTool();
+  if (showsMessages || (tool !== 'kill' && tool !== 'inspect')) return null;
+  const purpose = tool === 'kill' ? 'to kill it' : 'to open its card, where you can kill it';
   return (
     <p className={styles.empty}>
       {hasHandlers
-        ? `${verb} a server in the picture to kill it, and see what the others do.`
-        : `${verb} a process’s name in the picture to kill it. If it runs your code, you’ll see where it stops.`}
+        ? `${verb} a server in the picture ${purpose}, and see what the others do.`
+        : `${verb} a process’s name in the picture ${purpose}. If it runs your code, you’ll see where it stops.`}
     </p>
   );
 }

@@ -43,7 +43,11 @@ export function ProgramRun({ store, children }: Props & { readonly children: (pa
   useEffect(() => store.start(), [store]);
   useEffect(() => keepRunForReload(store), [store]);
   useEffect(() => clearSelectedStep, []);
-  useEffect(resetTool, []);
+  useEffect(() => {
+    resetTool();
+    // A level is a program's setup.
+    return store.subscribe((state, before) => state.level === before.level || resetTool());
+  }, [store]);
   useEffect(() => session && startFrameLoop(session).destroy, [session]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new run scrolls back to the picture, unless the user is typing.
   useEffect(() => {

@@ -33,6 +33,7 @@ describe('a link', () => {
     ['s=naive&t=900&sel=worker-2', 'worker-2'],
     ['s=naive&t=900&sel=broker&p=inspector', 'broker'],
     ['s=naive&t=900&sel=worker-2&p=inspector&view=states', 'worker-2'],
+    ['s=naive&t=900&sel=broker&p=log', 'broker'],
     ['s=naive&t=900&p=inspector', 'worker-1'],
     ['s=sandbox-database&r=7&do=set:apps=2@13733.101&t=26600&sel=app-1&card=step&event=223', 'app-1'],
   ])('%s opens the card of %s', async (query, address) => {
@@ -121,6 +122,14 @@ it.each(['process-server-5', 'step'])('shows a step’s sentence once: %s', asyn
   const text = findStepInView(getSession())!.sentences[0]!;
   await waitFor(() => expect(document.querySelector(`[data-card="${kind}"]`)).toHaveTextContent(text));
   expect(document.querySelector('[data-caption]')).not.toHaveTextContent(text);
+});
+
+it('shows no figure while the bet is open', async () => {
+  await visit('s=defaults-kubernetes&sel=coordinator-2');
+  const card = (await screen.findByLabelText('Faults')).parentElement!;
+  expect(card).not.toHaveTextContent(/\d/);
+  act(() => getRun().play());
+  await waitFor(() => expect(card).toHaveTextContent(/\d/));
 });
 
 it('removes a job’s route with its card', async () => {

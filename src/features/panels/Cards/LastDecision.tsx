@@ -40,6 +40,7 @@ export function LastDecision({ address, nowMicros }: { readonly address: Address
   else if (!isCatchingUp) latest.current = undefined;
   const decision = latest.current;
   const text = decision?.sentences.slice(0, MAX_SENTENCES).join(' ');
+  const rest = decision?.sentences.slice(MAX_SENTENCES) ?? [];
   const step = useStepStore(({ shown }) => (text && shown?.text.includes(text) ? shown : undefined));
   useStepOnCard(step !== undefined);
   // A phone's card may end above this section.
@@ -51,6 +52,12 @@ export function LastDecision({ address, nowMicros }: { readonly address: Address
     <section ref={section} className={styles.line} aria-busy={isSearching}>
       <h3>Last decision{decision && <small>{` ${describeAge(nowMicros - decision.atMicros)}`}</small>}</h3>{' '}
       <p>{text ?? (isSearching ? 'Searching the run …' : 'It hasn’t decided anything yet.')}</p>
+      {rest.length > 0 && (
+        <details>
+          <summary>{`And ${rest.length} more`}</summary>
+          {rest.join(' ')}
+        </details>
+      )}
     </section>
   );
 }

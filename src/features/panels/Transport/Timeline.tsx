@@ -49,7 +49,7 @@ export function Timeline() {
   };
 
   const onChange = (event: ChangeEvent<HTMLInputElement>) => {
-    if (session.getState().playing) session.getState().pause();
+    if (!session.getState().isPausedByUser) session.getState().pause();
     scheduleSeek(Number(event.target.value));
   };
 
@@ -67,7 +67,7 @@ export function Timeline() {
     }[event.key];
     if (to === undefined) return;
     event.preventDefault();
-    if (state.playing) state.pause();
+    if (!state.isPausedByUser) state.pause();
     state.seek(to);
   };
 

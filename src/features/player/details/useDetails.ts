@@ -42,13 +42,12 @@ export function useDetails(link: OpenedLink, isInLesson: boolean): OpenDetails |
   // This comes last, because the session opens the link's scenario only after these effects.
   useLayoutEffect(() => resetDetails(link.view.panel), [link]);
 
-  // Details or a process's card would hide the wall's next question from a participant.
+  // Details would hide the wall's next question from a participant.
   const presented = usePositionStore(({ presented }) => presented && `${presented.step} ${presented.phase}`);
   useLayoutEffect(() => {
     if (!isFollowing || presented === undefined) return;
     setOpenDetails(undefined);
-    if (session.getState().stageView === 'picture') session.setState({ selection: undefined });
-  }, [session, isFollowing, presented]);
+  }, [isFollowing, presented]);
 
   // On a phone, the sheet would cover an answer that was asked for in it.
   const card = useCardStore((state) => state.card);

@@ -38,7 +38,7 @@ function openStage(
 ) {
   const state = { ...session.getState(), playing };
   const controller = createSceneController(session, stages[state.world.id]!, viewport);
-  const context = { tool, isToolChosen: true, controller, canAct: true, canInjectFaults: true } as const;
+  const context = { tool, isInspecting: false, controller, canAct: true, canInjectFaults: true } as const;
   const scene = controller.picture();
   const findTarget = (point: Point) => findStageTarget(state, context, point, pointer);
   const isKillable = (address: string) => getClickEffect(state, context, { kind: 'process', address })?.verb === 'Kill';

@@ -136,7 +136,7 @@ describe('the States view', () => {
     renderStates('kill-the-leader', 20, { script });
     await findButton('Server 1: follower, frozen. S1');
     await userEvent.click(button('Server 2: down. S2'));
-    await details().findByText(/Its memory is gone/);
+    await details().findByText(/its memory is gone/);
     expect(screen.queryByText('Term')).toBeNull();
   });
 

@@ -14,7 +14,7 @@ export function createProgramNotes(builtIn: KindNotes, calls: readonly PendingCa
   };
 }
 
-const formatCall = ({ name, line }: PendingCall): string => (line > 0 ? `${name} in line ${line}` : name);
+const formatCall = ({ name, line }: PendingCall): string => (line > 0 ? `${name} on line ${line}` : name);
 
 function tabulateCalls(calls: readonly PendingCall[]): FactTable {
   const counts = new Map<string, number>();

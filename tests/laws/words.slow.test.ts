@@ -127,7 +127,10 @@ describe('each thing has one name', () => {
     const labels = collectLabels('src');
     const formerNames = /^(?:Crash|Fails|Messages lost|Cut off|Sandbox|Preset|World|Work queue)$/;
     expect(findMatches(formerNames, labels)).toEqual([]);
-    const fullLabels = labels.filter(({ key }) => key !== 'shortLabel');
+    // A card's table of a stream's partitions is no control.
+    const fullLabels = labels.filter(
+      ({ key, where }) => key !== 'shortLabel' && !where.includes('streams/explanations/processNotes'),
+    );
     expect(findMatches(/^Partition$/, fullLabels)).toEqual([]);
     // Only the transport pauses, and it is not a part of any world.
     const faultLabels = labels.filter(({ where }) => /^src\/(?:worlds|simulation)\//.test(where));

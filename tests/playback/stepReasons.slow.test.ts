@@ -24,7 +24,7 @@ test.each<[string, Scenario['parameters'], RegExp]>([
   ['sandbox-balancer', { openJobsLimit: 1 }, /because.*limit is 1/],
   ['sandbox-balancer', { brokenWorkers: [1], breakerFailures: 2 }, /breaker.*because.*2 failures/],
   ['sandbox-leader', { strategy: 'lease', expiryJudgedBy: 'service' }, /refuses.*because coordinator \d holds/],
-  ['sandbox-leader', { strategy: 'lease', expiryJudgedBy: 'standby' }, /grants.*because.*hasn’t changed/],
+  ['sandbox-leader', { strategy: 'lease', expiryJudgedBy: 'standby' }, /grants.*because.*nobody has renewed/],
   ['sandbox-leader', { storageChecksTokens: false }, /accepts.*because.*doesn’t check/],
   ['sandbox-leader', { storageChecksTokens: true }, /accepts.*because.*no higher token/],
   ['sandbox-stream', { key: 'customer' }, /Ada’s record.*because.*key “Ada”/],

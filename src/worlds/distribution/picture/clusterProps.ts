@@ -6,6 +6,7 @@ import { areConnected } from '../../../simulation/kernel/network.ts';
 import { getProcess, getProcesses } from '../../../simulation/kernel/processLookup.ts';
 import { MICROS_PER_SECOND } from '../../../simulation/kernel/time.ts';
 import type { Address, Micros, ProcessOf } from '../../../simulation/kernel/types.ts';
+import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { sum, sumBy } from '../../../utils/math.ts';
 import { abridgeQueue, describeProcessStatus, formatJobIds } from '../../shared/picture/sceneHelpers.ts';
 import { type DistributionTotals, distributionTotals } from '../model/metrics/totals.ts';
@@ -124,7 +125,8 @@ export function describeClusterProcess(address: Address, context: Context): Node
     ),
   });
   if (address === CLIENTS) return describe('Clients', `${formatCounted(countCreatedPods(context), 'pod')} created`);
-  if (address === RESULTS) return describe('Result store', `${formatCounted(countDonePods(context), 'pod')} done`);
+  if (address === RESULTS)
+    return describe(applyTerms(context, 'Album'), `${formatCounted(countDonePods(context), 'pod')} done`);
   if (address === DISPATCHER) {
     const { jobs, count } = getPending(view);
     return describe('Scheduler', `${formatCounted(count, 'pod')} Pending`, jobs.map(toPod), count);

@@ -173,7 +173,7 @@ describe.each(DEVICES)('on a $name', (device) => {
     { setup: 'leader', address: 'coordinator-1', name: /^C1$/ },
     { setup: 'raft', address: 'server-1', name: /^S1$/ },
     { setup: 'stream', address: 'broker', name: /^broker$/ },
-    { setup: 'stream', address: 'coordinator', name: /group$/ },
+    { setup: 'stream', address: 'coordinator', name: /coordinator$/ },
   ])('only its heading kills $address', ({ setup, address, name }) => {
     const { scene, findVictim } = openStage(openPlayground(`sandbox-${setup}`, 10), device, true);
     const texts = scene.nodes.find((node) => node.address === address)!.marks.filter(({ text }) => text);

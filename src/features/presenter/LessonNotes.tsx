@@ -195,7 +195,7 @@ function DisconnectedNotice({ isSecondWindow }: { readonly isSecondWindow: boole
 const INTERLUDE_NOTES: { readonly [interlude in Interlude]: string } = {
   vote: 'Everyone who follows the screen sees which server they are. Start the run. If somebody doesn’t answer, press the answer on the screen.',
   program:
-    'Let the room read the code. TypeScript runs only when you press “Run this code” on the screen. Then ask which process to kill, and when, and click it while the run plays. C# can only play its author’s recording.',
+    'Let the room read the code. TypeScript runs only when you press “Run this code” on the screen. Then ask which process to kill, and when, and click it. C# can only play its author’s recording.',
   rule: 'The screen shows the rule beside its run, without its author’s name. Let the room read the rule and predict what will happen. Then run it.',
 };
 

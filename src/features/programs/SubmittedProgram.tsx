@@ -5,6 +5,7 @@ import { asSentence } from '../../simulation/scenarios/validation.ts';
 import { Button, Lazy, PlayIcon, VisuallyHidden } from '../../ui/index.ts';
 import { getNoun, isFreePlay, type Level, type Program } from '../../worlds/shared/programs/program.ts';
 import type { PanelAction } from '../lessons/panelStore.ts';
+import { setTool } from '../panels/toolStore.ts';
 import type { ShownProgram } from '../presenter/shownProgram.ts';
 import { CodePanel } from './CodePanel.tsx';
 import { LevelTabs } from './LevelTabs.tsx';
@@ -46,6 +47,12 @@ function LoadedProgram({ shown, step, leave, program }: Props & { readonly progr
     return `No recording came with this C#, perhaps because its run is too long for a link. Ask ${shown.author} to try it.`;
   }
 
+  /** The room has just been asked which process to kill. */
+  function runToBreak(): void {
+    store.run();
+    setTool('kill');
+  }
+
   // The button is away from the step's *Next*, and never takes the focus, so that no stray press runs the code.
   const emptyStage = hasRun ? (
     <p className={styles.notice}>{mistake ? 'This code has an error, so it can’t run.' : 'Running this code …'}</p>
@@ -58,7 +65,7 @@ function LoadedProgram({ shown, step, leave, program }: Props & { readonly progr
           {hasError && <p>{shown.failure?.sentence}</p>}
         </>
       ) : (
-        <Button kind="primary" size="large" icon={<PlayIcon />} onClick={store.run}>
+        <Button kind="primary" size="large" icon={<PlayIcon />} onClick={runToBreak}>
           Run this code
         </Button>
       )}

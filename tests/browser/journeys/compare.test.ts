@@ -56,7 +56,7 @@ async function areDisjoint(a: Locator, b: Locator): Promise<boolean> {
 test('an action and its undo apply to both sides, and the link restores both', async ({ open }) => {
   const { page } = await open('#/play?s=herd&vs=herd-with-jitter&both=on', LAPTOP);
   await waitForPlayer(page);
-  await action(page, '. Worker').click();
+  await action(page, 'Add a worker').click();
   await expect.poll(() => node(page, 'worker-13').count()).toBe(2);
   await expect.poll(() => page.url()).toMatch(/vs=herd-with-jitter.*do=set:workers/);
   const { page: other } = await open(page.url().slice(page.url().indexOf('#')), LAPTOP);

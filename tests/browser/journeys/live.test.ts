@@ -56,6 +56,7 @@ test('participants compute the presenter’s run, whatever the presenter does', 
   await scrubTo(presenter, 300);
   await expectSameRun(presenter, phones);
   await action(presenter, 'Kill a worker').click();
+  await play(presenter);
   await pause(presenter);
   await expectSameRun(presenter, phones);
 

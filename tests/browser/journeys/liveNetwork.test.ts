@@ -5,6 +5,7 @@ import {
   getPositionMicros,
   LAPTOP,
   pause,
+  play,
   scrubTo,
   waitForIdle,
   waitUntilPlayable,
@@ -42,6 +43,7 @@ test('presenter and participants show the same run despite network faults', asyn
     await scrubTo(presenter, toMs);
     const from = await getPositionMicros(presenter);
     await action(presenter, 'Kill a worker').click();
+    await play(presenter);
     await expect.poll(() => getPositionMicros(presenter)).toBeGreaterThan(from + 100_000);
     await pause(presenter);
   };

@@ -171,3 +171,21 @@ test('a phone turns to the side of a comparison that the wall selects, and may l
   await phone.getByRole('region', { name: 'Timeout 4 s' }).waitFor();
   await wall.getByRole('tab', { name: 'Timeout 10 s', selected: true }).waitFor();
 });
+
+test('a phone keeps the trainer’s process card when the run starts, and sees no facts before', async ({ room }) => {
+  const wall = await room.openPresenter(PROJECTOR);
+  const phone = await room.openParticipant();
+  await wall.getByRole('dialog').getByText('1 here').waitFor();
+  await wall.keyboard.press('Escape');
+  await wall.evaluate(() => location.assign('#/play?s=kill-the-coordinator&card=process-coordinator-2'));
+  await processCard(phone)
+    .getByRole('heading', { name: /^Coordinator 2/ })
+    .waitFor();
+  const facts = processCard(phone).getByRole('definition');
+  expect(await facts.count()).toBe(0);
+  await play(wall);
+  await facts.first().waitFor();
+  await pause(wall);
+  await expectSameRun(wall, [phone]);
+  expect(await facts.allTextContents()).toEqual(await processCard(wall).getByRole('definition').allTextContents());
+});

@@ -1,7 +1,16 @@
 import { getSpritePosition, type SceneLayout } from '../../src/scene/buildScene.ts';
 import { connects, getCutBox, getDrawnLinks } from '../../src/scene/cuts.ts';
-import { getEdge, getEdgeBounds } from '../../src/scene/edges.ts';
-import { type Box, centredBox, contains, getCentre, inflate, overlap, union } from '../../src/scene/parts/box.ts';
+import { getEdge, getEdgeBounds, pointOnEdge } from '../../src/scene/edges.ts';
+import {
+  type Box,
+  centredBox,
+  contains,
+  distance,
+  getCentre,
+  inflate,
+  overlap,
+  union,
+} from '../../src/scene/parts/box.ts';
 import { estimateNumberWidth, estimateTextWidth } from '../../src/scene/parts/text.ts';
 import type { Mark, Scene, Viewport } from '../../src/scene/scene.ts';
 import { logs } from '../../src/scene/shapes/logs.ts';
@@ -210,5 +219,64 @@ export function findHiddenCuts({ nodes }: Scene, plan: SceneLayout, view: WorldV
       contains(plan.bounds, mark) &&
       !nodes.some(({ body, isRound }) => !isRound && overlap(body, mark));
     return isVisible ? [] : `the cut between ${rule.from} and ${rule.to} is hidden`;
+  });
+}
+
+/** The part of a text's box that its glyphs fill, without the line spacing. */
+const getInkBox = ({ box, px }: TextBox): Box => centredBox(getCentre(box), box.width, 0.8 * px);
+
+/** Lists the labels that a link runs through. A framed tag and a job's card lie on top of links, so they don't count. */
+export function findLinksThroughLabels(scene: Scene, plan: SceneLayout, view: WorldView): string[] {
+  const isOnTop = (mark: Mark, ground: Mark | undefined) =>
+    mark.attributes.className === 'card' || (isTagText(mark, ground) && ground?.attributes.stroke !== undefined);
+  const labels = collectText([
+    ...scene.background,
+    ...[...scene.staticObjects, ...scene.nodes].flatMap(({ marks }) =>
+      marks.filter((mark, i) => !isOnTop(mark, marks[i - 1])),
+    ),
+  ]);
+  return getDrawnLinks(plan, view.rules()).flatMap(({ from, to, edge }) => {
+    const bounds = getEdgeBounds(edge);
+    const steps = Math.ceil(edge.lengthPx / 2);
+    const isCrossed = (box: Box) =>
+      overlap(box, bounds) &&
+      Array.from({ length: steps }).some((_, i) => overlap(box, centredBox(pointOnEdge(edge, i / steps), 0, 0)));
+    return labels
+      .filter((label) => isCrossed(getInkBox(label)))
+      .map(({ text }) => `the link between ${from} and ${to} runs through ${text}`);
+  });
+}
+
+/** Lists the squares and texts in a round process that reach beyond its outline. */
+export function findMarksOutsideDiscs({ nodes }: Scene): string[] {
+  return nodes.flatMap(({ name, body, isRound, marks: all }) => {
+    const centre = getCentre(body);
+    // A fault's badge and tag come last, and lie across the rim on purpose.
+    const firstFault = all.findIndex(({ key }) => key?.startsWith('fault '));
+    const marks = firstFault < 0 ? all : all.slice(0, firstFault);
+    const outline = marks.findLast(
+      ({ tag, attributes: { cx, cy } }) => tag === 'circle' && distance(centre, { x: Number(cx), y: Number(cy) }) < 0.2,
+    );
+    if (!isRound || outline === undefined) return [];
+    const radius = Number(outline.attributes.r);
+    const getReach = ({ x, y, width, height }: Box) =>
+      Math.max(...[x, x + width].flatMap((x) => [y, y + height].map((y) => distance(centre, { x, y }))));
+    return [
+      ...collectBorders(marks).map((box) => ({ text: 'a square', box })),
+      ...collectText(marks).map((text) => ({ ...text, box: inflate(getInkBox(text), -1) })),
+    ]
+      .filter(({ box }) => distance(centre, getCentre(box)) < radius && getReach(box) > radius)
+      .map(({ text }) => `${text} sticks out of ${name}`);
+  });
+}
+
+/** Lists the numbers that a line break or an ellipsis cuts, or separates from their unit. */
+export function findSplitNumbers({ background, staticObjects, nodes }: Scene): string[] {
+  return [background, ...[...staticObjects, ...nodes].map(({ marks }) => marks)].flatMap((marks) => {
+    const lines = collectText(marks).map(({ text }) => text);
+    const startsWithUnit = (line = '') => /^(?:[µm]?s|min|h|%|×|\w*\/s)(?:$|[\s,.])/.test(line);
+    return lines
+      .filter((line, i) => /\d[.,]?…$/.test(line) || (/\d$/.test(line) && startsWithUnit(lines[i + 1])))
+      .map((line) => `${line} has lost its unit`);
   });
 }

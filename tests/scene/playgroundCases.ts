@@ -24,6 +24,25 @@ export const PLAYGROUND_SCREENS = {
   phone: { ...createViewport(390, 294), isPhone: true, isUpright: true, leastPx: 12, discPx: 40 },
 } as const satisfies { readonly [name: string]: Screen };
 
+const createPhoneScreen = (width: number, height: number, isUpright = true): Screen => ({
+  ...createViewport(width, height),
+  isPhone: true,
+  isUpright,
+  leastPx: 12,
+  discPx: 40,
+});
+
+/** A phone's picture is tall at rest, and short while a card, the sheet or a question is open. */
+export const PHONE_SCREENS = {
+  tall: createPhoneScreen(390, 384),
+  short: createPhoneScreen(390, 260),
+  'narrow and tall': createPhoneScreen(360, 360),
+  'narrow and short': createPhoneScreen(360, 240),
+  largest: createPhoneScreen(430, 560),
+  sideways: createPhoneScreen(508, 300, false),
+  'narrow and sideways': createPhoneScreen(345, 290, false),
+} as const;
+
 /** A set-up with a script, and the moments at which to look at it. */
 export type PlaygroundCase = {
   readonly name: string;

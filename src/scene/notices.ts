@@ -10,8 +10,8 @@ import { type Box, contains, distanceToBox, getCentre, overlap, type Size, union
 import type { Notice, SceneObject } from './scene.ts';
 
 /*
- * A notice takes the first of three places that has room: beside its subjects, in the line below the picture, or in any
- * free spot. It never covers a shape, and covers a link only as a last resort.
+ * A notice stands beside its subjects, in a line below the picture, or in any free spot. A narrow picture is crowded
+ * enough, so there the line comes first. A notice never covers a shape, and covers a link only as a last resort.
  */
 
 type PlacedNotice = { readonly notice: Notice; readonly lines: readonly string[]; readonly box: Box };
@@ -24,8 +24,9 @@ const CORNER = 6;
 const DISTANCE = { near: 4, far: 24 } as const;
 /** In em. */
 const LINE_HEIGHT = 1.15;
-/** Notices use shorter wordings to leave the rest of the line to the legend. */
-const PREFERRED_LINE_SHARE = 0.66;
+/** What notices leave of the legend's line: a share, and at least the width of a long entry. */
+const LEGEND_ROOM = { share: 0.34, min: 140 } as const;
+const NARROW_WIDTH = 480;
 /** Where to look for a free spot, as fractions of the picture. */
 const SPOTS = { across: [0, 1, 0.5, 0.25, 0.75], down: [1, 0, 0.9, 0.1, 0.8, 0.2, 0.7, 0.3, 0.6, 0.4, 0.5] };
 
@@ -80,14 +81,27 @@ export function drawNotices(
     ...nearSubjects(notice, size),
     ...getSpotsWithin(layout.bounds, size, layout.unit),
   ];
-  drawWhereFree(nearSubjects, false);
-  for (const placed of placeInLine([...pending], layout, painter)) draw(placed);
+  function drawInLine(line: Box, maxWidth = line.width): void {
+    for (const placed of placeInLine([...pending], line, maxWidth, layout, painter)) draw(placed);
+  }
+
+  const { legendBox, noticeBox, unit } = layout;
+  if (!isNarrow(layout)) drawWhereFree(nearSubjects, false);
+  if (noticeBox) drawInLine(noticeBox);
+  if (legendBox) drawInLine(legendBox, getWidthBesideLegend(legendBox, unit));
   drawWhereFree(anywhere, false);
+  // A fault matters more than the legend's last entry.
+  if (legendBox) drawInLine(getRestOfLine(legendBox, painter, unit));
   drawWhereFree(anywhere, true);
 }
 
-/** The widest part of the legend's line that the drawn notices leave free. */
-export function getRestOfLine(line: Box, { marks }: SceneObject, unit: number): Box {
+const isNarrow = ({ size, unit }: SceneLayout): boolean => size.width < NARROW_WIDTH * unit;
+
+const getWidthBesideLegend = ({ width }: Box, unit: number): number =>
+  width - Math.max(LEGEND_ROOM.share * width, LEGEND_ROOM.min * unit);
+
+/** The widest part of a line that the drawn notices leave free. */
+export function getRestOfLine(line: Box, { marks }: Pick<SceneObject, 'marks'>, unit: number): Box {
   const boxes = marks
     .flatMap((mark) => (mark.tag === 'rect' ? getMarkBounds(mark)! : []))
     .filter((box) => overlap(box, line, 1))
@@ -139,21 +153,22 @@ const getSpotsWithin = (bounds: Box, size: Size, unit: number): Box[] =>
     })),
   );
 
-/** From the left, except that a notice about the right half of the picture moves below its subjects. */
-function placeInLine(notices: readonly Notice[], layout: SceneLayout, painter: Painter): PlacedNotice[] {
-  const line = layout.legendBox ?? layout.noticeBox;
-  if (line === undefined || notices.length === 0) return [];
+/** From the left, in the longest wordings that fit `maxWidth`. In a wide picture, one about its right half moves there. */
+function placeInLine(
+  notices: readonly Notice[],
+  line: Box,
+  maxWidth: number,
+  layout: SceneLayout,
+  painter: Painter,
+): PlacedNotice[] {
+  if (notices.length === 0) return [];
   const gap = GAP * layout.unit;
   const getWidth = (labels: readonly string[]) => sumBy(labels, (label) => measure([label], painter).width + gap) - gap;
   const wordings = Array.from({ length: Math.max(...notices.map(({ labels }) => labels.length)) }, (_, i) =>
     notices.map(({ labels }) => labels[i] ?? labels.at(-1)!),
   );
-  // The shortest wordings are terse, so the legend gives way first.
-  const chosen =
-    wordings.slice(0, -1).find((labels) => getWidth(labels) <= PREFERRED_LINE_SHARE * line.width) ??
-    wordings.slice(1).find((labels) => getWidth(labels) <= line.width) ??
-    wordings.at(-1)!;
-  const right = line.x + line.width;
+  const chosen = wordings.find((labels) => getWidth(labels) <= maxWidth) ?? wordings.at(-1)!;
+  const right = line.x + (isNarrow(layout) ? maxWidth : line.width);
   const placed: PlacedNotice[] = [];
   let { x } = line;
   for (const [i, notice] of notices.entries()) {
@@ -161,7 +176,8 @@ function placeInLine(notices: readonly Notice[], layout: SceneLayout, painter: P
     const size = measure(lines, painter);
     const subjectX = getCentre(findSubjectBox(notice, layout) ?? line).x;
     const restWidth = getWidth(chosen.slice(i));
-    if (subjectX > getCentre(line).x) x = Math.max(x, Math.min(subjectX - restWidth / 2, right - restWidth - 1));
+    if (!isNarrow(layout) && subjectX > getCentre(line).x)
+      x = Math.max(x, Math.min(subjectX - restWidth / 2, right - restWidth - 1));
     if (x + size.width > right) continue;
     placed.push({ notice, lines, box: { ...size, x, y: getCentre(line).y - size.height / 2 } });
     x += size.width + gap;

@@ -10,6 +10,7 @@ export type QueuedJob = JobAppearance & { readonly wait?: GaugeSpan | undefined 
 export type CardSize = { readonly scale: number; readonly maxWidth: number };
 
 export const WAIT_COLOUR = 'var(--state-suspect-fill)';
+export const OVERDUE_COLOUR = 'var(--state-failed)';
 
 /** In layout units, at a card's full scale. */
 const CARD_GAP = 4;
@@ -88,5 +89,5 @@ function drawWaitBar({ wait, isResultUnwanted }: QueuedJob, card: Box, cardUnit:
   if (wait === undefined) return;
   const bar = { ...card, y: card.y + card.height + WAIT_BAR.gap * cardUnit, height: WAIT_BAR.height * cardUnit };
   painter.box(bar, { fill: 'var(--line)' }, 0);
-  painter.barGauge(bar, wait, isResultUnwanted ? 'var(--state-failed)' : WAIT_COLOUR, 'elapsed');
+  painter.barGauge(bar, wait, isResultUnwanted ? OVERDUE_COLOUR : WAIT_COLOUR, 'elapsed');
 }

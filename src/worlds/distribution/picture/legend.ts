@@ -2,7 +2,8 @@ import { formatExactMs } from '../../../format/duration.ts';
 import { getFillColour, getStrokeColour } from '../../../scene/painter.ts';
 import { getItemHue } from '../../../scene/parts/hue.ts';
 import type { LegendEntry } from '../../../scene/scene.ts';
-import { WAIT_COLOUR } from '../../../scene/shapes/laneQueue.ts';
+import { OVERDUE_COLOUR, WAIT_COLOUR } from '../../../scene/shapes/laneQueue.ts';
+import { getJobDotEntry } from '../../shared/picture/jobLegend.ts';
 import { hasConnections, hasNodes } from '../model/parameters.ts';
 import type { View } from '../model/types.ts';
 import type { Context } from './clusterProps.ts';
@@ -42,6 +43,7 @@ function getWaitEntry(view: View): LegendEntry {
     label: `time waited (${end}: ${formatExactMs(getFullWaitMs(view))})`,
     symbol: { kind: 'box', height: 4, style: { fill: WAIT_COLOUR } },
     rank: 0,
+    gaugeColours: [WAIT_COLOUR, OVERDUE_COLOUR],
   };
 }
 
@@ -52,6 +54,7 @@ export function getLegend({ view }: Context): readonly LegendEntry[] {
   return [
     getWaitEntry(view),
     PROGRESS,
+    getJobDotEntry('job'),
     ...(showsVideos(view) ? [VIDEO] : []),
     ...(parameters.healthCheckMs > 0 ? [HEALTH_CHECK] : []),
     ...(hasConnections(parameters) ? [CONNECTION] : []),

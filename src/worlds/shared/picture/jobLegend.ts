@@ -1,10 +1,13 @@
+import { getItemHue } from '../../../scene/parts/hue.ts';
 import type { LegendEntry } from '../../../scene/scene.ts';
 
-export const POISON: LegendEntry = {
-  label: 'poison message',
-  symbol: { kind: 'poison' },
-  rank: 5,
-};
+/** In a tight layout, a job travels as a dot in its own hue. */
+export const getJobDotEntry = (label: string): LegendEntry => ({
+  label,
+  symbol: { kind: 'message', appearance: { form: 'dot', hue: getItemHue(1) } },
+  rank: 1,
+  isTightOnly: true,
+});
 
 export const REPLY: LegendEntry = {
   label: 'reply',

@@ -1,5 +1,5 @@
 import type { LegendEntry, MessageAppearance } from '../../../scene/scene.ts';
-import { POISON, REPLY } from '../../shared/picture/jobLegend.ts';
+import { getJobDotEntry, REPLY } from '../../shared/picture/jobLegend.ts';
 import { usesLeases } from '../model/parameters.ts';
 import { getGroup } from '../model/queries.ts';
 import { MAX_PARTITION_ROWS } from './arrangement.ts';
@@ -15,11 +15,12 @@ const LEASE: LegendEntry = {
   symbol: { kind: 'ring', colour: 'var(--text-muted)' },
   rank: 0,
 };
-const COMMITTED: LegendEntry = { label: 'faded: committed', rank: 2 };
+const COMMITTED: LegendEntry = { label: 'faded: committed', rank: 2, markKey: 'faded' };
 const PROCESSED: LegendEntry = {
   label: 'processed',
   symbol: { kind: 'path', d: 'M-5 0L-1 4L5 -4', colour: 'var(--state-working)' },
   rank: 2,
+  markKey: 'tick',
 };
 
 const nameMessage = (label: string, form: MessageAppearance['form'], rank = 1): LegendEntry => ({
@@ -33,10 +34,9 @@ export function getLegend({ view }: Context): readonly LegendEntry[] {
   const hasLeases = usesLeases(parameters);
   // In a tight layout, all requests are dots.
   const request = nameMessage(`${hasLeases ? 'renewal' : 'heartbeat'} or other request`, 'dot');
-  const entries = [request, nameMessage('commit', 'ballot'), REPLY];
+  const entries = [request, nameMessage('commit', 'ballot'), REPLY, getJobDotEntry('record')];
   const showsRecords = parameters.partitions <= MAX_PARTITION_ROWS;
   if (showsRecords) entries.push(COMMITTED, ...(hasLeases ? [LEASE] : [COMMITTED_OFFSET, PROCESSED]));
   if (getGroup(view).isRebalancing) entries.push(nameMessage('join or leave', 'diamond', 3));
-  if (parameters.poisonItems.length > 0) entries.push(POISON);
   return entries;
 }

@@ -1,6 +1,6 @@
 import type { LegendEntry } from '../../../scene/scene.ts';
 import type { SceneContext } from '../../../scene/sceneDescription.ts';
-import { POISON, REPLY } from '../../shared/picture/jobLegend.ts';
+import { REPLY } from '../../shared/picture/jobLegend.ts';
 import { type WorkQueueTotals, workQueueTotals } from '../model/metrics/totals.ts';
 import type { WorkQueue } from '../model/types.ts';
 import { hasBulkImport, showsVisibilityTimeout } from './plan.ts';
@@ -11,6 +11,7 @@ const REDELIVERED: LegendEntry = {
   label: 'redelivery',
   symbol: { kind: 'path', d: 'M-8 -2h12v8h-12ZM-4 -6h12v8', colour: 'var(--line-strong)' },
   rank: 2,
+  markKey: 'stacked',
 };
 const TIMEOUT: LegendEntry = {
   label: 'visibility timeout',
@@ -35,6 +36,5 @@ export function getLegend(context: SceneContext<WorkQueue>): readonly LegendEntr
   if (counts.retries > 0 && parameters.retryStrategy !== 'immediate') entries.push(REDELIVERED);
   if (hidesJobs) entries.push(showsVisibilityTimeout(parameters) ? TIMEOUT : { ...TIMEOUT, rank: 1 });
   if (hasBulkImport(context)) entries.push(IMPORTED);
-  if (parameters.poisonItems.length > 0) entries.push(POISON);
   return entries;
 }

@@ -1,4 +1,4 @@
-import { type ComponentType, createContext, useContext } from 'react';
+import { type ComponentType, createContext, type ReactNode, useContext } from 'react';
 import type { GradedTestCase } from '../grader/gradeVersion.ts';
 import type { StressTestProgress } from '../grader/messages.ts';
 import type { Poll, SubmittedProgram } from '../live-protocol/messages.ts';
@@ -54,7 +54,7 @@ export type ParticipantSession = LiveSessionBase & {
   /** Stands in for `FollowingBar` beside a program. With `programId`, it says where the participant's code goes. */
   readonly ProgramBar: ComponentType<{ readonly programId: string | undefined }>;
   /** Replaces the transport while the participant is following. */
-  readonly FollowingBar: ComponentType;
+  readonly FollowingBar: ComponentType<{ readonly children?: ReactNode }>;
   /** The vote card, while the participant's server is asked for its vote. */
   readonly Vote: ComponentType;
   /** Makes sending a text field to the presenter the step's task. */

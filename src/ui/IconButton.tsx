@@ -3,18 +3,27 @@ import styles from './Button.module.css';
 import type { ButtonStyleProps } from './Button.tsx';
 import { cx } from './cx.ts';
 
-/** An icon-only button. `label` is its accessible name and tooltip, and `keys` is its shortcut, if any. */
+type IconButtonProps = Omit<ComponentProps<'button'>, 'children'> &
+  ButtonStyleProps & {
+    /** Its accessible name and tooltip. */
+    readonly label: string;
+    readonly icon: ReactNode;
+    /** Its shortcut, if any. */
+    readonly keys?: string;
+    readonly showsLabel?: boolean | undefined;
+  };
+
 export function IconButton({
   label,
   icon,
   keys,
+  showsLabel,
   kind = 'plain',
   size = 'normal',
   pressed,
   className,
   ...rest
-}: Omit<ComponentProps<'button'>, 'children'> &
-  ButtonStyleProps & { readonly label: string; readonly icon: ReactNode; readonly keys?: string }) {
+}: IconButtonProps) {
   return (
     <button
       type="button"
@@ -26,6 +35,7 @@ export function IconButton({
       className={cx(styles.button, styles.icon, styles[kind], styles[size], className)}
     >
       {icon}
+      {showsLabel && label}
     </button>
   );
 }

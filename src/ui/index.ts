@@ -40,6 +40,6 @@ export { UpdateButton } from './UpdateButton.tsx';
 export { UpdateGate } from './UpdateGate.tsx';
 export { useCloseOnNavigation } from './useCloseOnNavigation.ts';
 export { isUnhandledEscape, useEscape } from './useEscape.ts';
-export { useIsPhone, useMediaQuery } from './useMediaQuery.ts';
+export { useIsPhone, useIsTouchScreen, useMediaQuery } from './useMediaQuery.ts';
 export { trackPageUse, useUpdateForLink } from './useUpdateForLink.ts';
 export { VisuallyHidden } from './VisuallyHidden.tsx';

@@ -18,5 +18,8 @@ export function useMediaQuery(query: string): boolean {
   );
 }
 
+/** Whether the primary pointer is a finger. Such a device rarely has a keyboard. */
+export const useIsTouchScreen = (): boolean => useMediaQuery('(pointer: coarse)');
+
 /** Whether the viewport is phone-sized, in either orientation. */
 export const useIsPhone = (): boolean => useMediaQuery('(max-width: 46rem), (max-height: 30rem)');

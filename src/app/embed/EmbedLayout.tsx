@@ -16,6 +16,7 @@ import { Caption } from '../../features/player/caption/Caption.tsx';
 import type { PlayerProps } from '../../features/player/Player.tsx';
 import { ACTIONS_TITLE, RecordedRule, useScenarioControls } from '../../features/player/panel/ScenarioActions.tsx';
 import { getPlayerParts } from '../../features/player/playerParts.ts';
+import { Notice } from '../../features/player/stage/Notice.tsx';
 import { RunView } from '../../features/player/stage/RunView.tsx';
 import { StageOverlay } from '../../features/player/stage/StageOverlay.tsx';
 import { useKeyboardShortcuts } from '../../features/player/useKeyboardShortcuts.ts';
@@ -89,7 +90,9 @@ export function EmbedLayout({ session, link }: PlayerProps) {
         </div>
         <div className={styles.stage}>
           <RunView view={stageView} isSmall={isSmall} onController={setSceneController} />
-          <StageOverlay link={link} />
+          <StageOverlay>
+            <Notice link={link} />
+          </StageOverlay>
           {whyQuery && (
             <Why
               query={whyQuery}
@@ -99,7 +102,7 @@ export function EmbedLayout({ session, link }: PlayerProps) {
             />
           )}
         </div>
-        <FloatingCard className={styles.card} isTransportShown />
+        <FloatingCard className={styles.card} />
         <div className={styles.transport}>
           <PanelBoundary name="the playback controls">
             <Transport isPrimary />

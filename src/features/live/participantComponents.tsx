@@ -1,4 +1,4 @@
-import { createContext, useContext, useEffect, useReducer, useState } from 'react';
+import { createContext, type ReactNode, useContext, useEffect, useReducer, useState } from 'react';
 import { useStore } from 'zustand';
 import { PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
 import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
@@ -106,7 +106,7 @@ export function FollowButton() {
   return !isWithWall && <Button onClick={startFollowing}>With the screen</Button>;
 }
 
-export function FollowingBar() {
+export function FollowingBar({ children }: { readonly children?: ReactNode }) {
   const { store, stopFollowing } = useClient();
   const isPhone = useIsPhone();
   const { isConnected, bets, openPoll, areActionsAllowed, votes, name } = useStore(store);
@@ -128,10 +128,11 @@ export function FollowingBar() {
 
   return (
     <section className={styles.strip} aria-label="Live workshop">
-      <p role="status" className={cx(isPhone && showsActions && styles.compact)}>
+      <p role="status" className={cx(isPhone && (showsActions || !isConnected || isOutdated) && styles.compact)}>
         {!isConnected ? NO_CONNECTION : showsActions ? <ActionStatus /> : getStatus()}
       </p>
       {isSlowed && <span className={styles.slowMotion}>Slow motion</span>}
+      {children}
       <Button onClick={stopFollowing}>On my own</Button>
       {isPhone && <Vote />}
     </section>

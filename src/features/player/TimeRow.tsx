@@ -4,14 +4,20 @@ import { PanelBoundary } from '../panels/PanelBoundary.tsx';
 import { Transport } from '../panels/Transport/index.ts';
 import type { PlayerParts } from './playerParts.ts';
 
+type TimeRowProps = Pick<PlayerParts, 'time'> & {
+  readonly round: ReactNode;
+  /** A button that shares the following bar's row. */
+  readonly children: ReactNode;
+};
+
 /** Whoever controls the clock: the user, an on-call round, or the presenter. */
-export function TimeRow({ time, round }: Pick<PlayerParts, 'time'> & { readonly round: ReactNode }) {
+export function TimeRow({ time, round, children }: TimeRowProps) {
   const participant = useParticipant();
   return (
     <PanelBoundary name="the playback controls">
       {(time === 'full' || time === 'track') && <Transport variant={time} />}
       {time === 'round' && round}
-      {time === 'following' && participant && <participant.FollowingBar />}
+      {time === 'following' && participant && <participant.FollowingBar>{children}</participant.FollowingBar>}
     </PanelBoundary>
   );
 }

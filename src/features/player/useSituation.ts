@@ -66,6 +66,7 @@ export function useSituation({ round, isInLesson, isCovered, isDetailsOpen }: Pa
     role: getRole(),
     step: isInLesson ? step : undefined,
     hasText: isCovered || (!isPlayground && layout !== 'run'),
+    isCovered: isCovered || isDetailsOpen,
     phase,
     hasRule,
     isChoice: task === 'choice',

@@ -70,7 +70,7 @@ export function ProgramRun({ store, children }: Props & { readonly children: (pa
     time: session && (
       <>
         <Transport />
-        <FloatingCard className={styles.card} />
+        <FloatingCard className={styles.card} coversTransport />
       </>
     ),
   };

@@ -1,7 +1,7 @@
-import { useIsPhone, useMediaQuery } from '../../ui/index.ts';
+import { useIsPhone, useIsTouchScreen } from '../../ui/index.ts';
 
 /** False on a phone. A narrow or zoomed window on a laptop still has a keyboard. */
 export function useCanType(): boolean {
-  const isTouch = useMediaQuery('(pointer: coarse)');
+  const isTouch = useIsTouchScreen();
   return !(useIsPhone() && isTouch);
 }

@@ -5,7 +5,7 @@ import { closeCard } from './cardActions.ts';
 
 type CardHeadProps = { readonly title: ReactNode; readonly note: string; readonly children?: ReactNode };
 
-/** The card's title, with any buttons of its own. Play and Step aren't among them: `Card` adds those on a phone. */
+/** The card's title, with any buttons of its own. */
 export function CardHead({ title, note, children }: CardHeadProps) {
   return (
     <header className={styles.head}>

@@ -1,36 +1,32 @@
-import { Button, IconButton, StepIcon } from '../../../ui/index.ts';
+import { Button, IconButton, StepIcon, useIsPhone } from '../../../ui/index.ts';
 import { useSessionStore } from '../useSession.ts';
 import styles from './StepButtons.module.css';
 import { takeStep } from './stepping.ts';
 
-/** *Step back* and *Step*. */
-export function StepButtons({
-  isIcon = false,
-  isPlain = isIcon,
-}: {
-  readonly isIcon?: boolean;
-  readonly isPlain?: boolean;
-}) {
+/** *Step back* and *Step*, which always shows its label. */
+export function StepButtons({ showsLabel }: { readonly showsLabel?: boolean }) {
   const session = useSessionStore();
-  const kind = isPlain ? 'plain' : 'quiet';
-  const forward = { kind, icon: <StepIcon />, onClick: () => takeStep(session, 1) } as const;
+  const kind = useIsPhone() ? 'plain' : 'quiet';
   return (
     <>
       <IconButton
         kind={kind}
         label="Step back"
+        showsLabel={showsLabel}
         keys="←"
         className={styles.back}
         icon={<StepIcon />}
         onClick={() => takeStep(session, -1)}
       />
-      {isIcon ? (
-        <IconButton label="Step" keys="→" {...forward} />
-      ) : (
-        <Button title="Go to the next thing that happens (→)" {...forward}>
-          Step
-        </Button>
-      )}
+      <Button
+        kind={kind}
+        className={styles.forward}
+        title="Go to the next thing that happens (→)"
+        icon={<StepIcon />}
+        onClick={() => takeStep(session, 1)}
+      >
+        Step
+      </Button>
     </>
   );
 }

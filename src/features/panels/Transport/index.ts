@@ -1,1 +1,2 @@
-export { PlayButton, Transport, UndoButton } from './Transport.tsx';
+export { Dock } from './Dock.tsx';
+export { Transport } from './Transport.tsx';

@@ -6,6 +6,8 @@ import { useFontScale } from './useFontScale.ts';
 type Slot = 'bar' | 'tools' | 'stage' | 'readout' | 'time' | 'panel';
 
 type PlayerLayoutProps = { readonly [slot in Slot]: ReactNode } & {
+  /** A phone's last row. */
+  readonly dock?: ReactNode;
   readonly ref?: Ref<HTMLDivElement>;
   /** The style sheets size the slots by these. */
   readonly attributes: { readonly [name: `data-${string}`]: string | undefined };
@@ -30,6 +32,7 @@ export function PlayerLayout({
   readout,
   time,
   panel,
+  dock,
   children,
 }: PlayerLayoutProps) {
   const panelSlot = useRef<HTMLDivElement>(null);
@@ -49,6 +52,7 @@ export function PlayerLayout({
         <div ref={panelSlot} className={styles.panel}>
           {panel}
         </div>
+        {dock}
       </div>
       {children}
     </div>

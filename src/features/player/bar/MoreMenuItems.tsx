@@ -8,7 +8,7 @@ import { navigate } from '../../../state/navigation.ts';
 import { getRepositoryLinks } from '../../../state/repository.ts';
 import { to } from '../../../state/route.ts';
 import { getViewKeys } from '../../../state/viewLink.ts';
-import { Menu, type MenuItem, type MenuProps, useIsPhone } from '../../../ui/index.ts';
+import { Menu, type MenuItem, type MenuProps, useIsPhone, useIsTouchScreen } from '../../../ui/index.ts';
 import { findRemarkAt, openRemarkEditor } from '../../authoring/remarks.ts';
 import { useEditItems } from '../../panels/editItems.ts';
 import { areSingleKeysEnabled, setSingleKeysEnabled } from '../../panels/singleKeys.ts';
@@ -49,6 +49,7 @@ export default function MoreMenuItems({
   const session = useSessionStore();
   const live = useLiveSession();
   const isPhone = useIsPhone();
+  const isTouchScreen = useIsTouchScreen();
   const { isFollowing } = useFollowing();
   const programHref = useProgramHref();
   const editItems = useEditItems();
@@ -91,7 +92,7 @@ export default function MoreMenuItems({
       !isFollowing && { id: 'editor', label: 'Lesson editor', onSelect: () => openDetails({ tab: 'editor' }) },
     ],
     [
-      {
+      !isTouchScreen && {
         id: 'keys',
         label: `Turn single-letter shortcuts ${areKeysOn ? 'off' : 'on'}`,
         sentence: areKeysOn ? 'Press ? to see them all.' : 'Alt+K still plays and pauses.',

@@ -1,2 +1,3 @@
-export { DareCard, DareDots, DareLine } from './DareCard.tsx';
+export { DareCard, DareDots } from './DareCard.tsx';
 export { DareHost } from './DareHost.tsx';
+export { DareLine } from './DareLine.tsx';

@@ -77,8 +77,8 @@ export default function Details({ opened, isHidden }: { readonly opened: OpenDet
   }, [takesFocus]);
   const [isExpanded, setExpanded] = useState(false);
   useSheetDrag(isPhone, head, sheet, (share, isUp) => {
-    setExpanded(isUp && share > 0.6);
-    if (!isUp && share < 0.45) openDetails(undefined);
+    setExpanded(isUp && share > 0.5);
+    if (!isUp && share < 0.35) openDetails(undefined);
   });
 
   const tabs = offered.map(({ id, label }) => ({

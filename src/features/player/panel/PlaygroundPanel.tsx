@@ -1,27 +1,22 @@
-import { type ReactNode, useId, useLayoutEffect, useState } from 'react';
-import { useFollowing } from '../../../state/liveSession.ts';
 import { useIsPhone } from '../../../ui/index.ts';
-import { TabList } from '../../../ui/TabList.tsx';
+import { BreakSlider } from '../../controls/BreakSlider.tsx';
 import { BreakControls, ControlGroup, RepairButtons } from '../../controls/Controls.tsx';
 import { FixControls } from '../../controls/FixControls.tsx';
 import { usePlayground } from '../../controls/usePlayground.ts';
-import { StepButtons } from '../../panels/Cards/StepButtons.tsx';
-import { PlayButton, UndoButton } from '../../panels/Transport/index.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { hasDares } from '../dares/hasDares.ts';
-import { DareCard, DareDots } from '../dares/lazyDares.ts';
+import { DareCard } from '../dares/lazyDares.ts';
+import { ControlsSheet } from './ControlsSheet.tsx';
 import styles from './PlaygroundPanel.module.css';
 import { SetupPicker } from './SetupPicker.tsx';
 
 type PlaygroundPanelProps = {
-  /** A workshop's last step, which a phone opens at its dares. */
-  readonly isStep: boolean;
   /** Without it, the panel has no set-up picker. */
   readonly onSelectSetup: ((preset: string) => void) | undefined;
 };
 
-/** A dare, *Break it* and *Fix it*. A phone shows one of them at a time. */
-export function PlaygroundPanel({ isStep, onSelectSetup }: PlaygroundPanelProps) {
+/** A dare, *Break it* and *Fix it*. A phone shows the main slider and fault, and has everything in a sheet. */
+export function PlaygroundPanel({ onSelectSetup }: PlaygroundPanelProps) {
   const playground = usePlayground();
   const isPhone = useIsPhone();
   const repairButtons = playground.buttons.filter(({ repairParameter }) => repairParameter !== undefined);
@@ -43,9 +38,10 @@ export function PlaygroundPanel({ isStep, onSelectSetup }: PlaygroundPanelProps)
     </div>
   );
   const setups = onSelectSetup && <SetupPicker onSelect={onSelectSetup} />;
-  if (isPhone)
+  if (isPhone) {
+    const mainSlider = playground.sliders.find(({ id }) => id === playground.mainSliderId) ?? playground.sliders[0];
     return (
-      <Dock
+      <ControlsSheet
         panels={{
           breakIt,
           fixIt,
@@ -56,59 +52,23 @@ export function PlaygroundPanel({ isStep, onSelectSetup }: PlaygroundPanelProps)
             </>
           ),
         }}
-        first={isStep ? 'dares' : 'breakIt'}
-      />
+      >
+        <div className={styles.main}>
+          <ControlGroup title="Break it">
+            {/* The button comes second, which keeps it away from the dock's Step. */}
+            {mainSlider && <BreakSlider key={mainSlider.id} slider={mainSlider} />}
+            <BreakControls buttons={faultButtons.slice(0, 1)} sliders={[]} />
+          </ControlGroup>
+        </div>
+      </ControlsSheet>
     );
+  }
   return (
     <>
       {setups}
       {dares}
       {breakIt}
       {fixIt}
-    </>
-  );
-}
-
-const TABS = [
-  { id: 'breakIt', label: 'Break it' },
-  { id: 'fixIt', label: 'Fix it' },
-  {
-    id: 'dares',
-    label: (
-      <span className={styles.daresTab}>
-        Dares <DareDots />
-      </span>
-    ),
-  },
-] as const;
-type TabId = (typeof TABS)[number]['id'];
-
-function Dock({ panels, first }: { readonly panels: Record<TabId, ReactNode>; readonly first: TabId }) {
-  const id = useId();
-  const { isFollowing } = useFollowing();
-  const [chosen, setChosen] = useState(first);
-  const linkedDare = useSession((state) => state.linkedDare);
-  useLayoutEffect(() => {
-    if (linkedDare?.isNew) setChosen('dares');
-  }, [linkedDare]);
-  const current = panels[chosen] ? chosen : 'breakIt';
-  return (
-    <>
-      <div id={id} className={styles.tabPanel} role="tabpanel" aria-labelledby={`${id}-${current}`}>
-        {panels[current]}
-      </div>
-      <div className={styles.dock}>
-        {!isFollowing && <PlayButton kind="plain" />}
-        {!isFollowing && <StepButtons isIcon />}
-        <TabList
-          label="Controls"
-          panelId={id}
-          tabs={TABS.filter((tab) => panels[tab.id])}
-          current={current}
-          onSelect={setChosen}
-        />
-        {!isFollowing && <UndoButton />}
-      </div>
     </>
   );
 }

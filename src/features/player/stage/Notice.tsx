@@ -9,7 +9,7 @@ import { useOtherRunItems } from '../../panels/editItems.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import styles from './Notice.module.css';
 
-export type NoticeProps = {
+type NoticeProps = {
   readonly link?: OpenedLink | undefined;
   /** A lesson may pick a setting because it has no effect, and then explains that itself. */
   readonly isInLesson?: boolean;
@@ -22,7 +22,7 @@ export function Notice({ link, isInLesson = false }: NoticeProps) {
   const otherRunItems = useOtherRunItems();
   const items = useIsPlainWall() ? [] : otherRunItems;
   return (
-    <div className={styles.container} role="status">
+    <div className={styles.container} role="status" data-notices="">
       {waiting && <p className={styles.waiting}>{waiting}</p>}
       {notice && (
         <div className={styles.notice} data-notice="">
@@ -51,7 +51,7 @@ const describeArmed = ({ armed, world, playing }: SessionState): string =>
     })
     .join('. ');
 
-/** During playback, a notice is dismissed after this time to uncover the picture. */
+/** During playback, a notice is dismissed after this time to uncover the picture or the caption. */
 const NOTICE_TIMEOUT_MS = 6_000;
 
 /** Returns the session's notice or else the link's, until it is closed or the user acts. */

@@ -1,17 +1,16 @@
-import { memo, useEffect } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { useFollowing, useParticipant } from '../../../state/liveSession.ts';
 import { lazyComponent, useIsPhone } from '../../../ui/index.ts';
 import { overlayRef } from '../../panels/overlayHeight.ts';
 import { stopEditingRemark, useRemarkTargets } from '../../panels/remarkStore.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { RemarkEditor } from '../lazyAuthoring.ts';
-import { Notice, type NoticeProps } from './Notice.tsx';
 import styles from './StageArea.module.css';
 
 const Votes = lazyComponent('the vote', () => import('../../live/votes/Votes.tsx'));
 
-/** What lies over the stage's lower edge: a notice, the remark editor, or a vote's card. */
-export const StageOverlay = memo(function StageOverlay(props: NoticeProps) {
+/** What lies over the stage's lower edge: `children`, the remark editor, or a vote's card. */
+export function StageOverlay({ children }: { readonly children: ReactNode }) {
   const isPhone = useIsPhone();
   const participant = useParticipant();
   const { isFollowing } = useFollowing();
@@ -21,9 +20,9 @@ export const StageOverlay = memo(function StageOverlay(props: NoticeProps) {
   return (
     <>
       <div ref={overlayRef} className={styles.overlay}>
-        {isEditingRemark ? <RemarkEditor /> : <Notice {...props} />}
+        {isEditingRemark ? <RemarkEditor /> : children}
       </div>
       {isFollowing ? !isPhone && participant && <participant.Vote /> : isVote && <Votes />}
     </>
   );
-});
+}

@@ -1,0 +1,79 @@
+import { type ReactNode, useId, useLayoutEffect } from 'react';
+import { createIcon } from '../../../ui/createIcon.tsx';
+import { Button, ChevronDownIcon, useMediaQuery } from '../../../ui/index.ts';
+import { getTabId, TabList } from '../../../ui/TabList.tsx';
+import { useSession } from '../../panels/useSession.ts';
+import { DareDots } from '../dares/lazyDares.ts';
+import styles from './PlaygroundPanel.module.css';
+import { closeSheet, openSheet, resetSheet, type SheetTab, useSheetStore } from './sheetStore.ts';
+
+const SlidersIcon = createIcon(<path d="M3 6h14M3 14h14M7 3.5v5M13 11.5v5" />);
+
+const TABS = [
+  { id: 'breakIt', label: 'Break it' },
+  { id: 'fixIt', label: 'Fix it' },
+  {
+    id: 'dares',
+    label: (
+      <span className={styles.daresTab}>
+        Dares <DareDots />
+      </span>
+    ),
+  },
+] as const;
+
+/** Beside the picture, the sheet takes nothing from it. */
+const useIsAlwaysOpen = (): boolean => useMediaQuery('(orientation: landscape)');
+
+type ControlsSheetProps = {
+  readonly panels: Record<SheetTab, ReactNode>;
+  /** What shows while the sheet is closed. */
+  readonly children: ReactNode;
+};
+
+/** A playground's controls on a phone. The picture shrinks to make room for them, so nothing is covered. */
+export function ControlsSheet({ panels, children }: ControlsSheetProps) {
+  const id = useId();
+  const { isOpen, tab } = useSheetStore();
+  const isAlwaysOpen = useIsAlwaysOpen();
+  const preset = useSession(({ opened }) => opened.preset);
+  const linkedDare = useSession((state) => state.linkedDare);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each setup opens with its large picture.
+  useLayoutEffect(() => resetSheet, [preset]);
+  useLayoutEffect(() => {
+    if (linkedDare?.isNew) useSheetStore.setState({ isOpen: true, tab: 'dares' });
+  }, [linkedDare]);
+  if (!isOpen && !isAlwaysOpen) return children;
+  const current = panels[tab] ? tab : 'breakIt';
+  return (
+    <>
+      <div className={styles.tabs}>
+        <TabList
+          label="Controls"
+          panelId={id}
+          tabs={TABS.filter((one) => panels[one.id])}
+          current={current}
+          onSelect={openSheet}
+        />
+      </div>
+      <div id={id} className={styles.tabPanel} role="tabpanel" aria-labelledby={getTabId(id, current)}>
+        {panels[current]}
+      </div>
+    </>
+  );
+}
+
+export function ControlsToggle({ isCovered }: { readonly isCovered: boolean }) {
+  const isShown = useSheetStore(({ isOpen }) => isOpen) && !isCovered;
+  if (useIsAlwaysOpen()) return null;
+  return (
+    <Button
+      kind="plain"
+      icon={isShown ? <ChevronDownIcon /> : <SlidersIcon />}
+      aria-expanded={isShown}
+      onClick={isShown ? closeSheet : () => openSheet()}
+    >
+      Controls
+    </Button>
+  );
+}

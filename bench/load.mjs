@@ -1,14 +1,18 @@
 // Measures how long a scenario link takes to show its first picture on a throttled network: npm run bench -- load
+// It also compares the wait for a link to a late moment with the last release.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium } from 'playwright';
 import { findBrowser } from '../scripts/browser.mjs';
-import { DESKTOP, FIRST_RENDER_MARK, markFirstRender, servePage } from './pages.mjs';
-import { median, ROOT } from './sides.mjs';
+import { DESKTOP, FIRST_RENDER_MARK, markFirstRender, SLOWDOWN, servePage } from './pages.mjs';
+import { LAST_RELEASE, median, ROOT, withCommit } from './sides.mjs';
 import { openTab } from './tab.mjs';
 
 const LINK = '#/play?s=kill-the-leader';
+/** Two simulated minutes into Raft's playground. */
+const MOMENT_LINK = '#/play?s=sandbox-raft&r=7&until=120000&t=120000&e=5';
+const MOMENT_MARK = 'moment shown';
 const TURNS = 5;
 const NETWORKS = [
   { megabitsPerSecond: 20, latencyMs: 30 },
@@ -49,6 +53,56 @@ async function measureLoad(browser, url, { megabitsPerSecond, latencyMs }) {
   return load;
 }
 
+/**
+ * Runs in the page: sets a performance mark in the frame that shows the picture after the opening seek.
+ * @param {string} name
+ */
+function markMoment(name) {
+  const selectors = ['[data-address]', '[data-timeline] [aria-busy="false"]'];
+  const observer = new MutationObserver(() => {
+    if (!selectors.every((selector) => document.querySelector(selector))) return;
+    observer.disconnect();
+    requestAnimationFrame(() => performance.mark(name));
+  });
+  observer.observe(document, { subtree: true, childList: true, attributeFilter: ['aria-busy'] });
+}
+
+/**
+ * Elapsed milliseconds from navigation to the link's moment, on an unthrottled network.
+ * @param {import('playwright').Browser} browser
+ * @param {string} url
+ * @param {number} slowdown
+ */
+async function measureMomentMs(browser, url, slowdown) {
+  const tab = await openTab(browser, DESKTOP);
+  await tab.slowDown(slowdown);
+  await tab.send('Page.addScriptToEvaluateOnNewDocument', { source: `(${markMoment})('${MOMENT_MARK}')` });
+  await tab.go(url + MOMENT_LINK);
+  const { ms } = await tab.until(readLoad, MOMENT_MARK);
+  await tab.close();
+  return ms;
+}
+
+/**
+ * @param {import('playwright').Browser} browser
+ * @param {string} oldUrl
+ * @param {string} newUrl
+ */
+async function compareMoments(browser, oldUrl, newUrl) {
+  for (const slowdown of [1, SLOWDOWN]) {
+    const before = [];
+    const now = [];
+    for (let turn = 0; turn < TURNS; turn++) {
+      before.push(await measureMomentMs(browser, oldUrl, slowdown));
+      now.push(await measureMomentMs(browser, newUrl, slowdown));
+    }
+    const [oldSeconds, newSeconds] = [before, now].map((waits) => (median(waits) / 1_000).toFixed(2));
+    console.log(
+      `CPU slowdown ${slowdown}: a link's moment after ${newSeconds} s (${LAST_RELEASE.version}: ${oldSeconds} s)`,
+    );
+  }
+}
+
 export async function benchLoad() {
   const outDir = mkdtempSync(join(tmpdir(), 'lockstep-bench-'));
   const { url, close } = await servePage(ROOT, outDir);
@@ -63,6 +117,10 @@ export async function benchLoad() {
         `${network.megabitsPerSecond} Mbit/s, ${network.latencyMs} ms: first picture after ${seconds} s, ${kilobytes} kB in ${median(loads.map(({ requests }) => requests))} requests`,
       );
     }
+    await withCommit(LAST_RELEASE.commit, async (tree, folder) => {
+      const oldPage = await servePage(tree, join(folder, 'before'));
+      await compareMoments(browser, oldPage.url, url).finally(oldPage.close);
+    });
   } finally {
     await browser.close();
     await close();

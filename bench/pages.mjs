@@ -116,11 +116,12 @@ export const FIRST_RENDER_MARK = 'the stage stands';
 /** Runs in the page: sets a performance mark at the stage's first render. */
 export function markFirstRender() {
   const observer = new MutationObserver(() => {
-    if (document.querySelector('[data-address]') === null) return;
+    // A busy stage hides its picture.
+    if (document.querySelector('[data-address]:not([aria-busy="true"] *)') === null) return;
     observer.disconnect();
     requestAnimationFrame(() => performance.mark('the stage stands'));
   });
-  observer.observe(document, { subtree: true, childList: true });
+  observer.observe(document, { subtree: true, childList: true, attributeFilter: ['aria-busy'] });
 }
 
 /**

@@ -43,6 +43,9 @@ const getSharedState = ({
   highlightedAddresses,
 });
 
+/** A second side that only waits for the first to arrive has none. */
+export const hasSeekWork = (session: Session): boolean => session.seekProgress.getState() < 100;
+
 const comparisons = new WeakMap<Session, ComparisonStore>();
 
 /**
@@ -86,6 +89,7 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
     if (!shallow(getSharedState(state), getSharedState(before))) second.setState(getSharedState(state));
     if (
       state.viewMicros !== before.viewMicros ||
+      state.pendingSeekMicros !== before.pendingSeekMicros ||
       state.scenario !== before.scenario ||
       state.playing !== before.playing
     )
@@ -96,8 +100,8 @@ export function createComparison(first: Session, options: Pick<SessionOptions, '
     const { second } = store.getState();
     if (second === undefined) return first.getState().advance(wallMs);
     // The first side waits for the second.
-    if (second.getState().pendingSeekMicros !== undefined) second.getState().advance(wallMs);
-    if (second.getState().pendingSeekMicros !== undefined) return;
+    if (hasSeekWork(second)) second.getState().advance(wallMs);
+    if (hasSeekWork(second)) return;
     frameMs = wallMs;
     first.getState().advance(wallMs, getFrameBudgetMs(wallMs) / 2);
     frameMs = undefined;

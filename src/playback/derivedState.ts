@@ -15,6 +15,7 @@ type Inputs = {
   readonly viewMicros: Micros;
   /** The run at the playhead. */
   readonly run: RunView;
+  readonly frontier: RunView;
 };
 
 /** The part of the session state that is derived from the recording and the playhead. */
@@ -58,7 +59,7 @@ export class DerivedStateCache {
   /** `forceRefresh` bypasses the throttling of time-dependent values, for example after a seek. */
   compute(inputs: Inputs, forceRefresh: boolean): DerivedState {
     const { recording, viewMicros } = inputs;
-    const { world, opened, preset, current, side, history, untilMicros, isPlayground } = recording;
+    const { world, opened, preset, current, side, untilMicros, isPlayground } = recording;
     const before = this.last?.current === current ? this.last.state : undefined;
     if (before === undefined) {
       this.frame = undefined;
@@ -75,7 +76,7 @@ export class DerivedStateCache {
       disabledMarks: before?.disabledMarks ?? createDisabledMarks(current),
       stops: before?.stops ?? (isPlayground ? [] : getValidStops(current.scenario, preset)),
       viewMicros,
-      frontierMicros: history.frontierMicros,
+      frontierMicros: inputs.frontier.nowMicros,
       untilMicros,
       frame: this.frame!,
       frontier,
@@ -95,8 +96,8 @@ export class DerivedStateCache {
       const isSame = frame !== undefined && frame.runView === runView && frame.eventCount === runView.eventCount;
       return isSame && !(isStale && frame.atMicros !== runView.nowMicros) ? frame : createFrame(recording, runView);
     };
-    const frontier = refresh(this.frontier, recording.history.frontier);
-    this.frame = run === recording.history.frontier ? frontier : refresh(this.frame, run);
+    const frontier = refresh(this.frontier, inputs.frontier);
+    this.frame = run === inputs.frontier ? frontier : refresh(this.frame, run);
     this.frontier = frontier;
     return frontier;
   }
@@ -123,7 +124,7 @@ export class DerivedStateCache {
 const isEdited = (opened: Scenario, { scenario, isPlayground }: EditableScenario): boolean =>
   !isSameScenario(opened, isPlayground ? { ...scenario, untilMs: opened.untilMs } : scenario);
 
-function createFrame({ world, history }: Recording, runView: RunView): RunFrame {
+export function createFrame({ world, history }: Recording, runView: RunView): RunFrame {
   return new RunFrame(
     runView,
     world,

@@ -1,5 +1,6 @@
+import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
-import type { ComparisonStore } from './comparison.ts';
+import { type ComparisonStore, hasSeekWork } from './comparison.ts';
 import type { EditableScenario } from './editableScenario.ts';
 import { PAUSED_WHILE_AWAY, type Playable } from './frameLoop.ts';
 import type { Session } from './session.ts';
@@ -101,8 +102,9 @@ export function followPresenter(session: Session, comparison: ComparisonStore, n
   const presenter = {
     getEditableScenario: () => run,
     getState() {
-      const { viewMicros, untilMicros } = session.getState();
-      return { viewMicros: Math.min(clock.at(nowMs()) ?? viewMicros, untilMicros), playing: clock.isMoving };
+      const { viewMicros, pendingSeekMicros } = session.getState();
+      const targetMicros = clock.at(nowMs()) ?? pendingSeekMicros ?? viewMicros;
+      return { viewMicros: Math.min(targetMicros, msToMicros(run.scenario.untilMs)), playing: clock.isMoving };
     },
     getTargetEventCount: () => clock.event,
   };
@@ -115,9 +117,10 @@ export function followPresenter(session: Session, comparison: ComparisonStore, n
     if (second.getViewEventCount() !== lastAnchor?.secondEvent) second.follow(secondSide, withinMs, 0);
   }
   const advance = (wallMs: number) => {
-    const second = comparison.getState().second?.getState();
-    // The second side may still be seeking after the first has arrived.
-    if (second?.pendingSeekMicros !== undefined) second.advance(wallMs);
+    const { second } = comparison.getState();
+    // The first side waits for the second.
+    if (second && hasSeekWork(second)) second.getState().advance(wallMs);
+    if (second && hasSeekWork(second)) return;
     move(wallMs, getFrameBudgetMs(wallMs));
   };
 

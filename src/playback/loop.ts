@@ -15,7 +15,6 @@ export function playInLoop(session: Session): () => void {
   return () => {
     unsubscribe();
     cancelPlay();
-    // A pause would also cancel the seek to the opening moment.
     if (session.getState().playing) pause();
   };
 }

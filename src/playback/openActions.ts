@@ -30,7 +30,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
     // The runs before and after a restart each have their own time.
     return {
       state: current,
-      atMicros: isPlayground ? playhead.micros : atMicros,
+      atMicros: isPlayground ? playhead.targetMicros : atMicros,
       opened,
       previousRun: core.state.previousRun,
     };
@@ -52,7 +52,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
 
   /** The undo history with the current scenario pushed, for a replacement that can be undone. */
   const historyWithCurrent = (): UndoHistory =>
-    undoStack.withStep(captureStep({ atMicros: playhead.micros, opened: recording.opened }));
+    undoStack.withStep(captureStep({ atMicros: playhead.targetMicros, opened: recording.opened }));
 
   /** Opening a variant of the current scenario can be undone. Any other scenario starts with an empty history. */
   function historyAfterOpening(scenario: Scenario): UndoHistory {
@@ -101,7 +101,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
     openCounterpart(scenario) {
       const { opened, current } = recording;
       const baseline = playhead.deriveState(true).frontier.series();
-      const { micros } = playhead;
+      const micros = playhead.targetMicros;
       const isKnown = lastCounterpart !== undefined && isSameScenario(lastCounterpart.opened, scenario);
       replaceScenario(
         scenario,
@@ -136,7 +136,7 @@ export function createOpenActions(core: SessionCore): OpenActions {
       recording.restoreRun(previousRun);
       core.seek(
         {
-          toMicros: recording.clamp(playhead.micros),
+          toMicros: recording.clamp(playhead.targetMicros),
           frontierMicros: Math.min(previousRun.frontierMicros, recording.untilMicros),
         },
         { previousRun: currentRun, notice: undefined, playing: recording.isPlayground && core.state.playing },

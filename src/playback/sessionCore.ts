@@ -18,10 +18,10 @@ const NONE_ARMED: SessionState['armed'] = [];
 
 /** Wall time that one of 60 frames a second may spend on simulating. */
 export const FRAME_BUDGET_MS = 8;
-/** A user action may block for a few frames. Most seeks finish by then, so no intermediate state is drawn. */
+/** A user action may block for a few frames. Most seeks finish by then, and need no further slices. */
 export const ACTION_BUDGET_MS = 4 * FRAME_BUDGET_MS;
 /**
- * A rule change reruns the simulation from the start. The larger budget keeps the stage from jumping back meanwhile.
+ * A rule change reruns the simulation from the start. The larger budget keeps the panels from jumping back meanwhile.
  */
 export const RULE_CHANGE_BUDGET_MS = 100;
 
@@ -46,6 +46,7 @@ export class SessionCore {
   readonly undoStack: UndoStack;
   readonly stopTracker = new StopTracker();
   readonly store: StoreApi<SessionState & SessionActions>;
+  readonly seekProgress = createStore(() => 100);
   /** How many of the thresholds for a restart the loaded run had crossed when it began to play (`restart.ts`). */
   initiallyCrossedThresholds: number | undefined;
   gestureGuard: GestureGuard | undefined;
@@ -60,6 +61,7 @@ export class SessionCore {
       arrive: this.showStopAtPlayhead,
     };
     const initialPatch = this.playhead.continueSeek(ACTION_BUDGET_MS);
+    this.seekProgress.setState(this.playhead.seekPercent);
     this.store = createStore<SessionState & SessionActions>(() => ({
       ...this.deriveState(true),
       playing: false,
@@ -116,21 +118,21 @@ export class SessionCore {
     this.store.setState({ ...this.deriveState(forceRefresh), ...change });
   }
 
-  /** Seeks to a target: synchronously if the time budget allows, otherwise over several frames through `advance`. */
+  /** Seeks to a target: synchronously if the time budget allows, otherwise in slices through `advance`. */
   seek(target: SeekTarget, change: Partial<SessionState> = {}, withinMs = ACTION_BUDGET_MS): void {
     this.playhead.carryMicros = 0;
     this.playhead.pendingSeek = target;
     this.continueSeek(withinMs, { ...NO_STOP, armed: NONE_ARMED, ...change });
   }
 
-  /** Whether the run is still on its way to its opening moment. The page already shows its bet and its controls then. */
-  get isOpening(): boolean {
-    return this.playhead.pendingSeek?.toMicros === this.recording.openingMicros;
+  get isSeeking(): boolean {
+    return this.playhead.pendingSeek !== undefined;
   }
 
-  /** Defers an action until the pending seek has arrived. */
+  /** Runs an action once the pending seek has arrived, or immediately if there is none. Another seek cancels it. */
   afterSeek(action: () => void): void {
-    const seek = this.playhead.pendingSeek!;
+    const seek = this.playhead.pendingSeek;
+    if (seek === undefined) return action();
     const arrive = () => {
       seek.arrive?.();
       action();
@@ -138,12 +140,15 @@ export class SessionCore {
     this.playhead.pendingSeek = { ...seek, arrive };
   }
 
-  continueSeek(withinMs: number, change: Partial<SessionState> = {}): void {
+  /** Runs one slice of the seek. Without a `change`, the store's subscribers hear nothing until it arrives. */
+  continueSeek(withinMs: number, change?: Partial<SessionState>, forceRefresh = true): void {
     const { playhead } = this;
     const { arrive } = playhead.pendingSeek!;
     const seekPatch = playhead.continueSeek(withinMs);
-    this.publish({ ...change, ...seekPatch }, playhead.pendingSeek === undefined);
-    if (playhead.pendingSeek === undefined) arrive?.();
+    this.seekProgress.setState(playhead.seekPercent);
+    if (this.isSeeking && change === undefined) return;
+    this.publish({ ...change, ...seekPatch }, forceRefresh);
+    if (!this.isSeeking) arrive?.();
   }
 
   /** Loads a scenario of any world and rewinds to its start. */

@@ -20,7 +20,8 @@ export function getCardKeys({ scenario }: Pick<SessionState, 'scenario'>): Pick<
   // In a workshop, the card may belong to the run of the learner's program instead.
   if (card?.session.getState().scenario !== scenario) return {};
   const { session, ...subject } = card;
-  const { playing, viewMicros } = session.getState();
+  const { playing, viewMicros, pendingSeekMicros } = session.getState();
   if (playing) return { card: subject };
+  if (pendingSeekMicros !== undefined) return { card: subject, viewMs: microsToMs(pendingSeekMicros) };
   return { card: subject, viewMs: microsToMs(viewMicros), event: session.getViewEventCount() };
 }

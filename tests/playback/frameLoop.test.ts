@@ -23,6 +23,17 @@ class FakeHost implements FrameHost {
   cancelFrame(id: number): void {
     this.waiting.delete(id);
   }
+  readonly tasks = new Set<() => void>();
+  postTask(callback: () => void): () => void {
+    this.tasks.add(callback);
+    return () => this.tasks.delete(callback);
+  }
+  runTasks(): void {
+    for (const task of this.tasks) {
+      this.tasks.delete(task);
+      task();
+    }
+  }
   isFrameDue = (_atMs: number) => true;
   isHidden(): boolean {
     return this.hidden;
@@ -158,13 +169,28 @@ describe('the frame loop', () => {
     startFrameLoop(session, host);
     session.getState().seek(500_000);
     host.frame(16);
-    const { viewMicros } = session.getState();
-    expect(viewMicros).toBeGreaterThan(0);
+    const { frontierMicros } = session.history();
+    expect(frontierMicros).toBeGreaterThan(0);
     host.frame(60_000);
-    expect(session.getState().viewMicros).toBeGreaterThan(viewMicros);
+    expect(session.history().frontierMicros).toBeGreaterThan(frontierMicros);
     while (session.getState().pendingSeekMicros !== undefined) host.frame(16);
     expect(session.getState()).toMatchObject({ viewMicros: 500_000, notice: undefined });
     expect(host.isAsked).toBe(false);
+  });
+
+  it('finishes a seek in a hidden tab, but not after `destroy`', () => {
+    let clockMs = 0;
+    const scenario = tokenScenario({ untilMs: 60_000 });
+    const session = createSession({ world: tokenWorld, scenario, viewMicros: 2_000_000, now: () => clockMs++ });
+    const host = new FakeHost();
+    host.setHidden(true);
+    const frameLoop = startFrameLoop(session, host);
+    host.runTasks();
+    expect(session.getState()).toMatchObject({ viewMicros: 2_000_000, pendingSeekMicros: undefined });
+    session.getState().seek(4_000_000);
+    frameLoop.destroy();
+    host.runTasks();
+    expect(session.getState().viewMicros).toBe(2_000_000);
   });
 
   it('requests no frames after `destroy`', () => {
@@ -197,7 +223,7 @@ describe('under the frame rate cap', () => {
     session.getState().play();
     follower?.update(session.getEditableScenario(), { viewMicros: 200_000_000, atMs: 0, speed });
     for (let frame = 0; frame <= hz; frame++) host.frame(1_000 / hz);
-    return session.getState().viewMicros / 1_000;
+    return session.history().frontierMicros / 1_000;
   }
 
   describe.each([
@@ -230,8 +256,8 @@ describe('under the frame rate cap', () => {
     expect(session.getState().viewMicros).toBe(0);
     session.getState().pause();
     session.getState().seek(50_000_000);
-    const { viewMicros } = session.getState();
+    const { frontierMicros } = session.history();
     host.frame(8);
-    expect(session.getState().viewMicros).toBeGreaterThan(viewMicros);
+    expect(session.history().frontierMicros).toBeGreaterThan(frontierMicros);
   });
 });

@@ -41,8 +41,8 @@ export function resumeForAction(session: Session, commands: readonly Command[] =
 }
 
 export function ensurePlaying(session: Session): void {
-  const { viewMicros, untilMicros, playing, extendRun, play } = session.getState();
-  if (viewMicros >= untilMicros) extendRun();
+  const { viewMicros, pendingSeekMicros, untilMicros, playing, extendRun, play } = session.getState();
+  if ((pendingSeekMicros ?? viewMicros) >= untilMicros) extendRun();
   else if (!playing) play();
 }
 

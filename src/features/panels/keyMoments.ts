@@ -1,4 +1,4 @@
-import type { Session } from '../../playback/session.ts';
+import { afterSeek, type Session } from '../../playback/session.ts';
 import type { Frame } from '../../playback/types.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { LeadershipTimeline } from '../../simulation/metrics/leadershipTimeline.ts';
@@ -20,6 +20,10 @@ export function hasKeyMoments(frame: Frame): boolean {
  */
 export function stepToKeyMoment(session: Session, direction: 1 | -1): void {
   const state = session.getState();
+  if (state.pendingSeekMicros !== undefined) {
+    afterSeek(session, () => stepToKeyMoment(session, direction));
+    return;
+  }
   state.pause();
   if (direction < 0) {
     state.seek(getKeyMoments(state.frontier).findLast((micros) => micros < state.viewMicros) ?? 0);

@@ -6,6 +6,7 @@ import { lazyExport, lazyModule, useIsPhone } from '../../ui/index.ts';
 import { FloatingCard } from '../panels/Cards/FloatingCard.tsx';
 import { PanelBoundary } from '../panels/PanelBoundary.tsx';
 import { Stage } from '../panels/Stage/index.ts';
+import { SeekProgress } from '../panels/Stage/SeekProgress.tsx';
 import { Transport } from '../panels/Transport/index.ts';
 import { CanInjectFaultsContext, resetTool } from '../panels/toolStore.ts';
 import { SessionContext, useSession } from '../panels/useSession.ts';
@@ -86,7 +87,12 @@ export function ProgramRun({ store, children }: Props & { readonly children: (pa
 
 function RunView() {
   const view = useSession(({ stageView }) => stageView);
-  return <PanelBoundary name="the stage">{view === 'messages' ? <Messages /> : <Stage />}</PanelBoundary>;
+  return (
+    <PanelBoundary name="the stage">
+      {view === 'messages' ? <Messages /> : <Stage />}
+      <SeekProgress />
+    </PanelBoundary>
+  );
 }
 
 function ToolRow({ store }: Props) {

@@ -44,17 +44,16 @@ describe('Transport', () => {
     button('Play');
   });
 
-  it('Play cancels a long seek and continues from the time reached', async () => {
+  it('Play during a long seek continues from its target', async () => {
     let clockMs = 0;
     const session = createTestSession('naive', {}, () => (clockMs += 8));
     renderWithSession(session, <Transport />);
-    act(() => session.getState().seek(40 * SECOND));
-    screen.getByText('Going to 0:40');
+    act(() => session.getState().seek(30 * SECOND));
+    screen.getByText('Going to 0:30');
     act(() => session.getState().advance(16));
-    const { viewMicros } = session.getState();
-    expect(viewMicros).toBeLessThan(40 * SECOND);
     await userEvent.click(button('Play'));
-    expect(session.getState()).toMatchObject({ pendingSeekMicros: undefined, playing: true, viewMicros });
+    act(() => session.getState().advance(0, Number.POSITIVE_INFINITY));
+    expect(session.getState()).toMatchObject({ pendingSeekMicros: undefined, playing: true, viewMicros: 30 * SECOND });
   });
 
   it('steps forward, and back to the same moment', async () => {

@@ -1,5 +1,6 @@
 import { type ChangeEvent, type KeyboardEvent, useRef } from 'react';
 import { formatSpokenTime } from '../../../format/spoken.ts';
+import type { SessionState } from '../../../playback/types.ts';
 import { lazyComponent } from '../../../ui/index.ts';
 import { scrubbing } from '../scrubbing.ts';
 import { SMALL_STEP_MICROS } from '../togglePlayback.ts';
@@ -13,6 +14,9 @@ import styles from './Transport.module.css';
 // Only Messages has a visible range, so the frame comes in that view's chunk.
 const WindowFrame = lazyComponent('the visible range', () => import('./WindowFrame.tsx'), { silent: true });
 
+/** The head goes to a seek's target immediately, so that it stays under the pointer. */
+const getHeadMicros = (state: SessionState) => state.pendingSeekMicros ?? state.viewMicros;
+
 /**
  * The seek bar for the whole run, with the frontier, bands, playhead and markers. Everything is positioned inside the
  * bar, so that later additions cause no layout shift.
@@ -20,10 +24,10 @@ const WindowFrame = lazyComponent('the visible range', () => import('./WindowFra
 export function Timeline() {
   const session = useSessionStore();
   const selectedSession = useSelectedSession(session);
-  const viewMicros = useSession((state) => state.viewMicros);
+  const viewMicros = useSession(getHeadMicros);
   const frontierMicros = useSession((state) => state.frontierMicros);
   const untilMicros = useSession((state) => state.untilMicros);
-  const seekTarget = useSession((state) => state.pendingSeekMicros);
+  const isSeeking = useSession((state) => state.pendingSeekMicros !== undefined);
   const hasMarks = useSession(
     ({ marks, scenario, frontier }) =>
       marks.length > 0 ||
@@ -44,7 +48,7 @@ export function Timeline() {
     requestAnimationFrame(() => {
       const request = pendingSeek.current;
       pendingSeek.current = undefined;
-      if (request !== undefined) session.getState().seek(request.micros);
+      if (request !== undefined) session.getState().scrub(request.micros);
     });
   };
 
@@ -55,13 +59,14 @@ export function Timeline() {
 
   const onKeyDown = (event: KeyboardEvent) => {
     const state = session.getState();
+    const from = getHeadMicros(state);
     const to = {
-      ArrowRight: state.viewMicros + SMALL_STEP_MICROS,
-      ArrowUp: state.viewMicros + SMALL_STEP_MICROS,
-      ArrowLeft: state.viewMicros - SMALL_STEP_MICROS,
-      ArrowDown: state.viewMicros - SMALL_STEP_MICROS,
-      PageUp: state.viewMicros + 10 * SMALL_STEP_MICROS,
-      PageDown: state.viewMicros - 10 * SMALL_STEP_MICROS,
+      ArrowRight: from + SMALL_STEP_MICROS,
+      ArrowUp: from + SMALL_STEP_MICROS,
+      ArrowLeft: from - SMALL_STEP_MICROS,
+      ArrowDown: from - SMALL_STEP_MICROS,
+      PageUp: from + 10 * SMALL_STEP_MICROS,
+      PageDown: from - 10 * SMALL_STEP_MICROS,
       Home: 0,
       End: state.frontierMicros,
     }[event.key];
@@ -78,15 +83,12 @@ export function Timeline() {
       <SessionContext value={selectedSession}>
         <Bands />
       </SessionContext>
-      {seekTarget !== undefined && (
-        <div className={styles.goal} aria-hidden="true" style={{ insetInlineStart: toPercent(seekTarget) }} />
-      )}
       <div className={styles.head} aria-hidden="true" style={{ insetInlineStart: toPercent(viewMicros) }} />
       <input
         className={styles.range}
         type="range"
         aria-label="Moment of the run"
-        aria-busy={seekTarget !== undefined}
+        aria-busy={isSeeking}
         aria-valuetext={`${formatSpokenTime(viewMicros)} out of ${formatSpokenTime(untilMicros)}`}
         min={0}
         max={untilMicros}

@@ -3,6 +3,7 @@ import type { StageView } from '../../../simulation/scenarios/stageView.ts';
 import { lazyComponent, lazyExport, lazyModule } from '../../../ui/index.ts';
 import { PanelBoundary } from '../../panels/PanelBoundary.tsx';
 import { Stage } from '../../panels/Stage/index.ts';
+import { SeekProgress } from '../../panels/Stage/SeekProgress.tsx';
 import type { StatesProps } from '../../panels/States/States.tsx';
 import { useSecondSession } from '../../panels/useSecondSession.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
@@ -27,6 +28,7 @@ export const RunView = memo(function RunView({ view, isSmall, ...props }: RunVie
   return (
     <PanelBoundary name="the stage">
       {second && view === 'picture' ? <ComparisonView second={second} isPhone={isSmall} /> : <View {...props} />}
+      <SeekProgress />
     </PanelBoundary>
   );
 });

@@ -22,7 +22,7 @@ export type PanelAction = {
 
 /**
  * How a phone shares its screen. `text`: the picture above the panel's text. `run`: the picture above the readout and the controls.
- * `full`: the panel alone, for an editor or a table. `page`: the panel alone on every screen. `program`: the step's
+ * `full`: the panel alone, for an editor, a text field or a table. `page`: the panel alone on every screen. `program`: the step's
  * program takes the run's place, and draws the buttons itself.
  */
 type PanelLayout = 'text' | 'run' | 'full' | 'page' | 'program';

@@ -143,6 +143,7 @@ export function ProgramBar({ programId }: { readonly programId: string | undefin
   const { store, stopFollowing } = useClient();
   const { isConnected, isFollowing, name, programs } = useStore(store);
   const isOutdated = useNewVersion(({ isAvailable }) => isAvailable);
+  const isPhone = useIsPhone();
   if (programId === undefined && !isFollowing) return null;
 
   function findProblem(): string | undefined {
@@ -153,9 +154,9 @@ export function ProgramBar({ programId }: { readonly programId: string | undefin
   }
 
   const problem = findProblem();
-  const sharing = `The trainer gets the code that you run and may show it${name && ` as ${name}’s`}.`;
+  const sharing = `The trainer gets ${isPhone ? 'your code' : 'the code that you run'} and may show it${name && ` as ${name}’s`}.`;
   return (
-    <section className={cx(styles.programBar, problem && styles.problem)} aria-label="Live workshop" data-room-bar>
+    <section className={cx(styles.programBar, problem && styles.problem)} aria-label="Live workshop">
       <p role="status">{problem ?? (programId === undefined ? 'You’re following the screen.' : sharing)}</p>
       {isFollowing && (
         <Button size="small" onClick={stopFollowing}>

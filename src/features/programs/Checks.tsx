@@ -46,3 +46,16 @@ export function Checks({ store, isCompact }: Props) {
     </ul>
   );
 }
+
+/** More checks would push the level's verdict behind a phone's buttons. */
+export const MAX_CHECKS_AT_PICTURE = 3;
+
+/** The checks right below a phone's picture. A longer list stays with the task, and only its main check is here. */
+export function ChecksAtPicture({ store }: Pick<Props, 'store'>) {
+  const isLong = useStore(store, ({ level }) => level.checks.length > MAX_CHECKS_AT_PICTURE);
+  return (
+    <div className={styles.checksAtPicture} aria-hidden={isLong}>
+      <Checks store={store} isCompact={isLong} />
+    </div>
+  );
+}

@@ -5,9 +5,10 @@ import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { capitalize, joinLabel } from '../../utils/text.ts';
 import { getApiName } from '../../worlds/shared/programs/program.ts';
 import { CSharpLink } from '../exercises/CSharpLink.tsx';
+import { MoreBelow } from '../panels/layout/MoreBelow.tsx';
 import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 import { AdoptLink } from './AdoptLink.tsx';
-import { Checks } from './Checks.tsx';
+import { Checks, MAX_CHECKS_AT_PICTURE } from './Checks.tsx';
 import styles from './CodePanel.module.css';
 import { useCodeWidth } from './codeWidth.ts';
 import { Divider } from './Divider.tsx';
@@ -84,6 +85,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp: wantsLevelHelp =
   // Rules take the room of the full list of checks, and on a projector that of the new calls too.
   const hasRules = hasLevelHelp && program.levels.some(({ rules }) => rules !== undefined);
   const hasCompactChecks = hasRules && isBesidePicture;
+  const hasChecks = isBesidePicture || level.checks.length > MAX_CHECKS_AT_PICTURE;
   const hasRoomForCalls = !(hasRules && isProjected);
 
   const pattern = hasLevelHelp ? findPattern(program, state) : undefined;
@@ -107,7 +109,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp: wantsLevelHelp =
         ending
       ) : (
         <Task store={store} hasBrief={hasLevelHelp} fold={fold}>
-          <Checks store={store} isCompact={hasCompactChecks} />
+          {hasChecks && <Checks store={store} isCompact={hasCompactChecks} />}
           {hasCompactChecks && (
             <Button kind="plain" size="small" {...getSheetToggle('checks')}>
               {level.checks.length} checks
@@ -175,6 +177,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp: wantsLevelHelp =
         {needsLimitsLink && isBesidePicture && <LimitsLink />}
         {editor && <EarlierVersions store={editor} />}
         <div className={styles.next}>{children}</div>
+        {!isBesidePicture && <MoreBelow isInFooter />}
       </div>
     </section>
   );

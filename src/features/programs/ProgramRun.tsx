@@ -10,18 +10,20 @@ import { SeekProgress } from '../panels/Stage/SeekProgress.tsx';
 import { Transport } from '../panels/Transport/index.ts';
 import { CanInjectFaultsContext, resetTool } from '../panels/toolStore.ts';
 import { SessionContext, useSession } from '../panels/useSession.ts';
+import { ChecksAtPicture } from './Checks.tsx';
 import { ChosenEdit } from './EditChoice.tsx';
 import { Evidence } from './Evidence.tsx';
 import { FileNotice, FileProblem } from './FileStatus.tsx';
 import { LinkNotice } from './LinkNotice.tsx';
 import styles from './Program.module.css';
 import { ProgramEditor } from './ProgramEditor.tsx';
-import { ProgramTools } from './ProgramTools.tsx';
+import { ProgramDock, ProgramTools } from './ProgramTools.tsx';
 import type { RunStore } from './pageStore.ts';
 import { hasStopped } from './programStore.ts';
 import { keepRunForReload } from './reloadedRun.ts';
 import { clearSelectedStep } from './selectedStep.ts';
 import { useCanType } from './useCanType.ts';
+import { useIsPageScrolling } from './useIsPageScrolling.ts';
 import { useProgramKeys } from './useProgramKeys.ts';
 import { isRunCurrent } from './verdict.ts';
 
@@ -32,14 +34,21 @@ type RunParts = { readonly [slot in 'tools' | 'stage' | 'readout' | 'time']: Rea
 
 type Props = { readonly store: RunStore };
 
+type ProgramRunProps = Props & {
+  /** A text that stands below the picture. */
+  readonly intro?: ReactNode;
+  readonly children: (parts: RunParts) => ReactNode;
+};
+
 /** Starts the store and plays its run. `children` places the run's parts, on a page or in a workshop's step. */
-export function ProgramRun({ store, children }: Props & { readonly children: (parts: RunParts) => ReactNode }) {
+export function ProgramRun({ store, intro, children }: ProgramRunProps) {
   const stage = useRef<HTMLDivElement>(null);
   const session = useStore(store, (state) => state.session);
   const canAct = useStore(store, (state) => isRunCurrent(state) && !state.isDisconnected);
   const level = useStore(store, (state) => state.level);
   const ranCode = useStore(store, (state) => state.ranCode);
   const isPhone = useIsPhone();
+  const hasDock = useIsPageScrolling(store);
   const hasEditor = useCanType() && store.kind === 'browser';
   useEffect(() => store.start(), [store]);
   useEffect(() => keepRunForReload(store), [store]);
@@ -62,16 +71,23 @@ export function ProgramRun({ store, children }: Props & { readonly children: (pa
         {session ? <RunView /> : <EmptyStage store={store} />}
       </div>
     ),
-    readout: session && (
-      <Evidence store={store}>
-        {store.kind === 'browser' && !hasEditor && <ChosenEdit store={store} />}
-        {store.kind === 'starter' && isPhone && <ProgramEditor store={store} onChange={undefined} />}
-      </Evidence>
+    readout: (
+      <>
+        {hasDock && <ChecksAtPicture store={store} />}
+        {intro}
+        {session && (
+          <Evidence store={store}>
+            {store.kind === 'browser' && !hasEditor && <ChosenEdit store={store} />}
+            {store.kind === 'starter' && isPhone && <ProgramEditor store={store} onChange={undefined} />}
+          </Evidence>
+        )}
+      </>
     ),
     time: session && (
       <>
-        <Transport />
-        <FloatingCard className={styles.card} coversTransport />
+        <Transport variant={hasDock ? 'track' : 'full'} />
+        {hasDock && <ProgramDock store={store} />}
+        <FloatingCard className={styles.card} />
       </>
     ),
   };

@@ -1,3 +1,4 @@
+import type { ComponentProps } from 'react';
 import { useStore } from 'zustand';
 import { keepUnitsAttached } from '../../format/units.ts';
 import { describeFault } from '../../grader/programs/evidenceCards.ts';
@@ -10,6 +11,7 @@ import { useStepStore } from '../panels/Cards/stepStore.ts';
 import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 import { useElementSize } from '../panels/parts/useElementSize.ts';
 import { ToolPicker } from '../panels/ToolPicker/ToolPicker.tsx';
+import { Dock } from '../panels/Transport/index.ts';
 import { useCanInjectFaults } from '../panels/toolStore.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { getShownTask } from './opening.ts';
@@ -18,43 +20,66 @@ import type { RunStore } from './pageStore.ts';
 import { getActiveFaults } from './positions.ts';
 import { useSelectedStep } from './selectedStep.ts';
 import { listOwnMoments } from './useEvidence.ts';
+import { useIsPageScrolling } from './useIsPageScrolling.ts';
 
 /** All five tools, a caption of two lines, and *Messages*. */
 const UNFOLDED_WIDTH_PX = 660;
 
 type Props = { readonly store: RunStore };
 
-/** The row above the stage: the tools, the caption and the switch to the Messages view. */
+/** The row above the stage: the caption, with the tools and the switch to the Messages view unless the dock has them. */
 export function ProgramTools({ store }: Props) {
   const isRecording = useStore(store, ({ ranCode }) => ranCode === undefined);
   const [row, { width }] = useElementSize();
   const isPhone = useIsPhone();
   const isProjected = useIsProjected();
-  const canAct = useCanInjectFaults();
-  const { setStageView } = useSessionStore().getState();
-  const showsMessages = useSession(({ stageView }) => stageView === 'messages');
+  const hasDock = useIsPageScrolling(store);
   const isNarrow = width > 0 && width < UNFOLDED_WIDTH_PX;
-  const toggle = { pressed: showsMessages, onClick: () => setStageView(showsMessages ? 'picture' : 'messages') };
   return (
     <div ref={row} className={styles.tools}>
-      {!isRecording && !showsMessages && (
-        <div inert={!canAct}>
-          <ToolPicker isFolded={isPhone || isProjected || isNarrow} without={store.program.library && 'slow'} />
-        </div>
-      )}
+      {!hasDock && <Tools store={store} isFolded={isPhone || isProjected || isNarrow} />}
       {isRecording ? (
         <p>{`You’re watching ${store.kind === 'submitted' ? 'the author’s' : 'the link’s'} recording. The code hasn’t run here, so the two may not match.`}</p>
       ) : (
         <Caption store={store} isPhone={isPhone} />
       )}
-      {isPhone ? (
-        <IconButton label="Messages" icon={<MessagesIcon />} {...toggle} />
-      ) : (
-        <Button size="small" {...toggle}>
-          Messages
-        </Button>
-      )}
+      {!hasDock && <MessagesToggle />}
     </div>
+  );
+}
+
+export function ProgramDock({ store }: Props) {
+  return (
+    <div className={styles.dock}>
+      <Dock>
+        <Tools store={store} isFolded isDocked />
+        <MessagesToggle showsLabel />
+      </Dock>
+    </div>
+  );
+}
+
+function Tools({ store, ...picker }: Props & ComponentProps<typeof ToolPicker>) {
+  const isRecording = useStore(store, ({ ranCode }) => ranCode === undefined);
+  const showsMessages = useSession(({ stageView }) => stageView === 'messages');
+  const canAct = useCanInjectFaults();
+  if (isRecording || showsMessages) return null;
+  return (
+    <div inert={!canAct}>
+      <ToolPicker {...picker} without={store.program.library && 'slow'} />
+    </div>
+  );
+}
+
+function MessagesToggle({ showsLabel = false }: { readonly showsLabel?: boolean }) {
+  const { setStageView } = useSessionStore().getState();
+  const showsMessages = useSession(({ stageView }) => stageView === 'messages');
+  const toggle = { pressed: showsMessages, onClick: () => setStageView(showsMessages ? 'picture' : 'messages') };
+  if (useIsPhone()) return <IconButton label="Messages" icon={<MessagesIcon />} showsLabel={showsLabel} {...toggle} />;
+  return (
+    <Button size="small" {...toggle}>
+      Messages
+    </Button>
   );
 }
 

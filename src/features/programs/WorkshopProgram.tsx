@@ -213,7 +213,7 @@ function StepLayout({ store, step, text, back, detours, bar, notice, ending, chi
     </>
   );
   return (
-    <ProgramRun store={store}>
+    <ProgramRun store={store} intro={isIntroAtPicture && intro}>
       {({ tools, stage, readout, time }) => (
         <>
           <Portal to="bar">
@@ -224,10 +224,7 @@ function StepLayout({ store, step, text, back, detours, bar, notice, ending, chi
           </Portal>
           <Portal to="tools">{tools}</Portal>
           <Portal to="stage">{stage}</Portal>
-          <Portal to="readout">
-            {isIntroAtPicture && intro}
-            {readout}
-          </Portal>
+          <Portal to="readout">{readout}</Portal>
           <Portal to="time">{time}</Portal>
           <CodePanel
             store={store}

@@ -4,10 +4,8 @@ import { useWhyQuery } from '../whyStore.ts';
 import { discardCard } from './cardActions.ts';
 import { Card } from './lazyCard.ts';
 
-type FloatingCardProps = { readonly className: string | undefined; readonly coversTransport?: boolean };
-
 /** The open card, on a page that has no side panel. `className` places it. */
-export function FloatingCard({ className, coversTransport }: FloatingCardProps) {
+export function FloatingCard({ className }: { readonly className: string | undefined }) {
   const isOpen = useCardStore(({ card }) => card !== undefined);
   const isAskingWhy = useWhyQuery() !== undefined;
   // A passive effect would clean up too late, and discard the card that the next page's link has opened.
@@ -15,7 +13,7 @@ export function FloatingCard({ className, coversTransport }: FloatingCardProps) 
   if (!isOpen || isAskingWhy) return null;
   return (
     <div className={className}>
-      <Card coversTransport={coversTransport} />
+      <Card />
     </div>
   );
 }

@@ -1,5 +1,6 @@
-import { type CSSProperties, type ReactNode, type Ref, useRef } from 'react';
+import { type CSSProperties, type ReactNode, type Ref, useImperativeHandle, useRef } from 'react';
 import { SkipLink } from '../../../ui/SkipLink.tsx';
+import { useOverflowMark } from './MoreBelow.tsx';
 import styles from './PlayerLayout.module.css';
 import { useFontScale } from './useFontScale.ts';
 
@@ -35,9 +36,12 @@ export function PlayerLayout({
   dock,
   children,
 }: PlayerLayoutProps) {
+  const root = useRef<HTMLDivElement>(null);
+  useImperativeHandle(ref, () => root.current!, []);
+  useOverflowMark(root, attributes['data-screen'] === 'phone' && attributes['data-mode'] === 'build');
   const panelSlot = useRef<HTMLDivElement>(null);
   return (
-    <div ref={ref} className={styles.layout} style={{ '--unit': useFontScale() } as CSSProperties} {...attributes}>
+    <div ref={root} className={styles.layout} style={{ '--unit': useFontScale() } as CSSProperties} {...attributes}>
       <SkipLink findTarget={() => findFirstControl(panelSlot.current!)}>Skip to the controls</SkipLink>
       <header className={styles.bar}>{bar}</header>
       <div className={styles.run}>

@@ -123,15 +123,15 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
   }
   const back = showsAnswer ? { label: 'Back to the question', onPress: () => showAnswer(false) } : moves.back;
   const canSkipTask = isTaskPrimary && task.isOptional && !isFollowing && !showsRun;
+  const field = step.kind === 'ask' ? step.field : undefined;
   usePanelControls({
-    layout: showsRun ? 'run' : step.hidesRun ? 'page' : needsScreen(step) ? 'full' : 'text',
+    layout: showsRun ? 'run' : step.hidesRun ? 'page' : needsScreen(step) || field !== undefined ? 'full' : 'text',
     hasNoVerdict: true,
     primary: getPrimary(),
     skip: canSkipTask ? { label: 'Skip', onPress: moves.next.onPress } : undefined,
     back: isFollowing || showsRun ? undefined : back,
   });
 
-  const field = step.kind === 'ask' ? step.field : undefined;
   // A participant may still be writing when the wall shows the answer.
   const isWriting = !showsAnswer || participant !== undefined;
   const quote = field && !isWriting && <RecalledGuess id={field} />;

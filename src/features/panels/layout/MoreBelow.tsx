@@ -1,4 +1,6 @@
 import { type RefObject, useEffect } from 'react';
+import { ChevronDownIcon, cx } from '../../../ui/index.ts';
+import styles from './MoreBelow.module.css';
 
 /** Less than this is only padding. */
 const MIN_HIDDEN_PX = 12;
@@ -23,9 +25,21 @@ export function useOverflowMark(container: RefObject<HTMLElement | null>, isEnab
     observeChildren();
     element.addEventListener('scroll', update, { passive: true });
     return () => {
+      element.removeAttribute('data-more-below');
       sizes.disconnect();
       children.disconnect();
       element.removeEventListener('scroll', update);
     };
   }, [container, isEnabled]);
+}
+
+/** An arrow over the lower edge of a marked container. Place it right after the container, or in a footer inside it. */
+export function MoreBelow({ isInFooter = false }: { readonly isInFooter?: boolean }) {
+  return (
+    <div className={cx(styles.more, isInFooter && styles.inFooter)}>
+      <span className={styles.arrow}>
+        <ChevronDownIcon />
+      </span>
+    </div>
+  );
 }

@@ -7,6 +7,7 @@ import { getBandLabelBoxes, getLaneBands } from '../../src/scene/spaceTime/bands
 import { buildCausalChain, getChainTimeSpan, placeChainLabels } from '../../src/scene/spaceTime/causalChain.ts';
 import {
   createTimeScale,
+  getTimeAxis,
   type LaneLayout,
   layoutLanes,
   sortByProcessKind,
@@ -36,6 +37,7 @@ import {
 } from '../../src/simulation/kernel/index.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { getDefaultParameters } from '../../src/simulation/scenarios/parameters.ts';
+import { isPlaygroundPreset } from '../../src/simulation/scenarios/playgroundPreset.ts';
 import { toKernelScript } from '../../src/simulation/scenarios/scenario.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { worldLoaders } from '../../src/worlds/registry/loaders.ts';
@@ -82,6 +84,34 @@ describe('lanes', () => {
       }),
     );
   });
+
+  it.each(catalogue.presets.filter(isPlaygroundPreset))(
+    'of $preset have whole names and symbols on a phone',
+    ({ world, preset }) => {
+      const run = runPreset(stages[world]!, preset!, 700);
+      const addresses = [...new Set(run.told.flatMap(({ participants }) => [...participants]))];
+      const getName = (address: string) => laneDescriptions[world]!.shortName(address, run.simulation.view);
+      for (const [width, height] of [
+        [390, 410],
+        [390, 260],
+        [360, 360],
+        [360, 240],
+        [345, 290],
+        [508, 300],
+        [430, 560],
+      ] as const) {
+        const phone = { ...PHONE, size: { width, height }, isPhone: true };
+        const lanes = layoutLanes(addresses, phone, getTimeAxis(phone), { getName });
+        expect(lanes.lanes.map(({ name }) => name)).toEqual(addresses.map(getName));
+        expect(Math.min(lanes.fontPx, lanes.labelFontPx)).toBeGreaterThanOrEqual(12);
+        const window = { fromMicros: 0.8 * run.untilMicros, toMicros: run.untilMicros };
+        for (const { x, appearance } of draw(run, lanes, window).crossing.symbols)
+          expect(Math.min(x - lanes.start, lanes.end - x)).toBeGreaterThanOrEqual(
+            SYMBOL_SIZES[appearance.form].width / 2,
+          );
+      }
+    },
+  );
 
   it('are in pipeline order, then by number', () => {
     const addresses = ['result-store', 'worker-10', 'worker-2', 'broker', 'producer-1'];

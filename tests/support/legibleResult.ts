@@ -12,6 +12,11 @@ export const STAGES = [
   { size: { width: 960, height: 540 }, minFontPx: 14 },
   { size: { width: 1920, height: 1080 }, minFontPx: 22 },
 ];
+/** A small phone, upright and on its side. A drawing may leave out labels there, but what it writes is legible. */
+const SMALL_STAGES = [
+  { size: { width: 352, height: 240 }, minFontPx: 12 },
+  { size: { width: 337, height: 250 }, minFontPx: 12 },
+];
 
 export const getTexts = ({ marks }: ResultDrawing) => marks.filter(({ tag }) => tag === 'text');
 export const getWords = (drawing: ResultDrawing) => getTexts(drawing).map(({ text }) => text!);
@@ -36,7 +41,7 @@ function getUndrawnJobs(drawing: ResultDrawing): string[] {
 
 /** Draws a still on each stage, and checks its text. */
 export function drawLegibly(still: Still): ResultDrawing[] {
-  return STAGES.map((stage) => {
+  const drawings = [...STAGES, ...SMALL_STAGES].map((stage) => {
     const drawing = drawResult({ ...still, ...stage });
     const texts = getTexts(drawing).map((mark) => ({ mark, box: getTextBox(mark) }));
     const problems = texts.flatMap(({ mark, box }, index) => [
@@ -54,4 +59,5 @@ export function drawLegibly(still: Still): ResultDrawing[] {
     expect(getUndrawnJobs(drawing), `${drawing.headline} (${stage.size.width} px)`).toEqual([]);
     return drawing;
   });
+  return drawings.slice(0, STAGES.length);
 }

@@ -33,11 +33,7 @@ export function getPanelBoxes(sheet: Sheet, box: Box, runs: readonly FactSelecti
         [box.x, box.x + box.width].map((x) => ({ x, y })),
         'var(--line-strong)',
       );
-    sheet.write(
-      fitText([label], box.width - REST_WIDTH, NAME_STYLE.size, true) ?? '',
-      { x: box.x, y: y + 9 },
-      NAME_STYLE,
-    );
+    writeRowName(sheet, label, { x: box.x, y, width: box.width - REST_WIDTH, height: 18 });
     return { ...box, y: y + 17, height: height - 18 };
   });
 }

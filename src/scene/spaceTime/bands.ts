@@ -46,7 +46,7 @@ export function getLaneBands(
     const from = Math.max(lanes.start, at(band.sinceMicros));
     const to = Math.min(lanes.end, at(Math.min(untilMicros, last)));
     const { labels } = band.status;
-    const px = lanes.fontPx - 2;
+    const px = lanes.labelFontPx;
     // A fault's label matters enough to be higher than its band.
     const hasLabel = (band.status.faultTone === undefined ? lanes.bandPx : lanes.step) >= MIN_LABELLED_BAND_PX;
     const availablePx = to - from - 2 * BAND_LABEL_PADDING * lanes.unit;
@@ -71,7 +71,7 @@ export function getLaneBands(
 export const getBandLabelBoxes = (lanes: LaneLayout, bands: readonly LaneBand[]): readonly Box[] =>
   bands.flatMap(({ from, across, label }) => {
     if (label === undefined) return [];
-    const width = estimateTextWidth(label, lanes.fontPx - 2, true);
+    const width = estimateTextWidth(label, lanes.labelFontPx, true);
     const { x, y } = toDiagramPoint(lanes, from + BAND_LABEL_PADDING * lanes.unit + width / 2, across);
     return [lanes.axis === 'x' ? centredBox({ x, y }, width, lanes.fontPx) : centredBox({ x, y }, lanes.fontPx, width)];
   });

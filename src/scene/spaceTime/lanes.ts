@@ -19,7 +19,7 @@ type Lane = {
 };
 
 /**
- * The geometry of the lanes. Time runs along `axis`: left to right, or downwards on a phone. "Along" and "across"
+ * The geometry of the lanes. Time runs along `axis`: left to right, or downwards on an upright tablet. "Along" and "across"
  * coordinates are pixels relative to that axis.
  */
 export type LaneLayout = {
@@ -37,19 +37,22 @@ export type LaneLayout = {
   /** The extent across the time axis. */
   readonly top: number;
   readonly bottom: number;
+  /** The size of the names, and of the bands' labels. */
   readonly fontPx: number;
+  readonly labelFontPx: number;
 };
 
 /** In layout units. */
 const FONT_SIZE = { x: 16, y: 12 } as const;
 const MIN_FONT_PX = { x: 14, y: 12 } as const;
+const PHONE_FONT_PX = 12;
 const MAX_BAND_THICKNESS = 28;
 const BAND_FRACTION = 0.46;
 /** Space for the time axis labels. */
 const AXIS_SIZE = { x: 34, y: 44 } as const;
 const MARGIN = 14;
 /** The largest fraction of a horizontal diagram's width that names may use. */
-const MAX_NAMES_FRACTION = 0.2;
+const MAX_NAMES_FRACTION = 0.3;
 const LINE_HEIGHT = 1.25;
 /** The gap between two sides of a partition, in lanes. */
 const PARTITION_GAP = 0.8;
@@ -110,6 +113,10 @@ function groupBySide(addresses: readonly Address[], sides: Sides): Sides {
   return [...new Set(addresses.map(getSide))].map((side) => addresses.filter((address) => getSide(address) === side));
 }
 
+/** Time runs along the longer side, except on a phone, which is too narrow for a row of names. */
+export const getTimeAxis = ({ size, isPhone }: Viewport): 'x' | 'y' =>
+  isPhone || size.width > size.height ? 'x' : 'y';
+
 /** The range that the lanes share, across the time axis. */
 function getLaneRange({ size, unit, insets }: Viewport, axis: 'x' | 'y') {
   const endMargin = (MARGIN * unit) / 2;
@@ -139,7 +146,7 @@ export function layoutLanes(
 
   // Measure the names. They take `namesPx` along the time axis, and each needs `minNamePx` across it.
   const fittingFontPx = isHorizontal ? evenStep / LINE_HEIGHT : Infinity;
-  const fontPx = clamp(fittingFontPx, MIN_FONT_PX[axis], FONT_SIZE[axis] * unit);
+  const fontPx = isPhone ? PHONE_FONT_PX * unit : clamp(fittingFontPx, MIN_FONT_PX[axis], FONT_SIZE[axis] * unit);
   const names = addresses.map((address) => getName(address));
   const widestNamePx = Math.max(0, ...names.map((name) => estimateTextWidth(name, fontPx, true)));
   const nameColumnPx = Math.min(widestNamePx, MAX_NAMES_FRACTION * size.width) + NAME_PADDING_MARGINS * margin;
@@ -180,6 +187,7 @@ export function layoutLanes(
     top: across.from,
     bottom: across.to,
     fontPx,
+    labelFontPx: Math.max(PHONE_FONT_PX, fontPx - 2),
   };
 }
 

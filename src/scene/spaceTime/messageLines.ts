@@ -77,11 +77,13 @@ const MAX_SYMBOLS = 90;
 export const SYMBOL_SIZES: { readonly [form in MessageAppearance['form']]: Size } = {
   card: { width: 40, height: 30 },
   capsule: { width: 30, height: 20 },
-  diamond: { width: 18, height: 18 },
+  diamond: { width: 20, height: 20 },
   ballot: { width: 18, height: 18 },
   envelope: { width: 30, height: 20 },
   dot: { width: 12, height: 12 },
 };
+/** The label at a card's top right corner, from the card's centre. */
+const CARD_BADGE = { x: 14, y: -15, width: 28, height: 20 };
 /** The width of a heat map step, in layout units. */
 const DENSITY_STEP = 3;
 
@@ -255,6 +257,17 @@ const MIDDLE_FRACTIONS = [0.5, 0.38, 0.62, 0.28, 0.72];
 /** Candidate distances from an end of the line, in lanes. */
 const END_DISTANCES = [0.45, 0.3, 0.15, 0];
 
+function getSymbolBoxes({ form, label }: MessageAppearance, at: Point, unit: number): readonly Box[] {
+  const body = { x: 0, y: 0, ...SYMBOL_SIZES[form] };
+  const parts = form === 'card' && label !== undefined ? [body, CARD_BADGE] : [body];
+  return parts.map(({ x, y, width, height }) =>
+    centredBox({ x: at.x + x * unit, y: at.y + y * unit }, width * unit, height * unit),
+  );
+}
+
+const isCutOff = ({ axis, start, end }: LaneLayout, box: Box): boolean =>
+  box[axis] < start || box[axis] + (axis === 'x' ? box.width : box.height) > end;
+
 /**
  * Places a message's symbol beside its recipient, or else its sender. On a lane that the line merely crosses, it would
  * look like that process's message. Undefined if every candidate is occupied.
@@ -274,13 +287,12 @@ export function placeSymbol(
   const clearance = ((lanes.axis === 'x' ? height : width) * lanes.unit + lanes.bandPx) / 2;
   for (const fraction of crossesLanes ? [...nearRecipient, ...nearSender] : MIDDLE_FRACTIONS) {
     const along = along1 + fraction * (along2 - along1);
-    if (along < lanes.start || along > lanes.end) continue;
     const across = across1 + fraction * (across2 - across1);
     if (otherLanes.some((lane) => Math.abs(lane.at - across) < clearance)) continue;
     const at = toDiagramPoint(lanes, along, across);
-    const box = centredBox(at, width * lanes.unit, height * lanes.unit);
-    if (taken.some((other) => overlap(other, box))) continue;
-    taken.push(box);
+    const boxes = getSymbolBoxes(appearance, at, lanes.unit);
+    if (boxes.some((box) => isCutOff(lanes, box) || taken.some((other) => overlap(other, box)))) continue;
+    taken.push(...boxes);
     return { ...at, appearance };
   }
   return undefined;

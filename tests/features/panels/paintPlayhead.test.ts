@@ -12,7 +12,7 @@ function getAxisLabels(viewMicros: number): readonly string[] {
   });
   const lanes = {
     ...{ axis: 'x', unit: 1, start: 0, end: 1_000, top: 50, bottom: 400 },
-    ...{ lanes: [], positions: new Map(), step: 40, bandPx: 20, fontPx: 14 },
+    ...{ lanes: [], positions: new Map(), step: 40, bandPx: 20, fontPx: 14, labelFontPx: 12 },
   } as LaneLayout;
   const window = { fromMicros: 0, toMicros: 10_000_000 };
   const now = { window, viewMicros, frontierMicros: viewMicros, segments: [], hovered: undefined, cursor: undefined };

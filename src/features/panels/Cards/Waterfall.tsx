@@ -4,6 +4,7 @@ import type { Micros } from '../../../simulation/kernel/types.ts';
 import { getJobNoun, withDisplayNames, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
 import { cx, formatCounted, formatDuration } from '../../../ui/index.ts';
 import { useSession } from '../useSession.ts';
+import { useFollowRow } from './useFollowRow.ts';
 import styles from './Waterfall.module.css';
 
 const TICK_COUNT = 3;
@@ -25,6 +26,10 @@ export function Waterfall({ trace, nowMicros, axisEndMicros, onSeek }: Waterfall
   const world = useSession((state) => state.world);
   const [unfolded, setUnfolded] = useState(0);
   const { head, folded, tail } = foldRows(rows, unfolded);
+  // Rows are nested, so the newest needn't be the last.
+  const newest = [...head, ...tail].reduce((latest, row) => (row.start.id >= latest.start.id ? row : latest));
+  // A span's outcome can add a line to its row.
+  const newestRow = useFollowRow(`${newest.key} ${rows.filter(({ end }) => end).length}`);
   const x = createSpanScale(axisEndMicros - startMicros);
   const ticks = x.ticks(TICK_COUNT).filter((tick) => x(tick) <= MAX_TICK_PERCENT);
 
@@ -41,7 +46,7 @@ export function Waterfall({ trace, nowMicros, axisEndMicros, onSeek }: Waterfall
     const style = { '--depth': depth, '--fill': `var(--state-${tone}-fill)`, '--ink': `var(--state-${tone}-text)` };
     const duration = `${formatDuration(toMicros - start.atMicros)}${end ? '' : ' so far'}`;
     return (
-      <li key={key}>
+      <li key={key} ref={row === newest ? newestRow : undefined}>
         <button
           type="button"
           className={styles.span}

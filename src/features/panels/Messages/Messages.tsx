@@ -1,4 +1,5 @@
 import { type CSSProperties, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import { getTimeAxis } from '../../../scene/spaceTime/lanes.ts';
 import type { LaneWorld } from '../../../scene/spaceTime/laneWorld.ts';
 import { useCardStore } from '../../../state/cardStore.ts';
 import { getWorldModule } from '../../../state/worldModules.ts';
@@ -64,9 +65,8 @@ function WorldMessages({ world, onController }: MessagesProps & { readonly world
 
   useLayoutEffect(() => {
     if (diagram === undefined || viewport === undefined) return;
-    const { size } = viewport;
     const bottom = legend.current!.offsetHeight;
-    diagram.resize({ ...viewport, insets: { top: 0, bottom } }, size.width > size.height ? 'x' : 'y');
+    diagram.resize({ ...viewport, insets: { top: 0, bottom } }, getTimeAxis(viewport));
     const notify = () => onController?.({ findFreeArea: diagram.findFreeArea });
     notify();
     return diagram.store.subscribe(notify);

@@ -78,6 +78,9 @@ export function Chart({ model, layout, scale, selectedArrowId, selectedArrowRef,
             </span>
           </div>
         ))}
+        {layout.compartments.map((box) => (
+          <div key={box.y} className={styles.compartment} style={toStyle(box)} />
+        ))}
         <svg width={width} height={height} aria-hidden="true">
           {arrows.map(({ arrow, route, className }) => {
             const { line, head } = getArrowPaths(route.points);

@@ -2,6 +2,7 @@ import type { Size } from '../../../scene/parts/box.ts';
 import type { Statechart } from '../../../simulation/machines/statechart.ts';
 import { clamp } from '../../../utils/math.ts';
 import { type Layout, layOutColumn, layOutRow } from './layout.ts';
+import { layOutNarrowColumn } from './narrowLayout.ts';
 
 /** Where the selected process's details stand: below a row, beside a column, or below a column on an upright phone. */
 export type DetailsPlacement = 'below' | 'beside' | 'compact';
@@ -21,7 +22,7 @@ const MAX_SCALE = 1.35;
 /** The width that the fullest usual chart needs. Wider stages enlarge the chart. */
 const FULL_WIDTH = 1_280;
 
-/** A row where it fits, if need be a little smaller. Otherwise a column, which gets denser, and is panned as a last resort. */
+/** A row where it fits, if need be a little smaller. Otherwise a column, which gets denser, and scrolls down as a last resort. */
 export function fitChart(
   chart: Statechart,
   { width, height }: Size,
@@ -44,8 +45,11 @@ export function fitChart(
   if (fits(layout, 1)) return { layout, scale: 1, details };
   if (isBeside && !isPhone)
     for (const scale of DENSE_SCALES) {
-      const dense = layOutColumn(chart, columnWidth / scale, columnHeight / scale, true);
+      const dense = layOutColumn(chart, columnWidth / scale, columnHeight / scale, { isDense: true });
       if (fits(dense, scale)) return { layout: dense, scale, details };
     }
-  return { layout: layOutColumn(chart, columnWidth, columnHeight, true), scale: 1, details };
+  const dense = layOutColumn(chart, columnWidth, columnHeight, { isDense: true });
+  if (fits(dense, 1)) return { layout: dense, scale: 1, details };
+  // The chart scrolls, so a label along a rail would seldom be in view as a whole.
+  return { layout: layOutNarrowColumn(chart, columnWidth, columnHeight), scale: 1, details };
 }

@@ -31,6 +31,8 @@ export type Layout = {
   readonly height: number;
   readonly states: ReadonlyMap<string, Box>;
   readonly parents: readonly ParentBox[];
+  /** Each surrounds a state and the labels below its name (`narrowLayout.ts`). */
+  readonly compartments: readonly Box[];
   readonly routes: ReadonlyMap<string, TransitionRoute>;
 };
 
@@ -52,7 +54,7 @@ const ROW = {
   lineHeight: 18,
 };
 
-const COLUMN = {
+export const COLUMN = {
   stateHeight: 40,
   offHeight: 32,
   gap: { min: 30, max: 60 },
@@ -269,6 +271,7 @@ export function layOutRow({ states, arrows }: Statechart, width: number, process
     height: bottom + Math.max(getReach(rails, 1, 'row'), parent.padding),
     states: byStateId(states, boxes),
     parents: getParentBoxes(states, boxes, parent.padding, parent.titleHeight),
+    compartments: [],
     routes,
   };
 }
@@ -336,16 +339,31 @@ function stackForRails(
   }
 }
 
+type ColumnOptions = {
+  readonly isDense?: boolean;
+  /** Room for the caller's own rails. */
+  readonly margins?: readonly [left: number, right: number];
+  /** Room below each state's name. */
+  readonly compartmentHeights?: readonly number[];
+};
+
 /**
  * The states take the width that the rails leave. Each gap is as high as its labels need, and spare height goes to the gaps.
  * If the labels need more room than there is, the result is larger than the given size.
  */
-export function layOutColumn({ states, arrows }: Statechart, width: number, height: number, isDense = false): Layout {
+export function layOutColumn(
+  { states, arrows }: Statechart,
+  width: number,
+  height: number,
+  { isDense = false, margins, compartmentHeights = [] }: ColumnOptions = {},
+): Layout {
   const edges = arrows.map((arrow) => toEdge(arrow, states, 'column'));
   const loopGaps = assignLoopGaps(edges, states.length);
   const railEdges = edges.filter((edge) => !loopGaps.has(edge));
   const { offHeight, stateHeight } = isDense ? DENSE_COLUMN : COLUMN;
-  const plainHeights = states.map(({ id }) => (id === OFF ? offHeight : stateHeight));
+  const plainHeights = states.map(
+    ({ id }, index) => (id === OFF ? offHeight : stateHeight) + (compartmentHeights[index] ?? 0),
+  );
 
   // How far the rails reach doesn't depend on the heights.
   const draftRails = placeRails(
@@ -354,7 +372,7 @@ export function layOutColumn({ states, arrows }: Statechart, width: number, heig
     'column',
   );
   const getSideReach = (side: -1 | 1) => Math.max(getReach(draftRails, side, 'column'), COLUMN.parentPadding);
-  const [left, rightReach] = [getSideReach(-1), getSideReach(1)];
+  const [left, rightReach] = margins ?? [getSideReach(-1), getSideReach(1)];
   const contentWidths = states.map(
     ({ label, isTransient }) =>
       getNameWidth(label, 'column') + (isTransient ? COLUMN.transientNoteWidth : TOKEN_PITCH.column),
@@ -460,7 +478,11 @@ export function layOutColumn({ states, arrows }: Statechart, width: number, heig
     direction: 'column',
     width: right + rightReach,
     height: spans.at(-1)!.end,
-    states: byStateId(states, boxes),
+    states: byStateId(
+      states,
+      boxes.map((box, index) => ({ ...box, height: box.height - (compartmentHeights[index] ?? 0) })),
+    ),
+    compartments: boxes.filter((_, index) => (compartmentHeights[index] ?? 0) > 0),
     parents: getParentBoxes(states, boxes, COLUMN.parentPadding, 0),
     routes,
   };

@@ -11,6 +11,10 @@ import { getMachines } from '../../../support/statecharts.ts';
 
 const PHONE_STAGES = [
   { width: 320, height: 260 },
+  { width: 345, height: 290 },
+  { width: 360, height: 240 },
+  { width: 360, height: 360 },
+  { width: 508, height: 300 },
   { width: 390, height: 306 },
   { width: 390, height: 460 },
   { width: 664, height: 240 },
@@ -42,20 +46,25 @@ const getLabelBoxes = ({ routes }: Layout): [string, Box][] =>
       return [id, { x: label.anchor === 'left' ? x : x - width, y: y - height / 2, width, height }];
     });
 
-it.each(catalogue.worlds)('on a phone, the labels in $id are whole, apart, and at least 12 px high', (world) => {
-  const problems = new Set<string>();
-  for (const chart of listCharts(world))
-    for (const size of PHONE_STAGES) {
-      const { layout, scale } = fitChart(chart, size, 5, true);
-      expect(scale * LABEL_FONT_PX[layout.direction]).toBeGreaterThanOrEqual(12);
-      if (layout.direction === 'row') continue;
-      for (const { id, causes } of chart.arrows)
-        if (formatCauses(causes, layout.routes.get(id)!.label, 'column', '999×').endsWith('…'))
-          problems.add(`${id} is cut short`);
-      const boxes = [...layout.states, ...getLabelBoxes(layout)];
-      for (const [id, box] of boxes)
-        for (const [otherId, other] of boxes)
-          if (id < otherId && overlap(inflate(box, -0.1), other)) problems.add(`${id} collides with ${otherId}`);
-    }
-  expect([...problems]).toEqual([]);
-});
+it.each(catalogue.worlds)(
+  'on a phone, the charts of $id fit the width, and their labels are whole, apart, and at least 12 px high',
+  (world) => {
+    const problems = new Set<string>();
+    for (const chart of listCharts(world))
+      for (const size of PHONE_STAGES) {
+        const { layout, scale } = fitChart(chart, size, 5, true);
+        expect(scale * LABEL_FONT_PX[layout.direction]).toBeGreaterThanOrEqual(12);
+        if (layout.width * scale > size.width)
+          problems.add(`${layout.width * scale} px is wider than ${size.width} px`);
+        if (layout.direction === 'row') continue;
+        for (const { id, causes } of chart.arrows)
+          if (formatCauses(causes, layout.routes.get(id)!.label, 'column', '999×').endsWith('…'))
+            problems.add(`${id} is cut short`);
+        const boxes = [...layout.states, ...getLabelBoxes(layout)];
+        for (const [id, box] of boxes)
+          for (const [otherId, other] of boxes)
+            if (id < otherId && overlap(inflate(box, -0.1), other)) problems.add(`${id} collides with ${otherId}`);
+      }
+    expect([...problems]).toEqual([]);
+  },
+);

@@ -1,0 +1,24 @@
+import { expect, getPositionMicros, goTo, LAPTOP, node, test, waitForIdle } from '../../support/journey.ts';
+
+/** Millions of events, which no machine gets through before the test has ended. */
+const DISTANT_MOMENT = 's=elect&until=400000&set=servers:31,clients:9,operationIntervalMs:1&t=400000';
+
+test.for([
+  ['the player', ''],
+  ['an embed', 'ui=stage&'],
+])(
+  '%s shows progress instead of a picture on the way to a link’s moment, and can be left',
+  async ([, ui], { open }) => {
+    const { page } = await open(`#/play?${ui}s=naive`, LAPTOP);
+    await goTo(page, `#/play?${ui}${DISTANT_MOMENT}`);
+    await page.getByRole('progressbar').waitFor();
+    expect(await page.locator('[data-address]:visible').count()).toBe(0);
+
+    await goTo(page, '#/play?s=sandbox-raft&until=30000&t=30000&card=process-server-3');
+    await page.locator('[data-card="process"]').waitFor();
+    await node(page, 'server-3').waitFor();
+    await waitForIdle(page);
+    expect(await getPositionMicros(page)).toBe(30_000_000);
+    expect(await page.getByRole('progressbar').count()).toBe(0);
+  },
+);

@@ -1,11 +1,18 @@
 import { getCutOffAddresses } from '../simulation/kernel/partitionSides.ts';
 import type { Address, WorldTypes, WorldView } from '../simulation/kernel/types.ts';
-import { sumBy } from '../utils/math.ts';
+import { clamp, sumBy } from '../utils/math.ts';
 import { MIN_FONT_PX } from './painter.ts';
 import { getPartitionSides } from './partitionGroups.ts';
-import type { Box } from './parts/box.ts';
+import { type Box, getCentre } from './parts/box.ts';
 import type { FaultAppearance } from './scene.ts';
-import { group, type PlacedGroup, type Placement, type SceneContext, type Shape } from './sceneDescription.ts';
+import {
+  group,
+  type MessageRoute,
+  type PlacedGroup,
+  type Placement,
+  type SceneContext,
+  type Shape,
+} from './sceneDescription.ts';
 import { type TallyProps, tally } from './shapes/tally.ts';
 
 /* Helpers for the worlds that place their shapes themselves. */
@@ -26,6 +33,14 @@ export const placeOne = <Props, W extends WorldTypes>(
   group: group(shape, [placement.address], (_, context: SceneContext<W>) => getProps(context)),
   placements: [placement],
 });
+
+/** Out of a node's side, by `reachPx` to the right, and then up or down into a wider node. */
+export function getElbowRoute({ address, body }: Placement, to: Placement, reachPx: number): MessageRoute {
+  const start = { x: reachPx > 0 ? body.x + body.width : body.x, y: getCentre(body).y };
+  const corner = { ...start, x: start.x + reachPx };
+  const end = { ...corner, y: clamp(start.y, to.body.y, to.body.y + to.body.height) };
+  return { from: address, to: to.address, curves: [[start, corner, corner, end]] };
+}
 
 /** An arrangement's nodes can't move apart in a network partition, so those that are cut off say so. */
 export const getCutOffFaults = (address: Address, view: WorldView): readonly FaultAppearance[] =>

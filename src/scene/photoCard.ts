@@ -23,8 +23,9 @@ export type CardPainter = {
 const PAPER = lightDark('#fff', '#1d232d');
 
 /** OKLCH lightness and chroma of each tone, in the light and dark themes. The subject is always darker than the sky. */
-const TONES: { readonly [tone in PhotoTone | 'sky']: readonly [day: string, night: string] } = {
+const TONES: { readonly [tone in PhotoTone | 'sky' | 'ground']: readonly [day: string, night: string] } = {
   sky: ['0.86 0.085', '0.56 0.1'],
+  ground: ['0.86 0.085', '0.4 0.08'],
   mid: ['0.72 0.11', '0.42 0.09'],
   dark: ['0.42 0.11', '0.24 0.06'],
   light: ['0.985 0.02', '0.93 0.045'],
@@ -50,8 +51,9 @@ export function drawPhotoCard(
   const hue = getItemHue(job.id);
   const fill = (tone: keyof typeof TONES) => themedColour(...TONES[tone], hue);
   const width = WIDTH * (job.width ?? 1);
+  const isNumberOnly = !job.isUnnumbered && fitNumber(job, painter, unit).replacesPhoto;
   const drawSubject = (): void => {
-    if (painter.isPlain || job.isPlain) return;
+    if (painter.isPlain || job.isPlain || isNumberOnly) return;
     for (const [tone, d] of getPhotoLayers(job.id)) painter.path(d, { fill: fill(tone) });
   };
   painter.group('print', { transform: `translate(${x} ${y}) scale(${Math.round(unit * 100) / 100})` }, () => {
@@ -62,7 +64,7 @@ export function drawPhotoCard(
       4 / painter.unit,
     );
     const sky = { x: EDGE - width / 2, y: PHOTO.top, width: width - 2 * EDGE, height: PHOTO.height };
-    painter.box(sky, { fill: fill('sky') }, 0);
+    painter.box(sky, { fill: fill(isNumberOnly ? 'ground' : 'sky') }, 0);
     // A larger job is a panorama that repeats its subject.
     const maxOffset = (width - WIDTH) / 2;
     if (maxOffset === 0) drawSubject();
@@ -75,26 +77,45 @@ export function drawPhotoCard(
 /** The number's distance from the card's left side, in layout units. */
 const NUMBER_INSET = 3.2;
 
+/** What a tab adds to its number's width, and its corner's radius. */
+const TAB = { padding: 4.5, corner: 2.5 } as const;
+/** The share of a photo that the tab may cover, and how far digits are condensed to stay within it. */
+const MAX_TAB_SHARE = 0.35;
+const MIN_CONDENSED_RATIO = 0.8;
+
+/** A card that is too small for both its number and its photo shows only the number, on the photo's colour. */
+function fitNumber(job: JobAppearance, painter: CardPainter, unit: number) {
+  const width = WIDTH * (job.width ?? 1) * unit;
+  const text = String(job.id);
+  const px = (text.length > 2 ? 14 : 16) * unit;
+  const fontPx = painter.fontSize(px);
+  const naturalWidth = estimateNumberWidth(text, fontPx);
+  const tabHeight = 3 * unit + 0.74 * fontPx;
+  const photoArea = (width - 2 * EDGE * unit) * PHOTO.height * unit;
+  const roomOnTab = (MAX_TAB_SHARE * photoArea) / tabHeight - TAB.padding * unit;
+  const replacesPhoto = roomOnTab < MIN_CONDENSED_RATIO * naturalWidth;
+  const widthPx = Math.min(naturalWidth, replacesPhoto ? width - (NUMBER_INSET + 2) * unit : roomOnTab);
+  return { text, width, px, fontPx, naturalWidth, widthPx, replacesPhoto };
+}
+
 /** Draws the job's number on a tab at the bottom left of a photo that is centred on the origin. */
 export function drawCardNumber(
   job: JobAppearance,
   painter: CardPainter,
   { unit, tone }: { readonly unit: number; readonly tone?: Tone },
 ): void {
-  const width = WIDTH * (job.width ?? 1) * unit;
-  const text = String(job.id);
-  const px = (text.length > 2 ? 14 : 16) * unit;
-  const fontPx = painter.fontSize(px);
-  const naturalWidth = estimateNumberWidth(text, fontPx);
+  const { text, width, px, fontPx, naturalWidth, widthPx, replacesPhoto } = fitNumber(job, painter, unit);
   // The long ids of an import are left out where they don't fit.
   if (job.isPlain && naturalWidth + 2 * unit > width) return;
-  const widthPx = Math.min(naturalWidth, width - (NUMBER_INSET + 2) * unit);
-  const corner = 2.5 * unit;
+  const style = { px, widthPx, isStrong: true, tone };
+  // A torn card keeps its tab, because the tear would run through the digits.
+  if (replacesPhoto && tone === undefined) return painter.condensedNumber({ x: -widthPx / 2, y: 0 }, text, style);
+  const corner = TAB.corner * unit;
   const left = 2 * unit - width / 2;
-  const right = Math.min(left + widthPx + 2 * unit + corner, -left);
+  const right = Math.min(left + widthPx + TAB.padding * unit, -left);
   const top = (HEIGHT / 2 - 5.5) * unit - 0.74 * fontPx;
   const [x0, x1, x2, y0, y1, y2] = [left, right - corner, right, top, top + corner, 14.9 * unit].map(round1);
   painter.path(`M${x0} ${y0}H${x1}Q${x2} ${y0} ${x2} ${y1}V${y2}H${x0}Z`, { fill: PAPER });
   const at = { x: NUMBER_INSET * unit - width / 2, y: 15 * unit - fontPx * 0.37 };
-  painter.condensedNumber(at, text, { px, widthPx, isStrong: true, tone });
+  painter.condensedNumber(at, text, style);
 }

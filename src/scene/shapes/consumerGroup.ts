@@ -1,3 +1,4 @@
+import { clamp } from '../../utils/math.ts';
 import { CARD, type GaugeSpan, type Painter } from '../painter.ts';
 import { type Box, centredBox, getCentre, type Point } from '../parts/box.ts';
 import type { JobAppearance, Style, Tone } from '../scene.ts';
@@ -49,8 +50,8 @@ export const consumerGroup: Shape<ConsumerGroupProps> = {
     if (size === 'one line')
       return write(0, tone !== undefined ? state : generation.length > 0 ? generation : title, stateStyle);
     declareNamedData(box, box.x + box.width, painter);
-    // A rebalance changes the generation, so the title gives way to it.
-    if (size === 'two lines' && tone === 'suspect' && generation.length > 0) {
+    // A rebalance changes the generation, so a frame's title gives way to it.
+    if (size === 'two lines' && framePx !== undefined && tone === 'suspect' && generation.length > 0) {
       write(0, summary, stateStyle);
       return write(1, generation, { tone: 'soft' });
     }
@@ -79,6 +80,9 @@ export type ConsumerProps = {
   /** Shown below it if there is space: in two lines, or else in one. */
   readonly note: { readonly lines: readonly [string, string]; readonly short: string; readonly tone: Tone } | undefined;
 };
+
+/** The border and two lines, in layout units. */
+const TALL_TEXT_HEIGHT = 52;
 
 /** A member of a consumer group: a worker with a name in its own colour. */
 export const consumer: Shape<ConsumerProps> = {
@@ -114,7 +118,7 @@ export const consumer: Shape<ConsumerProps> = {
     } else if (size === 'tall') {
       const offset = body.height / 2 - 14 * unit;
       painter.text({ x, y: y - offset }, [name, shortName], { ...nameStyle, ...centred, px: 0, widthPx: body.width });
-      drawPhotoSlot(job, { x, y }, 0.8, painter);
+      drawPhotoSlot(job, { x, y }, clamp((body.height / unit - TALL_TEXT_HEIGHT) / CARD.height, 0.8, 1.1), painter);
       painter.text({ x, y: y + offset }, labels, { ...labelStyle, ...centred, px: 0 });
     } else if (size === 'low' && (job === undefined || painter.fault !== undefined)) {
       painter.text({ x, y: y - 0.85 * line }, [name, shortName], {

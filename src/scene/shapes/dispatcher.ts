@@ -10,15 +10,19 @@ export type DispatcherProps = {
   readonly waiting: number;
 };
 
+/** Two lines, in layout units. */
+export const NARROW_NAME_HEIGHT = 30;
+
 /** The dispatcher, drawn as a hexagon. */
 export const dispatcher: Shape<DispatcherProps> = {
   sizes: [
     { name: 'named', width: [96, 110], height: [112, 112] },
+    { name: 'narrow', width: [52, 52], height: [74, 74] },
     { name: 'plain', width: [52, 60], height: [50, 58] },
   ],
   getBody(box, size, unit) {
-    if (size !== 'named') return box;
-    const side = box.height - 44 * unit;
+    if (size === 'plain') return box;
+    const side = box.height - (size === 'named' ? 44 : NARROW_NAME_HEIGHT) * unit;
     return { x: box.x + (box.width - side) / 2, y: box.y, width: side, height: side };
   },
   draw({ label, error, waiting }, { box, body, size }, painter) {
@@ -50,6 +54,11 @@ export const dispatcher: Shape<DispatcherProps> = {
           strokeLinejoin: 'round',
         },
       );
+    if (size === 'narrow')
+      for (const [i, word] of ['load', 'balancer'].entries()) {
+        const at = { x: centre.x, y: y + height + ((i + 0.5) * NARROW_NAME_HEIGHT * unit) / 2 };
+        painter.text(at, word, { isStrong: true, anchor: 'middle' });
+      }
     if (size !== 'named') return;
     const at = { x: box.x + box.width / 2, y: y + height + 12 * unit };
     painter.text(at, ['load balancer', 'balancer'], {

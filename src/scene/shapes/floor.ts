@@ -18,10 +18,14 @@ export type FloorProps = {
   readonly falling: readonly number[];
   /** The label shown while there are lost jobs. */
   readonly label: string;
+  /** Used when the label doesn't fit. */
+  readonly shortLabel?: string;
   readonly emptyText: string;
 };
 
 const EMPTY_LABEL_WIDTH = 130;
+/** A short floor has smaller photos, so that several fit. */
+const SHORT = { maxScale: 0.76, fullHeight: 60 } as const;
 
 /** The floor, where lost jobs lie as torn photos. */
 export const floor: Shape<FloorProps> = {
@@ -32,11 +36,13 @@ export const floor: Shape<FloorProps> = {
   // An empty floor occupies only its label, so a question card may cover the rest.
   getOccupiedBox: ({ jobs }, box, unit) =>
     jobs.length > 0 ? box : { ...box, width: Math.min(box.width, EMPTY_LABEL_WIDTH * unit) },
-  draw({ jobs, count, isPaged, falling, label, emptyText }, { box }, painter) {
+  draw({ jobs, count, isPaged, falling, label, shortLabel = label, emptyText }, { box, size }, painter) {
     const { unit } = painter;
-    const y = box.y + box.height - 24 * unit;
-    const step = (CARD.width + 14) * unit;
-    const slots = Math.max(1, Math.floor((box.width - 20 * unit) / step));
+    const scale = size === 'short' ? Math.min(SHORT.maxScale, box.height / unit / SHORT.fullHeight) : 1;
+    const cardUnit = scale * unit;
+    const y = box.y + box.height - 24 * cardUnit;
+    const step = (CARD.width + 14) * cardUnit;
+    const slots = Math.max(1, Math.floor((box.width - 20 * cardUnit) / step));
     const line = { stroke: 'var(--line-strong)', strokeWidth: 1.8 * unit, strokeLinecap: 'round' };
     painter.path(`M${round1(box.x)} ${round1(y)}H${round1(box.x + box.width)}`, line);
     // Always keep the first lost job visible: it is the one that users look for.
@@ -46,24 +52,31 @@ export const floor: Shape<FloorProps> = {
     const hidden = count - shown.length;
     const isCountFirst = isPaged && hidden > 0;
     const getSlot = (i: number): Point => ({
-      x: box.x + (CARD.width / 2 + 8) * unit + i * step,
-      y: y - (CARD.height / 2 + 2) * unit,
+      x: box.x + (CARD.width / 2 + 8) * cardUnit + i * step,
+      y: y - (CARD.height / 2 + 2) * cardUnit,
     });
     const jobId = jobs.at(-1)?.id;
     if (jobId !== undefined) painter.dataArea(box, jobId);
-    if (hidden > 0) painter.overflowCount(hidden, getSlot(isCountFirst ? 0 : shown.length), { tone: 'failed', jobId });
+    if (hidden > 0)
+      painter.overflowCount(hidden, getSlot(isCountFirst ? 0 : shown.length), { tone: 'failed', jobId, scale });
     shown.forEach((job, i) => {
       const at = getSlot(isCountFirst ? i + 1 : i);
-      painter.cardBounds.push({ jobId: job.id, box: centredBox(at, CARD.width * unit, CARD.height * unit) });
-      if (!falling.includes(job.id)) drawTornPhoto(job, at, painter);
+      painter.cardBounds.push({ jobId: job.id, box: centredBox(at, CARD.width * cardUnit, CARD.height * cardUnit) });
+      if (!falling.includes(job.id)) drawTornPhoto(job, at, painter, scale);
     });
-    painter.text({ x: box.x, y: y + 14 * unit }, jobs.length === 0 ? emptyText : label, {
+    painter.text({ x: box.x, y: y + 14 * cardUnit }, jobs.length === 0 ? emptyText : [label, shortLabel], {
       px: 16 * unit,
       isStrong: jobs.length > 0,
       tone: jobs.length === 0 ? 'soft' : 'failed',
       widthPx: box.width,
     });
   },
+};
+
+/** A floor that shares a phone's last row. */
+export const shortFloor: Shape<FloorProps> = {
+  ...floor,
+  sizes: [{ name: 'short', width: [114, 1_200], height: [40, 54] }],
 };
 
 /** Draws a torn photo. It keeps its colours and an intact number, so that the lost job is recognisable. */

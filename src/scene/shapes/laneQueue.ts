@@ -6,8 +6,8 @@ import type { JobAppearance, LegendEntry } from '../scene.ts';
 /** A bar below the job's card fills during `wait`. */
 export type QueuedJob = JobAppearance & { readonly wait?: GaugeSpan | undefined };
 
-/** `maxWidth` limits a large job's card, as a multiple of a normal one. */
-export type CardSize = { readonly scale: number; readonly maxWidth: number };
+/** The widths limit a job's card, as multiples of a normal one. */
+export type CardSize = { readonly scale: number; readonly minWidth: number; readonly maxWidth: number };
 
 export const WAIT_COLOUR = 'var(--state-suspect-fill)';
 export const OVERDUE_COLOUR = 'var(--state-failed)';
@@ -22,6 +22,9 @@ const SCALE = { min: 0.62, max: 0.86 } as const;
 const LONG_LANE_WIDTH = 400;
 const NARROWED_WIDTH = 1.6;
 
+/** A smaller card is stretched, so that its number fits. */
+const FLAT_SCALE = 0.48;
+
 const ABANDONED: LegendEntry = {
   label: 'its client gave up',
   symbol: { kind: 'box', height: 13, style: { fill: 'var(--state-waiting-fill)', stroke: 'var(--line-strong)' } },
@@ -33,18 +36,21 @@ export function getCardSize({ width, height }: Box, slotCount: number, unit: num
   const byWidth = clamp(width / unit / (slotCount * CARD.width), SCALE.min, SCALE.max);
   const byHeight = height / unit / (CARD.height + WAIT_BAR.gap + WAIT_BAR.height);
   const maxWidth = width >= LONG_LANE_WIDTH * unit ? Number.POSITIVE_INFINITY : NARROWED_WIDTH;
-  return { scale: Math.min(byWidth, byHeight), maxWidth };
+  const scale = Math.min(byWidth, byHeight);
+  return { scale, minWidth: scale < FLAT_SCALE ? NARROWED_WIDTH : 0, maxWidth };
 }
 
-export const limitWidth = (job: QueuedJob, maxWidth: number): QueuedJob =>
-  (job.width ?? 1) > maxWidth ? { ...job, width: maxWidth } : job;
+export function limitWidth(job: QueuedJob, { minWidth, maxWidth }: CardSize): QueuedJob {
+  const width = Math.min(maxWidth, Math.max(minWidth, job.width ?? 1));
+  return width === (job.width ?? 1) ? job : { ...job, width };
+}
 
 /** The width in pixels of a queue's head and the count of the rest. */
-export function getMinQueueWidth(jobs: readonly QueuedJob[], { scale, maxWidth }: CardSize, unit: number): number {
+export function getMinQueueWidth(jobs: readonly QueuedJob[], size: CardSize, unit: number): number {
   if (jobs.length === 0) return 0;
-  const head = Math.min(jobs[0]!.width ?? 1, maxWidth) * CARD.width;
+  const head = (limitWidth(jobs[0]!, size).width ?? 1) * CARD.width;
   const rest = jobs.length > 1 ? CARD_GAP + CARD.width : 0;
-  return (head + rest) * scale * unit;
+  return (head + rest) * size.scale * unit;
 }
 
 /** A thin belt, so that the queue on it is what stands out. */
@@ -62,14 +68,20 @@ export function drawQueue(
   size: CardSize,
   painter: Painter,
 ): void {
-  const { scale, maxWidth } = size;
+  const { scale } = size;
   const cardUnit = scale * painter.unit;
   const row = centredBox(getCentre(track), track.width, CARD.height * cardUnit);
   const lowestY = track.y + track.height - row.height - (WAIT_BAR.gap + WAIT_BAR.height) * cardUnit;
   if (count > 0) painter.dataArea(track, jobs.at(-1)?.id);
   const earlierCount = painter.cardBounds.length;
-  const cards = jobs.map((job) => limitWidth(job, maxWidth));
-  painter.cards(cards, { ...row, y: Math.min(row.y, lowestY) }, { fromRight: true, gap: CARD_GAP, count, scale });
+  const cards = jobs.map((job) => limitWidth(job, size));
+  // The overflow count doesn't stretch with the cards, so it gets more room.
+  const indent = size.minWidth > 0 && count > 2 ? (CARD.width / 4) * cardUnit : 0;
+  painter.cards(
+    cards,
+    { ...row, x: row.x + indent, width: row.width - indent, y: Math.min(row.y, lowestY) },
+    { fromRight: true, gap: CARD_GAP, count, scale },
+  );
   // The drawn cards are a subsequence of the queue, which may hold several attempts of one job.
   let next = earlierCount;
   for (const job of jobs) {

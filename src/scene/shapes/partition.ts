@@ -68,7 +68,10 @@ type Grid = {
 const LINE_HEIGHT_EM = { title: 1.3, offsets: 1.1, keys: 1.15, flag: 1.45 };
 const MIN_LINE_GAP = 2;
 const MIN_CARD_SCALE = 0.56;
+/** A phone has as many columns as fit at this scale. Its cards then grow to fill them. */
 const PHONE_CARD_SCALE = 0.76;
+/** On a phone, a title crowds a row unless there is height to spare. */
+const PHONE_TITLE_SCALE = 1.2;
 /** A narrower row without a title has its short name, which leaves a column more for records. */
 const MIN_WIDTH_FOR_NAME = 380;
 
@@ -81,7 +84,7 @@ const FORMS: readonly { readonly lines: readonly (keyof Lines)[]; readonly minSc
   { lines: ['photos'], minScale: Number.NEGATIVE_INFINITY },
 ];
 
-const isPhoneSized = ({ minFontPx, unit }: Painter): boolean => minFontPx < MIN_FONT_PX.x * unit;
+export const isPhoneSized = ({ minFontPx, unit }: Painter): boolean => minFontPx < MIN_FONT_PX.x * unit;
 const getPadding = (painter: Painter): number => (isPhoneSized(painter) ? 8 : 12) * painter.unit;
 
 /** Draws a log as a row of photos, with a flag at the committed offset and a bracket for the lag. */
@@ -109,7 +112,7 @@ function declareAreas({ records, latestJobId }: PartitionProps, grid: Grid, pain
 }
 
 /** Stacks the lines of the tallest form that fits. */
-function getLines({ y, height }: Box, painter: Painter): Pick<Grid, 'lines' | 'scale'> {
+function getLines({ y, height }: Box, maxScale: number, painter: Painter): Pick<Grid, 'lines' | 'scale'> {
   const { unit } = painter;
   const getHeight = (line: keyof Lines, scale: number) =>
     line === 'photos' ? CARD.height * scale * unit : LINE_HEIGHT_EM[line] * painter.fontSize();
@@ -117,8 +120,11 @@ function getLines({ y, height }: Box, painter: Painter): Pick<Grid, 'lines' | 's
     height - sumBy(lines, (line) => getHeight(line, scale));
   const getScale = (lines: readonly (keyof Lines)[]) =>
     Math.floor(((getSpare(lines, 0) / unit - (lines.length + 1) * MIN_LINE_GAP) / CARD.height) * 50) / 50;
-  const form = FORMS.find(({ lines, minScale }) => getScale(lines) >= minScale)!;
-  const scale = clamp(getScale(form.lines), MIN_CARD_SCALE, isPhoneSized(painter) ? PHONE_CARD_SCALE : 1);
+  const form = FORMS.find(
+    ({ lines, minScale }) =>
+      getScale(lines) >= (isPhoneSized(painter) && lines.includes('title') ? PHONE_TITLE_SCALE : minScale),
+  )!;
+  const scale = clamp(getScale(form.lines), MIN_CARD_SCALE, maxScale);
   const gap = getSpare(form.lines, scale) / (form.lines.length + 1);
   const centres = form.lines.map((line, i) => {
     const above = sumBy(form.lines.slice(0, i), (other) => getHeight(other, scale) + gap);
@@ -132,21 +138,26 @@ const getShownName = ({ name, shortName }: PartitionProps, box: Box, painter: Pa
 
 function getGrid(partition: PartitionProps, box: Box, painter: Painter): Grid {
   const { committed, end, records } = partition;
-  const { lines, scale } = getLines(box, painter);
+  const { lines, scale } = getLines(box, isPhoneSized(painter) ? PHONE_CARD_SCALE : 1, painter);
   const padding = getPadding(painter);
   const headings = [
     ...(lines.title === undefined ? [getShownName(partition, box, painter)] : []),
-    ...(lines.offsets === undefined ? [] : [lines.flag === undefined ? 'lag 00' : 'offset']),
+    ...(lines.offsets === undefined
+      ? []
+      : [lines.flag === undefined ? `lag ${Math.max(10, end - committed)}` : 'offset']),
   ];
   const left = box.x + padding + Math.max(...headings.map((text) => painter.measureTightly(text))) + padding / 3;
   const right =
-    box.x + box.width - (lines.offsets === undefined ? painter.measureText('lag 000', 0, true) : padding / 2);
+    box.x +
+    box.width -
+    (lines.offsets === undefined ? painter.measureText(`lag ${Math.max(100, end - committed)}`, 0, true) : padding / 2);
+  const fullStep = (CARD.width + (isPhoneSized(painter) ? 8 : 11)) * painter.unit;
   const minStep = Math.max(
-    (CARD.width + (isPhoneSized(painter) ? 8 : 11)) * scale * painter.unit,
+    fullStep * scale,
     lines.offsets === undefined ? 0 : painter.measureTightly(lines.keys === undefined ? '00 repeat' : ' repeat'),
   );
   const columns = clamp(Math.floor((right - left) / minStep), 2, MAX_COLUMNS);
-  const step = Math.min((right - left) / columns, 1.1 * minStep);
+  const step = Math.min((right - left) / columns, (isPhoneSized(painter) ? 1.25 : 1.1) * minStep);
   // Some of what is committed stays in view, and more if something there is not done.
   const oldest = records.find(({ job, offset }) => !job.isFaded && offset >= committed - columns + 2)?.offset;
   const wanted = Math.min(committed - Math.floor(columns / 3), oldest ?? committed);
@@ -157,8 +168,7 @@ function getGrid(partition: PartitionProps, box: Box, painter: Painter): Grid {
   const hasMore = end > first + columns;
   return {
     box,
-    lines,
-    scale,
+    ...(isPhoneSized(painter) ? getLines(box, clamp(step / fullStep, scale, 1), painter) : { lines, scale }),
     left,
     step,
     first,

@@ -1,24 +1,62 @@
 import { CARD } from '../painter.ts';
 import { getCentre } from '../parts/box.ts';
 import { selectShown } from '../parts/selectShown.ts';
-import type { JobAppearance } from '../scene.ts';
+import type { JobAppearance, Tone } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
-import { type TallyProps, tally } from './tally.ts';
+import type { ShelfProps } from './shelf.ts';
+import { declareTally } from './tally.ts';
 
-const CARD_SCALE = 0.7;
+type PileLineProps = {
+  readonly title: string;
+  /** A second line. */
+  readonly note: ShelfProps['note'];
+  /** What replaces both in a box that is one line high: alternatives from longest to shortest. */
+  readonly labels: readonly string[];
+  readonly tone?: Tone | undefined;
+  /** The latest comes last. */
+  readonly jobs: readonly JobAppearance[];
+};
+
 /** In layout units. */
-const CARD_SLOT = CARD.width * CARD_SCALE + 12;
+const PADDING = 10;
+const GAP = 7;
+const MAX_CARDS = 3;
+const MIN_CARD_SCALE = 0.56;
+/** In em. */
+const LINE_HEIGHT = 1.35;
 
-/** A pile for a phone: a tally with its latest job. It is as wide as the workers' row, which keeps their links apart. */
-export const pileLine: Shape<TallyProps & { readonly jobs: readonly JobAppearance[] }> = {
-  sizes: [{ name: 'line', width: [170, 900], height: [30, 34] }],
-  draw(props, placement, painter) {
-    const { box } = placement;
-    const slot = CARD_SLOT * painter.unit;
-    tally.draw(props, placement, painter);
-    if (painter.measureTightly(props.labels[0]!) + 2 * slot > box.width) return;
-    const at = { x: box.x + box.width - slot / 2, y: getCentre(box).y };
-    for (const job of selectShown(props.jobs, 1, (one) => painter.getRank(one), true))
-      painter.card(job, at, { scale: CARD_SCALE });
+/** A pile for a phone: its name and count, and as many of its latest jobs as fit beside them. */
+export const pileLine: Shape<PileLineProps> = {
+  sizes: [{ name: 'line', width: [104, 420], height: [32, 54] }],
+  draw({ title, note, labels, tone, jobs }, { box }, painter) {
+    const { unit } = painter;
+    const colours =
+      tone === undefined
+        ? { fill: 'var(--background)', stroke: 'var(--line-strong)' }
+        : { fill: `var(--state-${tone}-soft)`, stroke: `var(--state-${tone})` };
+    painter.box(box, painter.outline({ ...colours, strokeWidth: 1.8 * unit }));
+    declareTally(box, jobs.at(-1)?.id, painter);
+    const x = box.x + PADDING * unit;
+    const { y } = getCentre(box);
+    const widthPx = box.width - (PADDING + GAP / 2) * unit;
+    const fit = (texts: readonly string[]) => painter.findFitting(texts, widthPx) ?? texts.at(-1)!;
+    const lineHeight = Math.min(LINE_HEIGHT * painter.fontSize(), box.height / 2 - 2 * unit);
+    const lines = note !== undefined && lineHeight >= painter.fontSize() ? [title, fit(note.labels)] : [fit(labels)];
+    for (const [i, line] of lines.entries()) {
+      const at = { x, y: y + (i - (lines.length - 1) / 2) * lineHeight };
+      painter.text(at, line, { isStrong: true, tone: i === 0 ? tone : note?.tone });
+    }
+    const room = widthPx - Math.max(...lines.map((line) => painter.measureTightly(line))) - (GAP / 2) * unit;
+    const scale = Math.min(1, box.height / unit / (CARD.height + PADDING), room / unit / (CARD.width + GAP));
+    if (scale < MIN_CARD_SCALE) return;
+    const step = (CARD.width + GAP) * scale * unit;
+    const shown = selectShown(
+      jobs,
+      Math.min(MAX_CARDS, Math.floor((room + 1) / step)),
+      (job) => painter.getRank(job),
+      true,
+    );
+    for (const [i, job] of shown.entries())
+      painter.card(job, { x: x + widthPx - (shown.length - i - 0.5) * step, y }, { scale });
   },
 };

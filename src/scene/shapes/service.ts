@@ -16,6 +16,7 @@ export type ServiceProps = {
 };
 
 const LINE_HEIGHT = 20;
+const MIN_SLOT_STEP = 6;
 
 /** A downstream service with a concurrency limit, drawn with one slot per concurrent call. */
 export const serviceShape: Shape<ServiceProps> = {
@@ -46,6 +47,27 @@ export const serviceShape: Shape<ServiceProps> = {
     });
     if (hasSlots)
       drawSlots(props, { x, y: box.y + box.height - 19 * unit, width: widthPx, height: 10 * unit }, 16 * unit, painter);
+  },
+};
+
+/** For a phone. The slots stand beside the title, if they fit. */
+export const lowService: Shape<ServiceProps> = {
+  sizes: [{ name: 'low', width: [104, 420], height: [32, 54] }],
+  draw(props, { box }, painter) {
+    const { unit } = painter;
+    const x = box.x + 10 * unit;
+    const widthPx = box.width - 20 * unit;
+    const middle = box.y + box.height / 2;
+    const rise = Math.min(0.68 * painter.fontSize(), box.height / 4 - unit);
+    drawFrame(props, box, painter);
+    declareNamedData(box, box.x + box.width, painter);
+    painter.text({ x, y: middle - rise }, props.title, { isStrong: true });
+    const label = painter.findFitting(props.label, widthPx) ?? props.label.at(-1)!;
+    const tone = getTone(props);
+    painter.text({ x, y: middle + rise }, label, { tone: tone ?? 'soft', isStrong: tone !== undefined });
+    const indent = painter.measureText(props.title, 0, true);
+    const slots = { x: x + indent, y: middle - rise - 5 * unit, width: widthPx - indent, height: 10 * unit };
+    if (slots.width >= props.maxConcurrency * MIN_SLOT_STEP * unit) drawSlots(props, slots, 16 * unit, painter);
   },
 };
 

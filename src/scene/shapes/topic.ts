@@ -1,3 +1,4 @@
+import { formatCounted } from '../../format/format.ts';
 import { round1, sum } from '../../utils/math.ts';
 import { sCurve } from '../edges.ts';
 import { getStrokeColour, MIN_HANDLE_PX, type Painter } from '../painter.ts';
@@ -5,7 +6,7 @@ import type { Box, Point } from '../parts/box.ts';
 import { themedColour } from '../parts/hue.ts';
 import type { Style } from '../scene.ts';
 import type { Shape } from '../sceneDescription.ts';
-import { drawPartition, type PartitionProps } from './partition.ts';
+import { drawPartition, isPhoneSized, type PartitionProps } from './partition.ts';
 import { trimTop } from './rowParts.ts';
 
 /** A stretch of a consumer's left edge, in pixels from the topic's top right corner. */
@@ -78,7 +79,13 @@ export const topic: Shape<TopicProps> = {
   draw({ partitions, inletPx }, { box }, painter) {
     const areMinor = partitions.map(({ isMinor }) => isMinor);
     const rows = getRowBoxes(box, areMinor, painter.unit).map((row, i) => ({ row, ...partitions[i]! }));
-    drawBrokerName(box, rows[0]!.row.y, painter);
+    const top = rows[0]!.row.y;
+    const x = drawBrokerName(box, top, painter);
+    // A phone abbreviates the partitions' names.
+    if (isPhoneSized(painter)) {
+      const label = `with ${formatCounted(areMinor.filter((isMinor) => !isMinor).length, 'partition')}`;
+      painter.text({ x, y: top - (HEADING_HEIGHT / 2 + 1) * painter.unit }, label, { tone: 'soft' });
+    }
     for (const { row, outlets, isMinor } of rows) {
       if (inletPx !== undefined && !isMinor) {
         const d = formatCurve(

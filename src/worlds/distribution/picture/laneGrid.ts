@@ -22,13 +22,31 @@ export type LaneGrid = {
 const BELT = { size: 'belt', minPitch: 64, maxHeight: 56, minGap: 8 } as const;
 const LOW_BELT = { size: 'lowBelt', minPitch: 44, maxHeight: 45, minGap: 4 } as const;
 const PLAIN = { size: 'plain', minPitch: 23, maxHeight: 34, minGap: 3 } as const;
+/** A narrow picture can't make its lanes longer, so it makes them higher. */
+const HIGH = { size: 'high', minPitch: 58, maxHeight: 68, minGap: 6 } as const;
+/** It keeps the lanes in one column, and so in their places, while a phone's picture is short. */
+const SLIM = { size: 'plain', minPitch: 18, maxHeight: 34, minGap: 1.5 } as const;
+
+type LaneForm = {
+  readonly size: string;
+  readonly minPitch: number;
+  readonly maxHeight: number;
+  readonly minGap: number;
+};
+
+/** From the highest form to the lowest. */
+export const LANE_FORMS = {
+  usual: [BELT, LOW_BELT, PLAIN],
+  narrow: [HIGH, { ...LOW_BELT, minPitch: 42, minGap: 2 }, PLAIN, SLIM],
+} as const;
+
 const MAX_PITCH = 98;
 const MIN_LANE_WIDTH = 104;
 export const COLUMN_GAP = 18;
 const ISLAND = { gap: 14, labelHeight: 24, padding: 6 } as const;
 
-function countColumns(count: number, { width, height }: Box, unit: number): number {
-  const maxRows = Math.max(1, Math.floor(height / unit / PLAIN.minPitch));
+function countColumns(count: number, minPitch: number, { width, height }: Box, unit: number): number {
+  const maxRows = Math.max(1, Math.floor(height / unit / minPitch));
   const maxColumns = Math.max(1, Math.floor((width / unit + COLUMN_GAP) / (MIN_LANE_WIDTH + COLUMN_GAP)));
   return Math.min(maxColumns, Math.max(1, Math.ceil(count / maxRows)));
 }
@@ -41,13 +59,20 @@ function getIslandSpacing(sides: WorkerSides, height: number): number {
 }
 
 /** One lane above the other, so that their lengths can be compared. They wrap into columns only if they must. */
-export function placeLanes(sides: WorkerSides, isPartitioned: boolean, area: Box, unit: number): LaneGrid {
+export function placeLanes(
+  sides: WorkerSides,
+  isPartitioned: boolean,
+  forms: readonly LaneForm[],
+  area: Box,
+  unit: number,
+): LaneGrid {
   const workers = sides.flat();
-  const columnCount = countColumns(workers.length, area, unit);
+  const lowest = forms.at(-1)!;
+  const columnCount = countColumns(workers.length, lowest.minPitch, area, unit);
   const rowCount = Math.ceil(workers.length / columnCount);
   const spacing = isPartitioned ? getIslandSpacing(sides, area.height / unit) : 0;
   const pitch = Math.min(MAX_PITCH, (area.height / unit - sides.length * spacing) / rowCount);
-  const form = [BELT, LOW_BELT].find(({ minPitch }) => pitch >= minPitch) ?? PLAIN;
+  const form = forms.find(({ minPitch }) => pitch >= minPitch) ?? lowest;
   const height = Math.min(form.maxHeight, pitch - form.minGap) * unit;
   const width = (area.width - (columnCount - 1) * COLUMN_GAP * unit) / columnCount;
   const gapPx = pitch * unit - height;
@@ -68,8 +93,8 @@ export function placeLanes(sides: WorkerSides, isPartitioned: boolean, area: Box
     islands: isPartitioned ? lanesBySide.flatMap((lanes) => getIslands(lanes, paddingPx, labelPx)) : [],
     columnCount,
     gapPx,
-    hasTitles: form !== PLAIN,
-    overflows: pitch < PLAIN.minPitch || width < MIN_LANE_WIDTH * unit,
+    hasTitles: form.size !== PLAIN.size,
+    overflows: pitch < lowest.minPitch || width < MIN_LANE_WIDTH * unit,
   };
 }
 

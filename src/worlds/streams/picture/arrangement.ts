@@ -1,4 +1,4 @@
-import { place, placeOne } from '../../../scene/arranging.ts';
+import { getElbowRoute, place, placeOne } from '../../../scene/arranging.ts';
 import { sCurve } from '../../../scene/edges.ts';
 import { type Box, getCentre, type Point } from '../../../scene/parts/box.ts';
 import {
@@ -9,7 +9,7 @@ import {
   type PlacedGroup,
   type Placement,
 } from '../../../scene/sceneDescription.ts';
-import { chevron } from '../../../scene/shapes/chevron.ts';
+import { chevron, inlineChevron } from '../../../scene/shapes/chevron.ts';
 import { consumer, consumerGroup } from '../../../scene/shapes/consumerGroup.ts';
 import { getTileBoxes, partitionGrid } from '../../../scene/shapes/partitionGrid.ts';
 import { tally } from '../../../scene/shapes/tally.ts';
@@ -46,6 +46,8 @@ const GRID_HEIGHT_IN_ROWS = 9;
 const MIN_TOPIC_WIDTH = 190;
 /** The album's records give way to partitions and consumers that would get less height than this. */
 const ALBUM_NEEDS_HEIGHT = { partition: 64, other: 34 };
+/** A phone has no column for the producer, so it stands below the topic, beside the shelves. */
+const LOW_PRODUCER = { width: 82, height: 22, reach: 14, gap: 8 } as const;
 const TALLY_HEIGHT = 20;
 const TALLY_STEP = 23;
 
@@ -62,14 +64,20 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
     isGrid ? 0 : partitions.length * ALBUM_NEEDS_HEIGHT.partition,
   );
   const allShelves = getShelves(context);
+  const hasFrame = widths !== COLUMNS[4];
+  const hasLowProducer = !hasFrame && !context.isCompared;
+  const indent = hasLowProducer ? (LOW_PRODUCER.width + LOW_PRODUCER.reach + LOW_PRODUCER.gap) * unit : 0;
+  const needs = {
+    neededHeight: neededHeight * unit,
+    minHeight: (hasLowProducer ? rowCount * MIN_ROW_HEIGHT : neededHeight) * unit,
+  };
   const { groups: placedShelves, rest } =
     widths.album > 0
       ? placeShelfColumn(allShelves, area, widths.album, unit)
-      : placeShelfRow(allShelves, area, neededHeight * unit, unit);
+      : placeShelfRow(allShelves, { ...area, x: area.x + indent, width: area.width - indent }, needs, unit);
   const { height } = rest;
-  const hasFrame = widths !== COLUMNS[4];
   const railWidth = context.isPlayground && !hasFrame ? RAIL_WIDTH * unit : 0;
-  const groupX = area.x + rest.width - (widths.edge + widths.group) * unit - railWidth;
+  const groupX = rest.x + rest.width - (widths.edge + widths.group) * unit - railWidth;
   // A shelf without room for its records is a tally below the group, as long as the consumers keep their room.
   const tallyRoom = Math.floor((height / unit - (addresses.length + 0.8) * MIN_ROW_HEIGHT) / TALLY_STEP);
   const tallies = allShelves.slice(placedShelves.length, placedShelves.length + Math.max(0, tallyRoom));
@@ -100,10 +108,14 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
       );
   const albumBox = shelves.flatMap(({ placements }) => placements).find(({ address }) => address === RESULT_STORE)?.box;
   const rail = frame.x + frame.width + (hasFrame ? -6 * unit : railWidth / 2);
+  const broker = place(BROKER, topicBox, 'wide');
+  const lowProducer = hasLowProducer && placedShelves.length > 0 ? placeLowProducer(area, unit) : undefined;
+  const uploads = lowProducer ? [getElbowRoute(lowProducer, broker, LOW_PRODUCER.reach * unit)] : [];
   return {
     groups: [
+      ...(lowProducer ? [placeOne(inlineChevron, lowProducer, () => ({ name: 'producer' }))] : []),
       ...(inletPx === undefined ? [] : [placeProducer(area, widths.producer, unit)]),
-      placeOne<TopicProps, Streams>(isGrid ? partitionGrid : topic, place(BROKER, topicBox, 'wide'), (now) => ({
+      placeOne<TopicProps, Streams>(isGrid ? partitionGrid : topic, broker, (now) => ({
         partitions: getPartitionsProps(now, partitions, ports),
         inletPx,
       })),
@@ -114,8 +126,12 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
       { group: group(consumer, addresses, getConsumerProps, 'cells'), placements: members },
       ...shelves,
     ],
-    links: widths.album > 0 ? addresses.map((address) => [address, RESULT_STORE] as const) : [],
+    links:
+      widths.album > 0
+        ? addresses.map((address) => [address, RESULT_STORE] as const)
+        : uploads.map(({ from, to }) => [from, to]),
     routes: [
+      ...uploads.flatMap((route) => [route, ...partitions.map((partition) => ({ ...route, via: String(partition) }))]),
       ...rows.flatMap((row, i) => getRowRoutes(row, String(partitions[i]), topicBox, inletPx, members)),
       ...members.flatMap(({ address: from, body }): MessageRoute[] => [
         { from, to: COORDINATOR, curves: alongRail(body, { x: rail, y: heading.box.y + heading.box.height / 2 }) },
@@ -136,6 +152,11 @@ export function getShownPartitions(view: View): readonly Partition[] {
   return hasRetries ? [...listPartitions(partitions), RETRY_TOPIC] : listPartitions(partitions);
 }
 
+function placeLowProducer(area: Box, unit: number): Placement {
+  const [width, height] = [LOW_PRODUCER.width * unit, LOW_PRODUCER.height * unit];
+  return place(PRODUCER, { x: area.x, y: area.y + area.height - height, width, height }, 'inline');
+}
+
 function placeProducer(area: Box, width: number, unit: number): PlacedGroup<Streams> {
   const [size, height] = width === COLUMNS[0].producer ? ['named', 66] : ['plain', 40];
   const body = { x: area.x, y: getCentre(area).y - (height * unit) / 2, width: width * unit, height: height * unit };
@@ -151,10 +172,12 @@ function placeMembers(addresses: readonly Address[], frame: Box, hasFrame: boole
   const count = Math.max(1, addresses.length);
   const available = frame.height / unit;
   const [three, two, one] = hasFrame ? [70, 48, 24] : [52, 36, 18];
+  // Without a frame, only its name says what the heading is, so the consumers give way to it sooner.
+  const [roomy, cramped] = hasFrame ? [90, 44] : [44, MIN_ROW_HEIGHT];
   const [lines, headingHeight] =
-    available - three >= 90 * count
+    available - three >= roomy * count
       ? ['three lines', three]
-      : available - two >= 44 * count
+      : available - two >= cramped * count
         ? ['two lines', two]
         : ['one line', one];
   const [padding, top] = [(hasFrame ? 12 : 0) * unit, headingHeight * unit];
@@ -173,7 +196,7 @@ function placeMembers(addresses: readonly Address[], frame: Box, hasFrame: boole
 /** A slot for each consumer, with space for a note where there is enough. */
 export function placeConsumers(addresses: readonly Address[], column: Box, isWide: boolean, unit: number): Placement[] {
   const slot = column.height / unit / Math.max(1, addresses.length);
-  const [minHeight, maxHeight] = isWide ? [50, 80] : [72, 84];
+  const [minHeight, maxHeight] = isWide ? [50, 80] : [72, 92];
   const noteHeight = [38, 20, 0].find((height) => (isWide || height < 38) && slot - height - 4 >= minHeight) ?? 0;
   const height = clamp(slot - noteHeight - (slot > 30 ? 5 : 2), 0, maxHeight);
   const size = height < 36 ? 'line' : isWide ? (height < 44 ? 'line' : 'wide') : height < 70 ? 'low' : 'tall';

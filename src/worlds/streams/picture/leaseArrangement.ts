@@ -86,6 +86,7 @@ export function arrangeLeases(context: Context, whole: Box, unit: number): Arran
         title: [
           `lease store, expiry ${formatExactMs(now.view.parameters.sessionTimeoutMs)}`,
           `leases, expiry ${formatExactMs(now.view.parameters.sessionTimeoutMs)}`,
+          'lease store',
           'leases',
         ],
         leases: partitions.map((partition) => getLeaseCardProps(partition, now, ports)),

@@ -37,7 +37,7 @@ const ALBUM_PRESETS = [
 
 const ALBUM_PILE: Shelf = {
   address: RESULT_STORE,
-  minWidth: 170,
+  minWidth: 164,
   placeIn: (box) => placeOne(pile, place(RESULT_STORE, box, 'pile'), getPileProps),
   getTally: (context) => toAlbumTally(getPileProps(context)),
 };
@@ -112,8 +112,16 @@ export function placeShelfColumn(
   };
 }
 
+/** The height that the rest of the picture keeps before records get any, and before tallies do. In pixels. */
+type RowNeeds = { readonly neededHeight: number; readonly minHeight: number };
+
 /** The album at the bottom right, with one more shelf next to it, or else a line of tallies, as far as they fit. */
-export function placeShelfRow(shelves: readonly Shelf[], area: Box, neededHeight: number, unit: number): PlacedShelves {
+export function placeShelfRow(
+  shelves: readonly Shelf[],
+  area: Box,
+  { neededHeight, minHeight }: RowNeeds,
+  unit: number,
+): PlacedShelves {
   const [results, other] = shelves;
   const isPile = results === ALBUM_PILE;
   const getRest = (rowHeight: number): Box => ({ ...area, height: area.height - (rowHeight + GAP) * unit });
@@ -129,5 +137,5 @@ export function placeShelfRow(shelves: readonly Shelf[], area: Box, neededHeight
   }
   if (!isPile && rest.height >= neededHeight) return { groups: [results!.placeIn(row, false)], rest };
   const tallies = placeTallies(shelves.toReversed(), area, unit);
-  return tallies.rest.height >= neededHeight ? tallies : { groups: [], rest: area };
+  return tallies.rest.height >= minHeight ? tallies : { groups: [], rest: area };
 }

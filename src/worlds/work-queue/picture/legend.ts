@@ -1,6 +1,6 @@
 import type { LegendEntry } from '../../../scene/scene.ts';
 import type { SceneContext } from '../../../scene/sceneDescription.ts';
-import { REPLY } from '../../shared/picture/jobLegend.ts';
+import { getJobDotEntry, REPLY } from '../../shared/picture/jobLegend.ts';
 import { type WorkQueueTotals, workQueueTotals } from '../model/metrics/totals.ts';
 import type { WorkQueue } from '../model/types.ts';
 import { hasBulkImport, showsVisibilityTimeout } from './plan.ts';
@@ -36,5 +36,5 @@ export function getLegend(context: SceneContext<WorkQueue>): readonly LegendEntr
   if (counts.retries > 0 && parameters.retryStrategy !== 'immediate') entries.push(REDELIVERED);
   if (hidesJobs) entries.push(showsVisibilityTimeout(parameters) ? TIMEOUT : { ...TIMEOUT, rank: 1 });
   if (hasBulkImport(context)) entries.push(IMPORTED);
-  return entries;
+  return [...entries, getJobDotEntry('job')];
 }

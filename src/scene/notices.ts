@@ -26,7 +26,7 @@ const DISTANCE = { near: 4, far: 24 } as const;
 const LINE_HEIGHT = 1.15;
 /** What notices leave of the legend's line: a share, and at least the width of a long entry. */
 const LEGEND_ROOM = { share: 0.34, min: 140 } as const;
-const NARROW_WIDTH = 480;
+const NARROW_WIDTH = 520;
 /** Where to look for a free spot, as fractions of the picture. */
 const SPOTS = { across: [0, 1, 0.5, 0.25, 0.75], down: [1, 0, 0.9, 0.1, 0.8, 0.2, 0.7, 0.3, 0.6, 0.4, 0.5] };
 
@@ -92,7 +92,8 @@ export function drawNotices(
   drawWhereFree(anywhere, false);
   // A fault matters more than the legend's last entry.
   if (legendBox) drawInLine(getRestOfLine(legendBox, painter, unit));
-  drawWhereFree(anywhere, true);
+  // In a narrow picture, it would hide too many links. The controls still show what a full line leaves out.
+  if (!isNarrow(layout) || legendBox === undefined) drawWhereFree(anywhere, true);
 }
 
 const isNarrow = ({ size, unit }: SceneLayout): boolean => size.width < NARROW_WIDTH * unit;

@@ -82,6 +82,8 @@ const TAB = { padding: 4.5, corner: 2.5 } as const;
 /** The share of a photo that the tab may cover, and how far digits are condensed to stay within it. */
 const MAX_TAB_SHARE = 0.35;
 const MIN_CONDENSED_RATIO = 0.8;
+/** In layout units. A larger number hides even a panorama. */
+const MAX_FONT = 25;
 
 /** A card that is too small for both its number and its photo shows only the number, on the photo's colour. */
 function fitNumber(job: JobAppearance, painter: CardPainter, unit: number) {
@@ -93,7 +95,7 @@ function fitNumber(job: JobAppearance, painter: CardPainter, unit: number) {
   const tabHeight = 3 * unit + 0.74 * fontPx;
   const photoArea = (width - 2 * EDGE * unit) * PHOTO.height * unit;
   const roomOnTab = (MAX_TAB_SHARE * photoArea) / tabHeight - TAB.padding * unit;
-  const replacesPhoto = roomOnTab < MIN_CONDENSED_RATIO * naturalWidth;
+  const replacesPhoto = roomOnTab < MIN_CONDENSED_RATIO * naturalWidth || fontPx > MAX_FONT * unit;
   const widthPx = Math.min(naturalWidth, replacesPhoto ? width - (NUMBER_INSET + 2) * unit : roomOnTab);
   return { text, width, px, fontPx, naturalWidth, widthPx, replacesPhoto };
 }

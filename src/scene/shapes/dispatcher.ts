@@ -25,6 +25,11 @@ export const dispatcher: Shape<DispatcherProps> = {
     const side = box.height - (size === 'named' ? 44 : NARROW_NAME_HEIGHT) * unit;
     return { x: box.x + (box.width - side) / 2, y: box.y, width: side, height: side };
   },
+  getNoteBox: (box, _, unit) => ({
+    ...box,
+    y: box.y + box.height - NARROW_NAME_HEIGHT * unit,
+    height: NARROW_NAME_HEIGHT * unit,
+  }),
   draw({ label, error, waiting }, { box, body, size }, painter) {
     const { unit } = painter;
     const { x, y, width, height } = body;

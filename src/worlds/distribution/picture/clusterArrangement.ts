@@ -24,7 +24,10 @@ const TALLIES: readonly TallyItem<Distribution>[] = [
     address: CLIENTS,
     minWidth: 110,
     getTally: (context) => ({
-      labels: [`${formatCounted(countCreatedPods(context), 'pod')} created`],
+      labels: [
+        `clients: ${formatCounted(countCreatedPods(context), 'pod')} created`,
+        `clients: ${formatCounted(countCreatedPods(context), 'pod')}`,
+      ],
       tone: 'waiting',
     }),
   },

@@ -53,7 +53,6 @@ export function drawPhotoCard(
   const width = WIDTH * (job.width ?? 1);
   const isNumberOnly = !job.isUnnumbered && fitNumber(job, painter, unit).replacesPhoto;
   const drawSubject = (): void => {
-    if (painter.isPlain || job.isPlain || isNumberOnly) return;
     for (const [tone, d] of getPhotoLayers(job.id)) painter.path(d, { fill: fill(tone) });
   };
   painter.group('print', { transform: `translate(${x} ${y}) scale(${Math.round(unit * 100) / 100})` }, () => {
@@ -65,6 +64,7 @@ export function drawPhotoCard(
     );
     const sky = { x: EDGE - width / 2, y: PHOTO.top, width: width - 2 * EDGE, height: PHOTO.height };
     painter.box(sky, { fill: fill(isNumberOnly ? 'ground' : 'sky') }, 0);
+    if (painter.isPlain || job.isPlain || isNumberOnly) return;
     // A larger job is a panorama that repeats its subject.
     const maxOffset = (width - WIDTH) / 2;
     if (maxOffset === 0) drawSubject();

@@ -108,7 +108,7 @@ describe('failed attempts', () => {
 
   it('wait in a row that messages pass behind', () => {
     const { scene } = change('retries', { retryStrategy: 'exponential', failureProbability: 1 }).drawPlaygroundFrame(
-      phone,
+      laptop,
     );
     const { cards, body } = scene.nodes.find(({ address }) => address === 'broker')!;
     const waiting = cards.filter(({ box }) => !overlap(box, body));

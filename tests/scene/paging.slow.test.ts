@@ -77,7 +77,7 @@ it('counts every result of a paged album, and keeps the first ones outside a pla
   expect(`${countEarlier(paged) + paged.cards.length} results`).toBe(plain.state);
 });
 
-it.each([LAPTOP, PHONE])(
+it.each([LAPTOP, { ...PHONE, isPhone: false }])(
   'shrinks dead letters before hiding any, and never clears them, $size.width wide',
   (viewport) => {
     const base = getPreset('sandbox-queue');

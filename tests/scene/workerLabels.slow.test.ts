@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { getTextBox } from '../../src/scene/faultMarks.ts';
 import { findMentions } from '../../src/scene/mentions.ts';
-import { overlap } from '../../src/scene/parts/box.ts';
+import { type Box, contains, overlap } from '../../src/scene/parts/box.ts';
 import { getSideScenario } from '../../src/simulation/scenarios/compare.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { createViewport, getPreset, getTexts, runTo, SCREENS } from './support.ts';
@@ -50,7 +50,9 @@ it.each(Object.entries(SCREENS))('on the %s, the highlight of the queue stays cl
   const { background, nodes } = runTo(getPreset('worker-dies'), 0).draw(single, false, { mentions }).scene;
   const highlight = background.find(({ key }) => key === 'broker')!.marks![0]!;
   const title = getTextBox(nodes.flatMap(({ marks }) => marks).find(({ text }) => text === 'queue')!);
-  expect(title.y + title.height).toBeLessThan(Number(highlight.attributes.y));
+  const box = highlight.attributes as unknown as Box;
+  // A phone has the title inside the queue.
+  expect('isPhone' in single ? contains(box, title) : title.y + title.height < box.y).toBe(true);
 });
 
 it.each([

@@ -15,6 +15,8 @@ export type AssignmentBoardProps = {
 };
 
 const TITLE_HEIGHT = 28;
+/** A small board has its name beside the job. */
+const NAME = { width: 68, minBoardWidth: 300 } as const;
 /** Height of the row of waiting jobs. */
 const ROW_HEIGHT = 42;
 
@@ -29,6 +31,7 @@ export const assignmentBoard: Shape<AssignmentBoardProps> = {
     const { unit } = painter;
     const isSmall = size === 'small';
     const [title, row] = isSmall ? [0, 0] : [TITLE_HEIGHT, ROW_HEIGHT];
+    const hasName = isSmall && box.width >= NAME.minBoardWidth * unit;
     const middle = box.x + box.width / 2;
     painter.box(
       box,
@@ -43,6 +46,13 @@ export const assignmentBoard: Shape<AssignmentBoardProps> = {
         tone: job === undefined ? 'soft' : upcoming.length > 0 ? 'suspect' : undefined,
         widthPx: box.width - 16 * unit,
       });
+    else if (hasName)
+      for (const [i, word] of ['load', 'balancer'].entries())
+        painter.text(
+          { x: box.x + 10 * unit, y: box.y + box.height / 2 + (i - 0.5) * 1.25 * painter.fontSize() },
+          word,
+          { isStrong: true },
+        );
     const inside = {
       x: box.x + 12 * unit,
       y: box.y + box.height - (row - 2) * unit,
@@ -52,7 +62,10 @@ export const assignmentBoard: Shape<AssignmentBoardProps> = {
     if (!isSmall && upcoming.length > 0) painter.cards(upcoming, inside, { gap: 6 });
     if (job === undefined) return;
     const cardCentre = { x: middle, y: box.y + ((title - row) * unit + box.height) / 2 };
-    const available = { width: box.width / unit - 32, height: box.height / unit - title - row - 20 };
+    const available = {
+      width: box.width / unit - (hasName ? 2 * NAME.width + 14 : 32),
+      height: box.height / unit - title - row - 20,
+    };
     const scale = Math.min(3, available.width / (CARD.width * 3), available.height / CARD.height);
     const glow = centredBox(
       cardCentre,

@@ -55,7 +55,7 @@ export const consumerGroup: Shape<ConsumerGroupProps> = {
       write(0, summary, stateStyle);
       return write(1, generation, { tone: 'soft' });
     }
-    write(0, framePx === undefined ? title.slice(0, 1) : title, { px: 16 * unit, isStrong: true });
+    write(0, framePx === undefined ? title.slice(0, -1) : title, { px: 16 * unit, isStrong: true });
     if (size === 'two lines' || tone === undefined) return write(1, summary, stateStyle);
     write(1, state, stateStyle);
     if (generation.length > 0) write(2, generation, { tone: 'soft' });

@@ -46,7 +46,9 @@ export const outcomeTally: Shape<OutcomeTallyProps> = {
       const padding = 8 * unit;
       const fits = (parts: readonly Part[]) =>
         sumBy(parts, ({ text }) => painter.measureTightly(text) + padding) + padding <= box.width;
-      const parts = [named, counts].find(fits) ?? counts.slice(-2);
+      const parts =
+        [named, [{ text: `${title}: ${done}`, isStrong: true }, ...counts.slice(1)], counts].find(fits) ??
+        counts.slice(-2);
       const gap = (box.width - sumBy(parts, ({ text }) => painter.measureTightly(text))) / (parts.length + 1);
       let x = box.x + gap;
       for (const { text, jobId, ...style } of parts) {

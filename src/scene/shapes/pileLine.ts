@@ -22,6 +22,8 @@ const PADDING = 10;
 const GAP = 7;
 const MAX_CARDS = 3;
 const MIN_CARD_SCALE = 0.56;
+/** Cards shrink this far to make room for a second. */
+const PAIR_SCALE = 0.68;
 /** In em. */
 const LINE_HEIGHT = 1.35;
 
@@ -47,7 +49,10 @@ export const pileLine: Shape<PileLineProps> = {
       painter.text(at, line, { isStrong: true, tone: i === 0 ? tone : note?.tone });
     }
     const room = widthPx - Math.max(...lines.map((line) => painter.measureTightly(line))) - (GAP / 2) * unit;
-    const scale = Math.min(1, box.height / unit / (CARD.height + PADDING), room / unit / (CARD.width + GAP));
+    painter.handle({ ...box, width: Math.min(box.width, PADDING * unit + painter.measureTightly(title)) });
+    const slots = room / unit / (CARD.width + GAP);
+    const fitsTwo = jobs.length > 1 && slots / 2 >= PAIR_SCALE;
+    const scale = Math.min(1, box.height / unit / (CARD.height + PADDING), fitsTwo ? slots / 2 : slots);
     if (scale < MIN_CARD_SCALE) return;
     const step = (CARD.width + GAP) * scale * unit;
     const shown = selectShown(

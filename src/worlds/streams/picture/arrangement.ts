@@ -46,6 +46,8 @@ const GRID_HEIGHT_IN_ROWS = 9;
 const MIN_TOPIC_WIDTH = 190;
 /** The album's records give way to partitions and consumers that would get less height than this. */
 const ALBUM_NEEDS_HEIGHT = { partition: 64, other: 34 };
+/** A partition that gets less, with its share of the heading, can't show its offsets. */
+const OFFSETS_NEED_HEIGHT = 41;
 /** A phone has no column for the producer, so it stands below the topic, beside the shelves. */
 const LOW_PRODUCER = { width: 82, height: 22, reach: 14, gap: 8 } as const;
 const TALLY_HEIGHT = 20;
@@ -67,9 +69,10 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
   const hasFrame = widths !== COLUMNS[4];
   const hasLowProducer = !hasFrame && !context.isCompared;
   const indent = hasLowProducer ? (LOW_PRODUCER.width + LOW_PRODUCER.reach + LOW_PRODUCER.gap) * unit : 0;
+  const leastHeight = Math.max(rowCount * MIN_ROW_HEIGHT, isGrid ? 0 : partitions.length * OFFSETS_NEED_HEIGHT);
   const needs = {
     neededHeight: neededHeight * unit,
-    minHeight: (hasLowProducer ? rowCount * MIN_ROW_HEIGHT : neededHeight) * unit,
+    minHeight: (hasLowProducer ? leastHeight : neededHeight) * unit,
   };
   const { groups: placedShelves, rest } =
     widths.album > 0

@@ -37,8 +37,8 @@ const ROW_GAPS: readonly LengthRange[] = [
   [10, 56],
   [10, 60],
 ];
-const PRODUCER = { width: 96, height: 34, reach: 44 } as const;
-const DEAD_LETTERS = { share: 0.5, reach: 20 } as const;
+const PRODUCER = { width: 88, height: 34, reach: 42 } as const;
+const DEAD_LETTERS = { share: 0.54, reach: 14 } as const;
 const WORKER_GAP: LengthRange = [3, 12];
 const END_GAP: LengthRange = [8, 12];
 /** Room for the frame around a pool. */

@@ -50,6 +50,7 @@ const JOURNEYS = [
   'embed',
   'firstLoad',
   'firstMinute',
+  'phone',
   'frontPage',
   'goalsAndChoices',
   'imageExport',

@@ -2,7 +2,14 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { setTimeout as delay } from 'node:timers/promises';
 import type axe from 'axe-core';
-import { type Browser, type BrowserContext, type BrowserContextOptions, chromium, type Page } from 'playwright';
+import {
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  chromium,
+  type Locator,
+  type Page,
+} from 'playwright';
 import { test as base, expect, inject } from 'vitest';
 import { testBrowser } from '../../scripts/browser.mjs';
 import { installFrameClock } from './frameClock.ts';
@@ -176,6 +183,16 @@ export async function pickTool(page: Page, name: 'Kill' | 'Freeze' | 'Slow' | 'C
   if ((await row.count()) === 0) await page.getByRole('menuitemradio', { name }).click();
 }
 
+/** A phone's last row, with Play, Step and Undo. */
+export const dock = (page: Page) => page.getByRole('region', { name: 'Playback', exact: true });
+
+/** Shows a tab of a phone's sheet of controls. */
+export async function openControls(page: Page, name: 'Break it' | 'Fix it' | 'Dares'): Promise<void> {
+  const tab = page.getByRole('tab', { name });
+  await tab.or(page.getByRole('button', { name: 'Controls', exact: true, expanded: false })).click();
+  await tab.click();
+}
+
 /** Chooses a command from the top bar's ⋯. */
 export async function chooseFromMenu(page: Page, name: RegExp): Promise<void> {
   await button(page, 'Menu$').click();
@@ -346,4 +363,21 @@ const MAX_CLOSE_MS = 30_000;
 export async function closeDevices(pages: readonly Page[]): Promise<void> {
   const closed = Promise.all(pages.map((page) => page.context().close()));
   await Promise.race([closed, delay(MAX_CLOSE_MS, undefined, { ref: false })]);
+}
+
+/** Expects an element to be wholly on the screen and uncovered, without scrolling. */
+export async function expectInView(locator: Locator): Promise<void> {
+  const isInView = () =>
+    locator.evaluate((element) => {
+      const { left, right, top, bottom } = element.getBoundingClientRect();
+      const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+      const edges = [
+        [x, top + 1],
+        [x, bottom - 1],
+        [left + 1, y],
+        [right - 1, y],
+      ] as const;
+      return edges.every(([edgeX, edgeY]) => element.contains(document.elementFromPoint(edgeX, edgeY)));
+    });
+  await expect.poll(isInView, { message: `${locator} is in view` }).toBe(true);
 }

@@ -188,7 +188,8 @@ test('notices, bets, actions and Details cause no layout shift, nor does the ver
     await expectNoLayoutShift();
     await openDetails(page, 'Guarantees');
     await page.getByRole('complementary', { name: 'Guarantees' }).waitFor();
-    await expectNoLayoutShift();
+    // A phone's picture shrinks, so that it stays whole above the sheet.
+    if (options === LAPTOP) await expectNoLayoutShift();
     await button(page, 'Close the details').click();
     await play(page);
     await speedUpPlayback(page);
@@ -242,7 +243,7 @@ test('the bottom sheet opens halfway; dragging it opens it fully, then closes it
   };
   const top = async () => (await tabs.boundingBox())!.y;
   await chooseFromMenu(page, /^Details/);
-  await expect.poll(top).toBeLessThan(340);
+  await expect.poll(top).toBeLessThan(345);
   expect(await top()).toBeGreaterThan(200);
   await dragTo(60);
   await expect.poll(top).toBeLessThan(60);

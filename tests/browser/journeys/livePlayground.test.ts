@@ -4,6 +4,7 @@ import {
   expect,
   expectAbsent,
   node,
+  openControls,
   PROJECTOR,
   panel,
   pause,
@@ -70,6 +71,7 @@ test('phones follow the wall out of a workshop and into a playground, and break 
   await phone.touchscreen.tap(server.x, server.y);
   await expectAction(/killed server 2\.$/);
 
+  await openControls(phone, 'Break it');
   // The slider rests on its way, which must not use up the phone's turn.
   const track = (await slider(phone, 'Message loss').boundingBox())!;
   await phone.mouse.move(track.x + track.width / 2, track.y + track.height / 2);
@@ -79,7 +81,7 @@ test('phones follow the wall out of a workshop and into a playground, and break 
   await phone.mouse.up();
   await expectAction(/set message loss to 60%\.$/);
 
-  await phone.getByRole('tab', { name: 'Fix it' }).click();
+  await openControls(phone, 'Fix it');
   await choice(phone, 'Election timeout').click();
   await phone.getByRole('menuitemradio', { name: /^300–900 ms/ }).click();
   await expectAction(/set “Election timeout” to “300–900 ms”\.$/);
@@ -153,7 +155,7 @@ test('a phone asks what helps while the wall plays, and only the wall tries a fi
   await expectAbsent(button(phone, 'Try it'));
   await askWhy(wall);
   await button(wall, 'Try it').first().click();
-  await phone.getByRole('tab', { name: 'Fix it' }).click();
+  await openControls(phone, 'Fix it');
   await choice(phone, 'Retries').getByText('Backoff').waitFor();
   await expectFollowing(wall, [phone]);
 });

@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
-import type { Locator, Page } from 'playwright';
+import type { Page } from 'playwright';
 import {
   action,
   button,
   expect,
   expectAbsent,
+  expectInView,
   goTo,
   PROJECTOR,
   panel,
@@ -13,6 +14,7 @@ import {
   showTools,
   speedUpPlayback,
   stepToVerdict,
+  waitUntilPlayable,
 } from '../../support/journey.ts';
 import { expectSameRun, type LiveSessionFixture, liveTest as test } from '../../support/liveSession.ts';
 
@@ -31,16 +33,6 @@ async function openRoom(room: LiveSessionFixture) {
   };
   const click = (label: string) => pressPageDown(wall, label);
   return { wall, phones, openStep, click };
-}
-
-/** Expects a control to be wholly on the screen and uncovered, without scrolling. */
-async function expectInView(control: Locator): Promise<void> {
-  const isInView = () =>
-    control.evaluate((element) => {
-      const { x, width, top, bottom } = element.getBoundingClientRect();
-      return [top + 1, bottom - 1].every((y) => element.contains(document.elementFromPoint(x + width / 2, y)));
-    });
-  await expect.poll(isInView).toBe(true);
 }
 
 test('one key leads the wall, and the phones are touched only to answer', async ({ room }) => {
@@ -62,6 +54,7 @@ test('one key leads the wall, and the phones are touched only to answer', async 
   for (const phone of phones) await phone.getByText(/^(Right|Wrong)$/).waitFor();
   for (const phone of phones) {
     await expectInView(phone.locator('[data-short-verdict] > :last-child'));
+    await expectInView(button(phone, 'More$'));
     // The two buttons share a row, so that the verdict has as much room as on a phone that leads itself.
     const [more, leave] = await Promise.all(
       [/^More$/, /^On my own$/].map((name) => phone.getByRole('button', { name }).boundingBox()),
@@ -71,6 +64,7 @@ test('one key leads the wall, and the phones are touched only to answer', async 
   await expectSameRun(wall, phones);
 
   await openStep('your-consumer');
+  await expectInView(phones[0].getByRole('textbox'));
   await phones[0].getByRole('textbox').fill('A lost payment.');
   await expectInView(primaryButton(phones[0]).filter({ hasText: 'Send' }));
   await primaryButton(phones[0]).tap();
@@ -95,6 +89,23 @@ test('one key leads the wall, and the phones are touched only to answer', async 
   expect(readFileSync(await (await wallDownload).path(), 'utf8')).toContain(
     '<h1>Streams: who reads what, and how far?</h1>',
   );
+});
+
+test('a follower sees a program’s checks and dock, and can scroll everything out from behind them', async ({
+  room,
+}) => {
+  const { phones, openStep } = await openRoom(room);
+  const [phone] = phones;
+  for (const lesson of ['01-work-queues', '04-consensus'])
+    for (const step of ['starter', 'build']) {
+      await openStep(step, lesson);
+      await phone.waitForURL(new RegExp(`${lesson}.*step=${step}`));
+      await waitUntilPlayable(phone);
+      await expectInView(phone.locator('[aria-label="Checks"]').first());
+      for (const name of ['Step$', 'Undo$', 'On my own']) await expectInView(button(phone, name));
+    }
+  await phone.locator('[data-mode]').evaluate((page) => page.scrollTo(0, page.scrollHeight));
+  await expectInView(phone.getByRole('link', { name: 'What this does not model' }));
 });
 
 test('each phone tunes a goal in its own runs, and follows the wall’s solution', async ({ room }) => {

@@ -16,6 +16,7 @@ import {
   menuItem,
   node,
   type OpenPage,
+  openControls,
   PHONE,
   pickTool,
   pressProcess,
@@ -273,7 +274,7 @@ test.for([LAPTOP, PHONE])(
   async (device, { open }) => {
     const { page } = await open('#/play?s=sandbox-queue&r=3&do=set:failureProbability=0.5@9000&t=20000&e=7', device);
     await fastForwardTo(status(page).getByText(/jobs? lost/));
-    if (device === PHONE) await page.getByRole('tab', { name: 'Fix it' }).click();
+    if (device === PHONE) await openControls(page, 'Fix it');
     await button(page, 'Retries').click();
     await page.getByRole('menuitemradio', { name: 'Backoff' }).click();
     await page.getByRole('button', { name: 'Play', exact: true }).click();
@@ -338,6 +339,7 @@ test('a drag that rests acts before its release, and is one undo step', async ({
 
 test('scrolling from a slider’s track leaves it alone, but a tap or a sideways drag moves it', async ({ open }) => {
   const page = await openPlaying(open, 'sandbox-raft', { ...PHONE, isMobile: true });
+  await openControls(page, 'Break it');
   const loss = slider(page, 'Message loss');
   const getTrackPoint = async (fraction: number) => {
     await loss.scrollIntoViewIfNeeded();
@@ -415,10 +417,10 @@ const toMarkup = (elements: readonly Element[]) => elements.map(({ innerHTML }) 
 test('reduced motion opens it paused, and a phone then shows the timeline above the controls', async ({ open }) => {
   const { page } = await open('#/play?s=sandbox-raft', { ...PHONE, reducedMotion: 'reduce' });
   await expect.poll(() => getPositionMicros(page)).toBe(800_000);
-  expect(await slider(page, 'Message loss').isVisible()).toBe(true);
+  expect(await slider(page, 'Network partition').isVisible()).toBe(true);
   await button(page, 'Play$').tap();
   await page.getByRole('region', { name: 'Transport' }).waitFor({ state: 'detached' });
-  await page.getByRole('tab', { name: 'Dares' }).tap();
+  await openControls(page, 'Dares');
   await page.getByText(electionsDares[0].say).waitFor();
 });
 

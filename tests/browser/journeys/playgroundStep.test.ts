@@ -13,6 +13,7 @@ import {
   getHorizontalOverflow,
   LAPTOP,
   node,
+  openControls,
   PHONE,
   PROJECTOR,
   panel,
@@ -26,7 +27,7 @@ const RECAP = '#/learn/04-consensus?step=recap';
 
 const controls = (page: Page) => page.getByRole('region', { name: 'Controls' });
 const dares = (page: Page) => page.getByRole('list', { name: 'Dares' }).getByRole('listitem');
-const dare = (page: Page) => page.getByRole('region', { name: 'Dare', exact: true });
+const dare = (page: Page) => page.locator('[data-dare], [data-dare-line]').last();
 const pickSetup = (page: Page, name: string) =>
   page.locator('label', { has: page.getByRole('radio', { name }) }).click();
 const waitForSetup = (page: Page, index: number) => dare(page).getByText(playgrounds[index]!.dares[0].say).waitFor();
@@ -153,17 +154,18 @@ liveTest('the wall counts a solved dare, and a following phone arms a button in 
   await wall.getByRole('switch', { name: 'Everyone may break it' }).click();
   await wall.keyboard.press('Escape');
   await wall.evaluate(() => location.assign('#/learn/06-shared-state?step=sandbox'));
+  await openControls(phone, 'Dares');
   await pickSetup(phone, 'Outbox');
-  await phone.getByRole('tab', { name: 'Break it' }).click();
+  await openControls(phone, 'Break it');
   await button(phone, 'Kill the web app').click();
   await pickSetup(wall, 'Outbox');
   await fastForwardUntil(phone, () => dares(wall).first().getByText('Solved by 1 of 1').isVisible());
   // A set-up returns to its run, with Undo.
   for (const name of ['Counter', 'Outbox']) {
-    await phone.getByRole('tab', { name: 'Dares' }).click();
+    await openControls(phone, 'Dares');
     await pickSetup(phone, name);
   }
-  await phone.getByRole('tab', { name: 'Break it' }).click();
+  await openControls(phone, 'Break it');
   await button(phone, 'Restart the web app').waitFor();
   await button(phone, 'Undo').click();
   await button(phone, 'Kill the web app').waitFor();
@@ -175,7 +177,7 @@ liveTest('the wall counts a solved dare, and a following phone arms a button in 
   await button(wall, 'Kill the web app').waitFor();
   await button(wall, 'Playgrounds').click();
   await wall.getByRole('menuitemradio', { name: 'Claim a job' }).click();
-  await phone.getByRole('tab', { name: 'Break it' }).click();
+  await openControls(phone, 'Break it');
   await button(phone, 'Kill an app').waitFor();
   await wall.keyboard.press('PageUp');
   await dares(wall).first().getByText('Solved by 1 of 1').waitFor();
@@ -183,7 +185,7 @@ liveTest('the wall counts a solved dare, and a following phone arms a button in 
   // Without load, the button waits for its full time.
   await wall.evaluate(() => location.assign('#/play?s=sandbox-outbox&set=arrivalRatePerSecond:0&e=7'));
   await phone.getByText('Break it!').waitFor();
-  await phone.getByRole('tab', { name: 'Break it' }).click();
+  await openControls(phone, 'Break it');
   await button(phone, 'Kill the web app').click();
   await Promise.all([
     phone

@@ -13,6 +13,7 @@ import {
   findAccessibilityViolations,
   goTo,
   LAPTOP,
+  openControls,
   PHONE,
   PROJECTOR,
   speedUpPlayback,
@@ -133,7 +134,7 @@ describe.each([
     // The previous set-up was left playing.
     await button(page, 'Play$').waitFor();
     await waitForIdle(page);
-    if (tabs.length > 0) await press(page, '[role="tab"]:has-text("Dares")');
+    if (tabs.length > 0) await press(page, '[data-dare-line]');
     await card(page).getByText(getPlayground(preset).dares[0].say).waitFor();
     const overflows: string[] = [];
     const measure = async (state: string) =>
@@ -147,7 +148,10 @@ describe.each([
       await measure(state);
     }
 
-    await page.locator('[data-meter]').nth(3).waitFor();
+    await page
+      .locator('[data-meter]')
+      .nth(tabs.length > 0 ? 2 : 3)
+      .waitFor();
     await page.evaluate(() => document.fonts.ready);
     await measureTabs('paused');
     for (const index of [2, 1, 0]) {
@@ -200,7 +204,7 @@ describe.each([
       await goTo(page, await toLink(scenario, viewMs, theme));
       await button(page, 'Play$').waitFor();
       await waitForIdle(page);
-      if (tabs.length > 0) await press(page, '[role="tab"]:has-text("Dares")');
+      if (tabs.length > 0) await press(page, '[data-dare-line]');
       await page.evaluate(() => document.fonts.ready);
       await press(page, '[data-dare] [aria-haspopup]');
       await page.getByRole('menuitemradio', { name: getPlayground(preset).dares[0].say }).waitFor();
@@ -237,11 +241,7 @@ describe.each([
       await expectInView(card(page), text);
       await press(page, '[data-dare] [aria-pressed]');
       await expectInView(card(page), hint);
-      if (tabs.length === 0) continue;
-      // While a run plays, a phone also shows the step in one line above the controls.
-      await press(page, '[role="tab"]:has-text("Break it")');
-      await button(page, 'Play$').dispatchEvent('click');
-      await expectInView(page.getByRole('region', { name: 'How it is doing' }), text);
+      if (tabs.length > 0) await expectInView(page.locator('[data-dare-line]'), text);
     }
 
     for (const { preset, index, dare, text } of findLongest(({ preset, index }) => solveDare(preset, index).lesson)) {
@@ -313,8 +313,9 @@ for (const { input, device, theme } of [
 ] as const)
   test(`Redrive appears with the dead letters, moves no control, and works by ${input}`, async ({ open }) => {
     const { page } = await open(`#/play?s=sandbox-retries&theme=${theme}`, device);
+    if (input === 'touch') await openControls(page, 'Break it');
     await button(page, 'Poison a job').click();
-    if (input === 'touch') await page.getByRole('tab', { name: 'Fix it' }).tap();
+    if (input === 'touch') await openControls(page, 'Fix it');
     const fixes = page.getByRole('group', { name: 'Fix it' });
     const redrive = fixes.getByRole('button', { name: 'Redrive' });
     const measureControls = () =>
@@ -342,7 +343,7 @@ test('a finger picks a set-up in the title menu, and a fix in its menu', async (
   await page.getByRole('menuitemradio', { name: 'Counter' }).tap();
   await button(page, 'Pause').tap();
   expect(page.url()).toMatch(/s=sandbox-counter.*theme=dark/);
-  await page.getByRole('tab', { name: 'Fix it' }).tap();
+  await openControls(page, 'Fix it');
   await button(page, 'Update').tap();
   expect(await findAccessibilityViolations(page)).toEqual([]);
   await page.getByRole('menuitemradio', { name: 'Atomic update' }).tap();
@@ -358,7 +359,7 @@ liveTest(
     await wall.keyboard.press('Escape');
     await wall.evaluate(() => location.assign('#/play?s=sandbox-outbox'));
     await button(actor, 'Kill the web app').click();
-    for (const phone of [actor, watcher]) await phone.getByRole('tab', { name: 'Dares' }).click();
+    for (const phone of [actor, watcher]) await openControls(phone, 'Dares');
     await fastForwardUntil(wall, () => card(actor).getByText('Dare 1 solved').isVisible());
     for (const page of [watcher, wall]) await card(page).getByText('Solved in this run').waitFor();
     await button(wall, 'Next dare').click();

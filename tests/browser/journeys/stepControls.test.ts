@@ -16,14 +16,10 @@ test.for([
   expect(next.x).toBeGreaterThanOrEqual(skip.x + skip.width);
 });
 
-test('a phone shows a dare once, on every tab', async ({ open }) => {
+test('a workshop’s playground shows a phone its dare, and one tap opens the card', async ({ open }) => {
   const { page } = await open('#/learn/03-leader-election?step=sandbox', PHONE);
-  const line = page.locator('[data-dare-line]');
+  await page.locator('[data-dare-line]').tap();
   await page.locator('[data-dare]').waitFor();
-  await line.waitFor({ state: 'attached' });
-  expect(await line.isVisible()).toBe(false);
-  await page.getByRole('tab', { name: 'Break it' }).tap();
-  await line.waitFor();
 });
 
 test('a step that asks for a freeze opens with that tool', async ({ open }) => {

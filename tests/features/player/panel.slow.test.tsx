@@ -523,7 +523,8 @@ describe('on a phone', () => {
     await betAndRun(false);
     expect(queryTimeline()).not.toBeNull();
     expect(panel().getByRole('heading', { level: 2 })).toHaveTextContent('What you can do');
-    within(screen.getByRole('region', { name: 'Transport' })).getByRole('button', { name: /^Pause/ });
+    screen.getByRole('region', { name: 'Transport' });
+    within(screen.getByRole('region', { name: 'Playback' })).getByRole('button', { name: /^Pause/ });
     await playToEnd();
     await heading('At-most-once delivery');
     expect(getBetLines()).toEqual([`You: ${getAnswer(false)}`, 'Answer: It is never processed.']);

@@ -63,8 +63,25 @@ test('a wall has a caption and a timeline only during a run, and everything afte
   expect(getParts({ ...bet, role: 'facilitator' })).toMatchObject({ hasMenus: true, tools: 'folded', time: 'full' });
 });
 
-test.each(['phone', 'projector', 'tablet'])('a %s folds the tabs and the tools', (screen) => {
+test.each(['projector', 'tablet'])('a %s folds the tabs and the tools', (screen) => {
   expect(getParts({ mode: 'playground', screen })).toMatchObject({ title: 'menu', tools: 'folded', hasCaption: true });
+});
+
+test.each([
+  ['a playground', { mode: 'playground' }, true, 'docked'],
+  ['a scenario’s run', {}, true, 'docked'],
+  ['a lesson’s run', { step: 'undecided' }, true, 'none'],
+  ['a card over a verdict', { phase: 'verdict', hasText: true, isCovered: true }, true, 'docked'],
+  ['a card over a goal', { mode: 'goal', hasText: true, isCovered: true }, true, 'none'],
+  ['a bet', { phase: 'question', hasText: true }, false, 'ifChosen'],
+  ['a follower', { mode: 'playground', role: 'follower' }, false, 'folded'],
+  ['an on-call round', { mode: 'onCall' }, false, 'folded'],
+])('a phone’s dock and tools in %s', (_, situation, hasDock, tools) => {
+  expect(getParts({ screen: 'phone', ...situation })).toMatchObject({
+    title: expect.not.stringMatching('tabs'),
+    hasDock,
+    tools,
+  });
 });
 
 test('a phone’s playground shows its timeline while it is paused, and keeps its controls', () => {

@@ -89,11 +89,13 @@ describe('dares', () => {
   it('show their stage beside a phone’s controls, and their lesson under Dares', async () => {
     emulatePhone();
     await visit();
+    await expectText('[data-dare-line]', FIRST.stages[0]!.say);
+    set('apps', 2);
     await expectText('[data-dare-line]', FIRST_NEED);
     await attempt();
     await wait(25);
     await expectText('[data-dare-news]', FIRST_LESSON);
-    await click('tab', 'Dares');
+    await click('button', /^Dare 1 solved/);
     await expectCard(FIRST_LESSON);
   });
 
@@ -129,6 +131,7 @@ describe('dares', () => {
   it.each(['s=sandbox-queue', 's=naive&p=desk'])('are missing in %s', async (query) => {
     emulatePhone();
     await visit(query);
+    await click('button', 'Controls');
     expect(screen.getAllByRole('tab').map((tab) => tab.textContent)).toEqual(['Break it', 'Fix it']);
   });
 });
@@ -167,7 +170,7 @@ describe('a link’s dare', () => {
     await expectCard('Dare 2');
     expect(location.hash).toContain('t=9000');
     reload();
-    await screen.findByRole('tab', { name: 'Break it', selected: true });
+    await screen.findByRole('button', { name: 'Controls', expanded: false });
   });
 
   it.each([

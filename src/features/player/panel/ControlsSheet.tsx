@@ -36,10 +36,8 @@ export function ControlsSheet({ panels, children }: ControlsSheetProps) {
   const id = useId();
   const { isOpen, tab } = useSheetStore();
   const isAlwaysOpen = useIsAlwaysOpen();
-  const preset = useSession(({ opened }) => opened.preset);
   const linkedDare = useSession((state) => state.linkedDare);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each setup opens with its large picture.
-  useLayoutEffect(() => resetSheet, [preset]);
+  useLayoutEffect(() => resetSheet, []);
   useLayoutEffect(() => {
     if (linkedDare?.isNew) useSheetStore.setState({ isOpen: true, tab: 'dares' });
   }, [linkedDare]);

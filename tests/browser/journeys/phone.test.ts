@@ -1,0 +1,159 @@
+import type { Locator, Page } from 'playwright';
+import { overlap } from '../../../src/scene/parts/box.ts';
+import { fastForwardTo } from '../../support/frameClock.ts';
+import {
+  button,
+  dock,
+  expect,
+  expectAbsent,
+  expectInView,
+  findAccessibilityViolations,
+  getStageRegion,
+  LAPTOP,
+  menuItem,
+  node,
+  openControls,
+  openDetails,
+  PHONE,
+  PHONE_LANDSCAPE,
+  pause,
+  processCard,
+  scrubTo,
+  test,
+  waitForIdle,
+  waitForPlayer,
+} from '../../support/journey.ts';
+import { getPlayground, SETUP_IDS } from '../../support/playground/driver.ts';
+
+const SMALL_PHONE = { ...PHONE, viewport: { width: 360, height: 640 } };
+const TABLET = { ...PHONE, viewport: { width: 768, height: 1024 } };
+
+const getBox = async (locator: Locator) => (await locator.boundingBox())!;
+const getPicture = (page: Page) => getBox(getStageRegion(page));
+
+async function expectBesidePicture(locator: Locator): Promise<void> {
+  const { y, height, ...across } = await getBox(locator);
+  // Fractional heights may round into each other.
+  const inner = { ...across, y: y + 0.5, height: height - 1 };
+  expect(overlap(inner, await getPicture(locator.page())), String(locator)).toBe(false);
+}
+
+test.for(SETUP_IDS)(
+  '%s opens with a picture of 380 px, its dare, three meters and two controls',
+  async (id, { open }) => {
+    const { page } = await open(`#/play?s=${id}`, PHONE);
+    await page.locator('[data-dare-line]').getByText(getPlayground(id).dares[0].stages[0]!.say).waitFor();
+    await expect.poll(() => page.locator('[data-meter]').count()).toBe(3);
+    await page.evaluate(() => document.fonts.ready);
+    const picture = await getPicture(page);
+    expect(picture.height).toBeGreaterThanOrEqual(380);
+
+    const main = page.getByRole('group', { name: 'Break it' });
+    await expectInView(main.getByRole('button'));
+    expect(await main.getByRole('slider').count()).toBe(1);
+    const step = await getBox(
+      dock(page)
+        .getByRole('button')
+        .filter({ hasText: /^Step$/ }),
+    );
+    expect((await getBox(main.getByRole('button'))).x).toBeGreaterThan(step.x + step.width + 24);
+
+    await main.getByRole('slider').press('End');
+    await main.getByRole('button').tap();
+    await pause(page);
+    expect(await getPicture(page)).toEqual(picture);
+  },
+);
+
+test.for([
+  ['a playground', 'sandbox-raft', SMALL_PHONE],
+  ['a scenario', 'kill-the-leader', PHONE],
+  ['a playground on its side', 'sandbox-raft', PHONE_LANDSCAPE],
+] as const)('in %s, nothing covers the picture, or covers or moves the dock', async ([, preset, device], { open }) => {
+  const { page } = await open(`#/play?s=${preset}&t=700`, device);
+  await waitForPlayer(page);
+  const buttons = ['Play', 'Step', 'Undo'].map((name) => dock(page).getByRole('button', { name, exact: true }));
+  const places = await Promise.all(buttons.map(getBox));
+  async function expectUncovered(opened: Locator): Promise<void> {
+    await expectBesidePicture(opened);
+    for (const one of buttons) await expectInView(one);
+    await expect.poll(() => Promise.all(buttons.map(getBox))).toEqual(places);
+  }
+  await button(page, 'Step$').tap();
+  await expectUncovered(page.locator('[data-card="step"]'));
+  await node(page, 'server-2').press('Enter');
+  await expectUncovered(processCard(page));
+  await processCard(page).getByLabel('Close').tap();
+  await openDetails(page, 'What if');
+  await expectUncovered(page.locator('[data-details]'));
+});
+
+test('Controls replaces a card with the sheet, and closing it brings back the large picture', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-retries&t=9000', PHONE);
+  await waitForPlayer(page);
+  const picture = await getPicture(page);
+  await node(page, 'worker-1').press('Enter');
+  await processCard(page).waitFor();
+  await openControls(page, 'Break it');
+  await expectAbsent(processCard(page));
+  await expectBesidePicture(page.getByRole('region', { name: 'Controls' }));
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await button(page, 'Controls$').tap();
+  await expect.poll(() => getPicture(page)).toEqual(picture);
+});
+
+test('a card’s faults ignore the second tap of a double tap', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-raft&t=900', { ...PHONE, reducedMotion: 'reduce' });
+  await waitForPlayer(page);
+  // Holds the page's animations at the card's first moment.
+  await (await page.context().newCDPSession(page)).send('Animation.setPlaybackRate', { playbackRate: 0 });
+  await node(page, 'server-3').press('Enter');
+  const kill = await getBox(processCard(page).getByRole('button', { name: 'Kill', exact: true }));
+  await page.touchscreen.tap(kill.x + kill.width / 2, kill.y + kill.height / 2);
+  await waitForIdle(page);
+  expect(await button(page, 'Undo').isDisabled()).toBe(true);
+});
+
+test('a solved dare, a caption and a notice stand above the picture', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-outbox', PHONE);
+  await button(page, 'Kill the web app').tap();
+  const news = page.locator('[data-dare-news]');
+  await fastForwardTo(news);
+  await expectBesidePicture(news);
+  await page.locator('[data-dare-line]').getByText('solved').waitFor();
+  await pause(page);
+  await expectBesidePicture(page.locator('[data-caption]'));
+  await scrubTo(page, 1_000);
+  await page.getByRole('slider', { name: 'Load' }).press('End');
+  await expectBesidePicture(page.locator('[data-notice]'));
+  await expectInView(button(page, 'The other run'));
+});
+
+test('a meter that is in trouble takes one of the three places', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-retries', PHONE);
+  const meters = page.locator('[data-meter]');
+  await meters.first().waitFor();
+  await expectAbsent(meters.getByText('Dead letters'));
+  await page.getByRole('slider', { name: 'Failure rate' }).press('End');
+  await fastForwardTo(meters.getByText('Dead letters'));
+  expect(await meters.count()).toBe(3);
+});
+
+test.for([
+  [PHONE, false],
+  [TABLET, false],
+  [LAPTOP, true],
+] as const)('menus name keys only without a touch screen (%j)', async ([device, hasKeys], { open }) => {
+  const { page } = await open('#/play?s=sandbox-raft&t=900', device);
+  await button(page, 'Menu$').click();
+  await menuItem(page, /^Lesson editor/).waitFor();
+  expect(await menuItem(page, /shortcuts/).isVisible()).toBe(hasKeys);
+  await page.keyboard.press('Escape');
+  await button(page, 'Time and speed').click();
+  expect((await menuItem(page, /^Back to the start/).innerText()).includes('(R)')).toBe(hasKeys);
+});
+
+test('an upright tablet has room for its timeline', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-reads&t=900', TABLET);
+  expect((await getBox(page.locator('[data-timeline]'))).width).toBeGreaterThan(200);
+});

@@ -31,9 +31,17 @@ export function estimateNumberWidth(text: string, sizePx: number): number {
   return text.length * DIGIT_EM * sizePx;
 }
 
+const UNIT = String.raw`(?:[µm]?s|min|h|\w+/s)\b`;
+/** A whole number with its unit, or any other character. */
+const UNBREAKABLE = new RegExp(String.raw`\d+(?:[.,]\d+)*(?:\s${UNIT}|/s|[%×])?|.`, 'gu');
+const WORD = new RegExp(String.raw`(?:\d ${UNIT}|[^ ])+`, 'g');
+
+/** Splits a text where a line may break: at its spaces, except between a number and its unit. */
+export const splitWords = (text: string): string[] => text.match(WORD) ?? [];
+
 /**
  * Returns the first candidate that fits in `widthPx`, or else the last one truncated with an ellipsis. Pass the longest
- * candidate first. Returns undefined if not even one character fits.
+ * candidate first. Returns undefined if not even one character fits. A number and its unit are never cut.
  */
 export function fitText(
   candidates: readonly string[],
@@ -42,9 +50,9 @@ export function fitText(
   strong = false,
 ): string | undefined {
   for (const candidate of candidates) if (estimateTextWidth(candidate, sizePx, strong) <= widthPx) return candidate;
-  let rest = candidates.at(-1) ?? '';
-  while (rest.length > 1) {
-    rest = rest.slice(0, -1).trimEnd();
+  const parts = candidates.at(-1)?.match(UNBREAKABLE) ?? [];
+  for (let count = parts.length - 1; count > 0; count--) {
+    const rest = parts.slice(0, count).join('').trimEnd();
     if (estimateTextWidth(`${rest}…`, sizePx, strong) <= widthPx) return `${rest}…`;
   }
   return undefined;

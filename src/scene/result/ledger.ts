@@ -1,7 +1,7 @@
 import { formatCounted } from '../../format/format.ts';
 import { clamp, sumBy } from '../../utils/math.ts';
 import { type Box, inflate } from '../parts/box.ts';
-import { fitText } from '../parts/text.ts';
+import { fitText, splitWords } from '../parts/text.ts';
 import type { ResultFact } from './fact.ts';
 import { describeFact, type FormInput, getFooterHeight, getPanelBoxes, NAME_STYLE, writeFooter } from './form.ts';
 import { type FactSelection, isBackground, isTotal, keepCheapest } from './selection.ts';
@@ -154,7 +154,7 @@ function drawDivider(sheet: Sheet, { label, tone }: ResultFact, box: Box, y: num
 
 /** Breaks after the last word that fits, but keeps at least one word in the first line. */
 function breakLine(text: string, width: number): [first: string, second: string] {
-  const words = text.split(' ');
+  const words = splitWords(text);
   let count = words.length;
   while (count > 1 && measure(words.slice(0, count).join(' ')) > width) count--;
   return [words.slice(0, count).join(' '), words.slice(count).join(' ')];

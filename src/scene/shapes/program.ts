@@ -9,8 +9,10 @@ import {
   drawLabel,
   drawOrdinal,
   drawRowCard,
+  getGrownPx,
   getOrdinalWidth,
   getRowStyle,
+  getTextGrowth,
   type Label,
   ROW_GAP,
   stackLines,
@@ -73,8 +75,9 @@ export const program: Shape<ProgramProps> = {
     drawLabel(status, drawLabel({ texts: [name], hue }, header, painter, heading), painter, heading);
     const first = getFirstShown(lines, boxes.length);
     const margin = hasJumpMargin ? JUMP_MARGIN * px : unit;
-    for (const [i, lineBox] of boxes.entries())
-      drawLine(lines[first + i]!, props, trimBox(lineBox, margin, unit), painter);
+    const lineBoxes = boxes.map((lineBox) => trimBox(lineBox, margin, unit));
+    const growth = lineBoxes[0] ? getCodeGrowth(lines, lineBoxes[0], painter) : 1;
+    for (const [i, lineBox] of lineBoxes.entries()) drawLine(lines[first + i]!, props, lineBox, growth, painter);
     if (jump && boxes.length > 1) {
       const getEnd = (line: number) => ({ ...boxes[clamp(line - first, 0, boxes.length - 1)]!, width: margin });
       drawJump(getEnd(jump.from), getEnd(jump.to), jump.tone, painter);
@@ -113,7 +116,29 @@ function getFirstShown(lines: readonly ProgramLine[], count: number): number {
   return clamp(focus - Math.floor(count / 2), 0, lines.length - count);
 }
 
-function drawLine(line: ProgramLine, { hue, lines, work }: ProgramProps, box: Box, painter: Painter): void {
+const getCodeSpace = (line: Box, gutterWidth: number, unit: number): Box =>
+  trimBox(line, gutterWidth + (2 + ROW_GAP) * unit, 5 * unit);
+
+/** In high lines, the code grows until its widest statement fills the room beside a usual result. */
+function getCodeGrowth(lines: readonly ProgramLine[], line: Box, painter: Painter): number {
+  const maxGrowth = getTextGrowth(line.height, painter);
+  if (maxGrowth === 1) return 1;
+  const px = painter.fontSize();
+  const room = getCodeSpace(line, getOrdinalWidth(1, painter), painter.unit).width - USUAL_RESULT_WIDTH * px;
+  const widths = lines.map(
+    ({ code }) => code.map((form) => estimateNumberWidth(form, px)).find((width) => width <= room) ?? room,
+  );
+  // Whole pixels, so that another digit rarely changes the size.
+  return clamp(Math.floor((px * (room - px)) / Math.max(...widths)) / px, 1, maxGrowth);
+}
+
+function drawLine(
+  line: ProgramLine,
+  { hue, lines, work }: ProgramProps,
+  box: Box,
+  growth: number,
+  painter: Painter,
+): void {
   const { unit } = painter;
   const { code, state, result, ordinal } = line;
   if (state === 'current') {
@@ -125,7 +150,7 @@ function drawLine(line: ProgramLine, { hue, lines, work }: ProgramProps, box: Bo
   if (ordinal !== undefined) drawOrdinal(ordinal, hue, gutter, painter);
   else if (state !== 'notRun') drawMarker(state, hue, gutter, painter);
 
-  const space = trimBox(box, gutterWidth + (2 + ROW_GAP) * unit, 5 * unit);
+  const space = getCodeSpace(box, gutterWidth, unit);
   const getWidth = (text: string) => estimateNumberWidth(text, painter.fontSize());
   const resultWidth = result ? painter.measureTightly(result.texts.at(-1)!) + ROW_GAP * unit : 0;
   const findForm = (reserved: number) => code.find((form) => getWidth(form) + reserved <= space.width);
@@ -134,16 +159,18 @@ function drawLine(line: ProgramLine, { hue, lines, work }: ProgramProps, box: Bo
     findForm(Math.max(resultWidth, USUAL_RESULT_WIDTH * painter.fontSize())) ??
     findForm(resultWidth) ??
     code[0]!.split(' ')[0]!;
+  const scale = clamp((space.width - resultWidth - unit) / getWidth(text), 1, growth);
+  const width = scale * getWidth(text);
   const style = {
+    px: getGrownPx(scale, painter),
     isNumber: true,
     isStrong: state === 'current',
     tone: state === 'notRun' ? 'soft' : undefined,
   } as const;
   painter.text({ x: space.x, y: getCentre(box).y }, text, style);
   // A fault's tag avoids text by its proportional width, and code is wider.
-  painter.reservedBoxes.push({ ...space, width: getWidth(text) });
-  if (result)
-    drawLabel({ hue, ...result }, trimBox(space, getWidth(text) + ROW_GAP * unit), painter, { anchor: 'end' });
+  painter.reservedBoxes.push({ ...space, width });
+  if (result) drawLabel({ hue, ...result }, trimBox(space, width + ROW_GAP * unit), painter, { anchor: 'end' });
 }
 
 function drawProgress(span: GaugeSpan, hue: number, { x, y, width, height }: Box, painter: Painter): void {

@@ -8,6 +8,7 @@ import {
   drawLabel,
   drawOrdinal,
   drawRowCard,
+  getRowPx,
   getRowStyle,
   type Label,
   stackLines,
@@ -120,6 +121,7 @@ function drawAccess(access: AccessAppearance, slot: Box, painter: Painter): void
   const inside = trimBox(box, padding, padding + 5 * unit);
   const space =
     access.ordinal === undefined ? trimBox(inside, 7 * unit) : drawOrdinal(access.ordinal, access.hue, inside, painter);
-  const rest = drawLabel(access, space, painter);
+  const px = getRowPx(access, space, painter);
+  const rest = drawLabel(access, space, painter, { px });
   if (access.note) drawLabel(access.note, rest, painter, { anchor: 'end' });
 }

@@ -1,6 +1,6 @@
 import { round1 } from '../../utils/math.ts';
 import { withOrdinalSuffix } from '../../utils/text.ts';
-import { CARD, getStrokeColour, type Painter } from '../painter.ts';
+import { CARD, getStrokeColour, MIN_FONT_PX, type Painter } from '../painter.ts';
 import { type Box, getCentre } from '../parts/box.ts';
 import { themedColour } from '../parts/hue.ts';
 import { estimateNumberWidth } from '../parts/text.ts';
@@ -53,6 +53,25 @@ export function getRowStyle({ tone, hue }: Colour, unit: number, isDashed = fals
     };
   if (hue === undefined) return { ...line, fill: 'var(--surface)', stroke: 'var(--line)' };
   return { ...line, fill: themedColour('0.965 0.02', '0.29 0.04', hue), stroke: getStrokeColour(hue) };
+}
+
+/** A row of this height can hold a laptop's text. In layout units. */
+const ROOMY_ROW_HEIGHT = 19.5;
+
+/** How much a phone's text may grow in a row of this height: up to a laptop's size. */
+export const getTextGrowth = (rowHeight: number, { unit, minFontPx }: Painter): number =>
+  rowHeight < ROOMY_ROW_HEIGHT * unit ? 1 : Math.max(1, (MIN_FONT_PX.x * unit) / minFontPx);
+
+/** The `px` that gives text of `growth` times the smallest size. */
+export const getGrownPx = (growth: number, { unit }: Painter): number => growth * MIN_FONT_PX.x * unit;
+
+/** The `px` for a row's label. It grows only if neither it nor the note after it has to be shortened for that. */
+export function getRowPx(label: Label & { readonly note?: Label | undefined }, space: Box, painter: Painter): number {
+  const growth = getTextGrowth(space.height, painter);
+  if (growth === 1) return 0;
+  const measure = ({ texts }: Label) => painter.measureTightly(painter.findFitting(texts, space.width) ?? '');
+  const noteWidth = label.note ? measure(label.note) + (ROW_GAP + 2) * painter.unit : 0;
+  return growth * measure(label) + noteWidth <= space.width ? getGrownPx(growth, painter) : 0;
 }
 
 /** Draws the longest alternative that fits, or none. `px` is a larger font size than the minimum. */

@@ -9,7 +9,9 @@ import { drawRowDetail, type RowDetail } from './rowDetail.ts';
 import {
   drawLabel,
   drawRowCard,
+  getRowPx,
   getRowStyle,
+  getTextGrowth,
   type Label,
   ROW_GAP,
   splitBox,
@@ -52,6 +54,9 @@ const MIN_TABLE_WIDTH = 11.5;
 const NAME_WIDTH = 4.1;
 const DETAIL_AND_TABLE = { width: 38, height: 15 };
 
+/** A table with room for about this many rows makes them larger before it shows more. */
+const MIN_GROWN_ROWS = 4.5;
+
 /** A database or a queue: a titled box with lists of rows, and optionally one row in detail. */
 export const rowStore: Shape<RowStoreProps> = {
   sizes: [{ name: 'tables', width: [90, 900], height: [22, 260] }],
@@ -89,9 +94,10 @@ function drawTable({ name, rows, count, isPaged }: TableAppearance, box: Box, pa
   const isNameAbove = box.height >= 3.2 * px;
   const heading = isNameAbove ? { ...box, height: 1.5 * px } : { ...box, width: NAME_WIDTH * px };
   const body = name === undefined ? box : isNameAbove ? trimTop(box, heading.height) : trimBox(box, heading.width);
+  const growth = getTextGrowth(body.height / MIN_GROWN_ROWS, painter);
   const capacity = Math.max(
     name === undefined || isNameAbove ? 2 : 1,
-    Math.floor(body.height / (ROW_HEIGHT.usual * px)),
+    Math.floor(body.height / (ROW_HEIGHT.usual * growth * px)),
   );
   const slots = stackLines(body, capacity, ROW_HEIGHT.min * px, ROW_HEIGHT.max * px);
   const shown = isPaged
@@ -112,7 +118,7 @@ function drawTable({ name, rows, count, isPaged }: TableAppearance, box: Box, pa
   const isCountFirst = isPaged && hidden > 0 && slots.length > 0;
   if (isCountFirst) drawLabel(more, slots[0]!, painter, { anchor: 'middle' });
   for (const [i, row] of shown.entries()) {
-    const rest = drawRow(row, slots[isCountFirst ? i + 1 : i]!, painter);
+    const rest = drawRow(row, slots[isCountFirst ? i + 1 : i]!, painter, growth > 1);
     if (name !== undefined && !isNameAbove) drawLabel(more, rest, painter, { anchor: 'end' });
   }
   if (count === 0 && shown.length === 0 && slots[0] !== undefined) {
@@ -122,13 +128,14 @@ function drawTable({ name, rows, count, isPaged }: TableAppearance, box: Box, pa
 }
 
 /** Returns the space that is left between the row's label and its badge. */
-export function drawRow(row: RowAppearance, slot: Box, painter: Painter): Box {
+export function drawRow(row: RowAppearance, slot: Box, painter: Painter, mayGrow = false): Box {
   const { unit } = painter;
   const box = inflate(slot, -unit);
   painter.box(box, getRowStyle(row, unit, row.isUncommitted || row.isMissing), 5);
   painter.dataArea(slot, row.job.id);
   const space = drawRowCard(row.job, trimBox(box, 3 * unit, 4 * unit), painter);
-  if (row.badge === undefined) return drawLabel(row, space, painter);
+  if (row.badge === undefined)
+    return drawLabel(row, space, painter, { px: mayGrow ? getRowPx(row, space, painter) : 0 });
   const labelWidth = row.badge.isProminent
     ? 0
     : painter.measureTightly(painter.findFitting(row.texts, space.width) ?? '');

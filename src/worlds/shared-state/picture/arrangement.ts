@@ -22,7 +22,7 @@ import { getAppProps } from './appProps.ts';
 import { type Context, PRODUCER } from './context.ts';
 import { getDatabaseProps, getTableNames } from './databaseProps.ts';
 import { getCollageProps, getMailboxProps } from './effectProps.ts';
-import { type FloorPlan, getFloorPlan, hidesLines, isTooSmall } from './floorPlan.ts';
+import { type FloorPlan, getFloorPlan, hidesLines, isTooSmall, MIN_COLUMNS_WIDTH } from './floorPlan.ts';
 import { getAlbumListProps, getAlbumProps, getQueueProps } from './jobProps.ts';
 import { getReplicatedCounterProps, getReplicatedTableProps } from './replicaProps.ts';
 
@@ -94,6 +94,7 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
     groups: [...bodies].map(([address, body]) => placeProcess(address, body, unit, view.parameters)),
     links,
     routes: links.map(([from, to]) => ({ from, to, curves: getRoute([from, to], bodies, plan.kind, unit) })),
+    ...(area.width < MIN_COLUMNS_WIDTH * unit && { hasFullText: false }),
     isTight: plan.kind !== 'rows',
     // A scenario's text is about its lines of SQL. A playground keeps its legend, however many apps it gets.
     needsAllHeight: !context.isPlayground && hidesLines(plan, needs),

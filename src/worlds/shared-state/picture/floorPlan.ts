@@ -26,7 +26,8 @@ export type FloorPlan = Readonly<{
 }>;
 
 const ROWS_NEED = { width: 880, height: 300, appWidth: 400 };
-const MIN_COLUMNS_WIDTH = 500;
+/** A narrower picture is a stack, with a phone's text. */
+export const MIN_COLUMNS_WIDTH = 500;
 const MAX_APP_WIDTH = 800;
 const MAX_COUNTER_WIDTH = 760;
 /** A box of this height has room only for its heading. */
@@ -35,6 +36,9 @@ const APP_HEADING_HEIGHT = 28;
 const GAP = 6;
 /** At its lowest, the database still lists four accesses. */
 const PHONE = { heading: 22.5, line: 16.3, minStores: 93, maxStores: 130, sideWidth: 88 };
+
+/** The gaps in a stack take a share of its spare height, so that messages show on their links. */
+const STACK_GAP = { min: 5, max: 30, share: 0.3 };
 
 /** Enough of a stack's width for a queued job with its session token. */
 const QUEUE_SHARE = 0.24;
@@ -133,7 +137,8 @@ function getAppHeights(available: number, wantedByStores: number, needs: Needs):
 function planStack(area: Box, needs: Needs): FloorPlan {
   const { programs, sideStores, hasWideStores, resultShare = QUEUE_SHARE } = needs;
   const apps = programs.length;
-  const gap = area.height >= 300 ? (4 * GAP) / Math.max(2, apps) : GAP - 1;
+  const spare = area.height - sum(programs.map(getPhoneAppHeight)) - PHONE.minStores;
+  const gap = clamp((STACK_GAP.share * spare) / apps, STACK_GAP.min, STACK_GAP.max);
   const available = area.height - apps * gap;
   const heights = getAppHeights(available, clamp(0.36 * area.height, PHONE.minStores, PHONE.maxStores), needs);
   const getTop = (app: number) => area.y + sum(heights.slice(0, app)) + app * gap;

@@ -20,7 +20,7 @@ const FLOORS = {
   line: { roof: 26, ground: 26, link: 14, minBesideSlot: 120 },
 } as const;
 /** The least height of the three floors together. */
-const MIN_HEIGHT = { large: 312, small: 190 } as const;
+const MIN_HEIGHT = { largeIfNarrow: 410, large: 312, smallRoof: 210, small: 190 } as const;
 const MIN_LARGE_WIDTH = 480;
 const DIAMETER = { minStaggered: 26, min: 34, wanted: 64, aboveLabels: 96, max: 116 } as const;
 /** A disc's largest share of its slot's width. */
@@ -28,9 +28,10 @@ const DISC_SHARE = { beside: 0.37, besideInLine: 0.3, below: 0.58, staggered: 0.
 /** A slot is one coordinator's share of the row. */
 const SLOT = { min: 31, ownLabel: 72, card: 100, max: 302, maxOfTwo: 360 } as const;
 /** A card needs a link of `card`, and one with a token on top `labelledCard`. */
-const LINK = { min: 10, card: 26, labelledCard: 38, max: 130 } as const;
+const LINK = { min: 10, card: 26, labelledCard: 38, max: 130, minUpper: 28, maxBorrowed: 12 } as const;
 /** Room for a job's card at a disc's left. */
 const CARD_ROOM = 28;
+const TOKEN_AND_CARD_ROOM = 62;
 /** The outer staggered labels reach this far beyond their slots. */
 const LABEL_OVERHANG = 12;
 const CAPTION = { height: 18, minWidth: 96 } as const;
@@ -49,11 +50,13 @@ export type Seat = Placement & {
 
 export type FloorPlan = {
   readonly size: FloorSize;
+  /** The roof is the first floor to shrink. */
+  readonly roofSize: FloorSize;
   readonly roof: Box;
   readonly seats: readonly Seat[];
   readonly ground: Box;
   readonly islands: readonly PartitionGroup[];
-  /** The length of a link between two floors. */
+  /** The length of a link to the ground floor. */
   readonly linkPx: number;
   readonly isTight: boolean;
   readonly hasShortLinks: boolean;
@@ -72,6 +75,7 @@ type Row = {
 export function getFloorSize({ width, height }: Box, coordinatorCount: number, unit: number): FloorSize {
   const labelHeight = width / coordinatorCount >= FLOORS.large.minBesideSlot * unit ? 0 : 2 * LABEL_LINE;
   if (height >= (MIN_HEIGHT.large + labelHeight) * unit && width >= MIN_LARGE_WIDTH * unit) return 'large';
+  if (height >= MIN_HEIGHT.largeIfNarrow * unit) return 'large';
   return height >= MIN_HEIGHT.small * unit ? 'small' : 'line';
 }
 
@@ -79,16 +83,21 @@ export function getFloorSize({ width, height }: Box, coordinatorCount: number, u
 export function planFloors(sides: Sides, hasUpperLinks: boolean, area: Box, unit: number): FloorPlan {
   const addresses = sides.flat();
   const size = getFloorSize(area, addresses.length, unit);
-  const roofHeight = (hasUpperLinks ? FLOORS[size].roof : HEADING_HEIGHT) * unit;
+  const roofSize = area.height < MIN_HEIGHT.smallRoof * unit ? 'line' : size;
+  const roofHeight = (hasUpperLinks ? FLOORS[roofSize].roof : HEADING_HEIGHT) * unit;
   const groundHeight = FLOORS[size].ground * unit;
   const linkCount = hasUpperLinks ? 2 : 1;
   const between = area.height - roofHeight - groundHeight;
   const row = measureRow(sides, size, { ...area, height: between - linkCount * FLOORS[size].link * unit }, unit);
   const rowHeight = row.diameter + row.labelHeight + row.captionHeight;
-  const linkPx = Math.min(LINK.max * unit, (between - rowHeight) / linkCount);
-  const top = area.y + (between - rowHeight - linkCount * linkPx) / 2;
+  const meanLinkPx = Math.min(LINK.max * unit, (between - rowHeight) / linkCount);
+  // Cards travel only on the lower links, so those borrow from the upper ones.
+  const borrowedPx =
+    hasUpperLinks && size === 'small' ? clamp(meanLinkPx - LINK.minUpper * unit, 0, LINK.maxBorrowed * unit) : 0;
+  const linkPx = meanLinkPx + borrowedPx;
+  const top = area.y + (between - rowHeight - linkCount * meanLinkPx) / 2;
   const rowX = getCentre(area).x - (addresses.length * row.slotWidth) / 2;
-  const rowY = top + roofHeight + (hasUpperLinks ? linkPx : 0);
+  const rowY = top + roofHeight + (hasUpperLinks ? meanLinkPx - borrowedPx : 0);
   const seats = addresses.map((address, i) => {
     const slot = { x: rowX + i * row.slotWidth, y: rowY, width: row.slotWidth, height: rowHeight };
     return row.labels === 'beside'
@@ -97,6 +106,7 @@ export function planFloors(sides: Sides, hasUpperLinks: boolean, area: Box, unit
   });
   return {
     size,
+    roofSize,
     roof: { ...area, y: top, height: roofHeight },
     seats,
     ground: { ...area, y: rowY + rowHeight + linkPx, height: groundHeight },
@@ -124,9 +134,11 @@ function measureRow(sides: Sides, size: FloorSize, room: Box, unit: number): Row
   if (slotWidth < SLOT.ownLabel * unit)
     return fit('staggered', (room.width - 2 * LABEL_OVERHANG * unit) / count, DISC_SHARE.staggered, 2, DIAMETER.wanted);
   const wantedDiameter = Math.min(DIAMETER.wanted * unit, DISC_SHARE.below * slotWidth);
+  // With one line, a token on the rim and the next disc's card share the gap between the discs.
+  const maxWithToken = slotWidth < SLOT.card * unit ? DIAMETER.wanted : slotWidth / unit - TOKEN_AND_CARD_ROOM;
   return height >= wantedDiameter + 2 * LABEL_LINE * unit
     ? fit('below', slotWidth, DISC_SHARE.below, 2, DIAMETER.aboveLabels)
-    : fit('below', slotWidth, DISC_SHARE.below, 1, DIAMETER.wanted);
+    : fit('below', slotWidth, DISC_SHARE.below, 1, clamp(maxWithToken, DIAMETER.min, DIAMETER.wanted));
 }
 
 function seatBesideLabels(address: Address, slot: Box, { diameter }: Row, unit: number): Seat {
@@ -149,7 +161,7 @@ function seatAboveLabels(address: Address, index: number, slot: Box, row: Row, u
   const box = { x: x - width / 2, y: body.y + diameter + 2 * unit + drop, width, height };
   const bounds = intersection(union(body, box), slot);
   const placement = place(address, bounds, slot.width >= SLOT.card * unit ? 'roomy' : 'tight', body);
-  const footY = captionHeight > 0 ? slot.y + slot.height : bounds.y + bounds.height;
+  const footY = captionHeight > 0 || isStaggered ? slot.y + slot.height : bounds.y + bounds.height;
   return { ...placement, isRound: true, label: { box, anchor: 'middle' }, slot, footY };
 }
 

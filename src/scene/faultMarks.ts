@@ -38,14 +38,16 @@ export function drawFaults(
   const size = 2 * BADGE_RADIUS * painter.unit;
   // On a disc, the badge moves in from the bounding box's corner, until it touches the rim.
   const inset = isRound ? DISC_INSET * body.width : 0;
-  const badges = faults.map(({ kind }, i) => {
-    const badge = moveInside(
-      centredBox({ x: body.x + inset + 2 * painter.unit + i * size, y: body.y + inset }, size, size),
-      bounds,
-    );
-    drawBadge(kind, getCentre(badge), painter);
-    return badge;
-  });
+  const corner = { x: body.x + inset + 2 * painter.unit, y: body.y + inset };
+  const first = moveInside(centredBox(corner, size, size), bounds);
+  // Several badges stand in a row, unless a column covers less text.
+  const badges = findCheapest(
+    (['x', 'y'] as const).map((axis) =>
+      faults.map((_, i) => moveInside({ ...first, [axis]: first[axis] + i * size }, bounds)),
+    ),
+    (line) => sumBy(line, (badge) => getCoveredArea(badge, texts.map(getTextBox))),
+  );
+  for (const [i, { kind }] of faults.entries()) drawBadge(kind, getCentre(badges[i]!), painter);
   if (!painter.hasRoomForTags) return;
   const readable = [
     ...keepClear,
@@ -65,7 +67,7 @@ export function drawFaults(
       getTagPositions(
         fault.countdown ? getCountdownBox(label, painter) : getTagBox(label, painter),
         body,
-        badges.at(-1)!,
+        badges.findLast(({ y }) => y === first.y)!,
       ).map((box) => ({
         label,
         box: moveInside(box, bounds),

@@ -1,4 +1,4 @@
-import { type Box, centredBox, distance, inflate, type Point, union } from './parts/box.ts';
+import { type Box, centredBox, distance, getCorners, inflate, type Point, union } from './parts/box.ts';
 import { parseTransform } from './parts/transform.ts';
 import type { Mark } from './scene.ts';
 
@@ -49,9 +49,6 @@ const translateBox = (box: Box, right: number, down: number): Box => ({ ...box, 
 
 const boundsOfPoints = (points: readonly Point[]): Box =>
   points.length === 0 ? centredBox({ x: 0, y: 0 }, 0, 0) : points.map((point) => centredBox(point, 0, 0)).reduce(union);
-
-const getCorners = ({ x, y, width, height }: Box): Point[] =>
-  [x, x + width].flatMap((x) => [y, y + height].map((y) => ({ x, y })));
 
 /** The number of arguments of each SVG path command that our shapes use. */
 const COMMAND_ARITY: { readonly [command: string]: number } = { M: 2, L: 2, H: 1, V: 1, Q: 4, C: 6, A: 7 };

@@ -9,7 +9,7 @@ const TEXT_MARGIN = 0.15;
 /** The style of a box that messages pass behind. */
 export const OPAQUE = { className: 'opaque' } as const;
 
-const cache = new WeakMap<SceneObject, readonly Mask[]>();
+const cache = new WeakMap<SceneObject | readonly Mark[], readonly Mask[]>();
 
 /**
  * The parts of an object that messages pass behind: its texts, its opaque boxes, and a disc as a whole. No route can avoid them all,
@@ -23,6 +23,12 @@ export function getMasks(object: SceneObject | SceneNode): readonly Mask[] {
     cache.set(object, masks);
   }
   return masks;
+}
+
+/** The background's texts, which are the labels of a partition's sides. */
+export function getBackgroundMasks(marks: readonly Mark[]): readonly Mask[] {
+  if (!cache.has(marks)) cache.set(marks, marks.flatMap(getMarkMasks));
+  return cache.get(marks)!;
 }
 
 /** A transformed group is something that moves, such as a job's card. A list's row is masked where it comes to rest. */

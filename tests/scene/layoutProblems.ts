@@ -225,15 +225,16 @@ export function findHiddenCuts({ nodes }: Scene, plan: SceneLayout, view: WorldV
 /** The part of a text's box that its glyphs fill, without the line spacing. */
 const getInkBox = ({ box, px }: TextBox): Box => centredBox(getCentre(box), box.width, 0.8 * px);
 
-/** Lists the labels that a link runs through. A framed tag and a job's card lie on top of links, so they don't count. */
+/** Lists the labels that a link runs through. Framed tags, notices and jobs' cards lie on top of the links. */
 export function findLinksThroughLabels(scene: Scene, plan: SceneLayout, view: WorldView): string[] {
   const isOnTop = (mark: Mark, ground: Mark | undefined) =>
     mark.attributes.className === 'card' || (isTagText(mark, ground) && ground?.attributes.stroke !== undefined);
   const labels = collectText([
     ...scene.background,
-    ...[...scene.staticObjects, ...scene.nodes].flatMap(({ marks }) =>
-      marks.filter((mark, i) => !isOnTop(mark, marks[i - 1])),
-    ),
+    ...[
+      ...scene.staticObjects.filter(({ key }) => key !== 'ring warning' && key !== 'notices'),
+      ...scene.nodes,
+    ].flatMap(({ marks }) => marks.filter((mark, i) => !isOnTop(mark, marks[i - 1]))),
   ]);
   return getDrawnLinks(plan, view.rules()).flatMap(({ from, to, edge }) => {
     const bounds = getEdgeBounds(edge);
@@ -274,7 +275,7 @@ export function findMarksOutsideDiscs({ nodes }: Scene): string[] {
 export function findSplitNumbers({ background, staticObjects, nodes }: Scene): string[] {
   return [background, ...[...staticObjects, ...nodes].map(({ marks }) => marks)].flatMap((marks) => {
     const lines = collectText(marks).map(({ text }) => text);
-    const startsWithUnit = (line = '') => /^(?:[µm]?s|min|h|%|×|\w*\/s)(?:$|[\s,.])/.test(line);
+    const startsWithUnit = (line = '') => /^(?:[µm]?s|min|h|%|×|[a-z]*\/s)(?:$|[\s,.])/.test(line);
     return lines
       .filter((line, i) => /\d[.,]?…$/.test(line) || (/\d$/.test(line) && startsWithUnit(lines[i + 1])))
       .map((line) => `${line} has lost its unit`);

@@ -111,7 +111,7 @@ describe('the ring', () => {
       const { layout } = draw({ ...createViewport(390, height), isPhone: true, isUpright: true });
       const getX = (address: string) => Math.round(getCentre(layout.placements.get(address)!.body).x);
       const [first, second] = layout.partitionGroups;
-      expect(second!.box.y).toBeGreaterThan(first!.box.y);
+      expect(second!.box.x).toBeGreaterThan(first!.box.x);
       return layout.partitionGroups.map(({ members }) => members.toSorted((a, b) => getX(a) - getX(b))).join();
     });
     expect(new Set(orders).size).toBe(1);

@@ -1,3 +1,5 @@
+import { sum } from '../../utils/math.ts';
+
 /** A position in pixels from the scene's top left corner. */
 export type Point = { readonly x: number; readonly y: number };
 
@@ -77,3 +79,38 @@ export const inflate = ({ x, y, width, height }: Box, by: number): Box => ({
   width: width + 2 * by,
   height: height + 2 * by,
 });
+
+/** Divides a box along an axis, in proportion to the weights. */
+export function divideBox(box: Box, weights: readonly number[], axis: 'x' | 'y', gap: number): Box[] {
+  const side = axis === 'x' ? 'width' : 'height';
+  const pxPerWeight = (box[side] - gap * (weights.length - 1)) / sum(weights);
+  return weights.map((weight, i) => ({
+    ...box,
+    [axis]: box[axis] + sum(weights.slice(0, i)) * pxPerWeight + i * gap,
+    [side]: weight * pxPerWeight,
+  }));
+}
+
+export const getCorners = ({ x, y, width, height }: Box): Point[] =>
+  [x, x + width].flatMap((x) => [y, y + height].map((y) => ({ x, y })));
+
+/** The point at a fraction of the way from `a` to `b`. */
+export const lerp = (a: Point, b: Point, t: number): Point => ({ x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t });
+
+/**
+ * Whether a line segment intersects a box (slab method). It does not allocate, because a large ring calls it millions
+ * of times.
+ */
+export function segmentIntersectsBox(a: Point, b: Point, { x, y, width, height }: Box): boolean {
+  // Most segments lie entirely on one side.
+  if ((a.x <= x && b.x <= x) || (a.y <= y && b.y <= y)) return false;
+  if ((a.x >= x + width && b.x >= x + width) || (a.y >= y + height && b.y >= y + height)) return false;
+  const dx = b.x - a.x;
+  const dy = b.y - a.y;
+  const left = dx === 0 ? 0 : (x - a.x) / dx;
+  const right = dx === 0 ? 1 : (x + width - a.x) / dx;
+  const top = dy === 0 ? 0 : (y - a.y) / dy;
+  const bottom = dy === 0 ? 1 : (y + height - a.y) / dy;
+  const from = Math.max(0, Math.min(left, right), Math.min(top, bottom));
+  return from < Math.min(1, Math.max(left, right), Math.max(top, bottom));
+}

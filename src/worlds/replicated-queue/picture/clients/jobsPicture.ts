@@ -1,7 +1,7 @@
 import { fitsFullText, place, placeOne } from '../../../../scene/arranging.ts';
 import { sCurve } from '../../../../scene/edges.ts';
 import { withDividers } from '../../../../scene/partitionGroups.ts';
-import { type Box, getCentre, inflate, type Point } from '../../../../scene/parts/box.ts';
+import { type Box, inflate, type Point } from '../../../../scene/parts/box.ts';
 import { type Arrangement, group, type Placement } from '../../../../scene/sceneDescription.ts';
 import { annotatedAlbum } from '../../../../scene/shapes/annotatedAlbum.ts';
 import { taggedDisc } from '../../../../scene/shapes/disc.ts';
@@ -104,10 +104,10 @@ function findNarrowPlan(addresses: readonly Address[], area: Box, textUnit: numb
   };
 }
 
-/** The way from the queue to a worker: sideways, or down in a narrow area. */
-function getWorkerCurve(lane: Box, { box, size }: Placement) {
+/** The way from the queue to a worker: sideways, or in a narrow area down to a `share` of its width. */
+function getWorkerCurve(lane: Box, { box, size }: Placement, share: number) {
   if (size === 'wide') return sCurve(rightOf(lane), leftOf(box), 'x');
-  const { x } = getCentre(box);
+  const x = box.x + share * box.width;
   return sCurve({ x, y: lane.y + lane.height }, { x, y: box.y }, 'y');
 }
 
@@ -130,12 +130,8 @@ export function arrangeJobs(
   const lane = getBottom(LANE.height[size] * textUnit);
   const titledLane = getBottom(lane.height + LANE.titleHeight * textUnit);
   const ring = group(taggedDisc, getServerAddresses(view), getServerProps, 'ring');
-  const cluster = placeCluster(
-    view,
-    ring,
-    { ...inside, height: inside.height - titledLane.height },
-    { unit, textUnit },
-  );
+  const room = { ...inside, height: inside.height - titledLane.height };
+  const cluster = placeCluster(view, ring, room, { unit, textUnit });
   const pitch = (clientColumn.height + CLIENT_GAP * unit) / clientAddresses.length;
   const height = pitch - CLIENT_GAP * unit;
   if (cluster === undefined || height < plan.minListHeight) return undefined;
@@ -156,9 +152,16 @@ export function arrangeJobs(
     ],
     links: getUserLinks(view),
     routes: [
-      ...clients.flatMap(({ address, box }) => routeToServers(address, (share) => rightOf(box, share), servers)),
+      ...clients.flatMap(({ address, box }) =>
+        routeToServers(address, (share) => rightOf(box, share), cluster, { room, unit, obstacles: [titledLane] }),
+      ),
       ...workers.flatMap((to) =>
-        ring.members.map((from) => ({ from, to: to.address, isMain: true, curves: [getWorkerCurve(lane, to)] })),
+        ring.members.map((from, i, { length }) => ({
+          from,
+          to: to.address,
+          isMain: true,
+          curves: [getWorkerCurve(lane, to, (i + 0.5) / length)],
+        })),
       ),
     ],
     ...(islands.length > 0 ? { partitionGroups: withDividers(islands) } : { islands }),

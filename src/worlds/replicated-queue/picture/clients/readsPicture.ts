@@ -21,8 +21,8 @@ import { getUserLinks, leftOf, rightOf, routeToServers } from './routes.ts';
 const ROW_COUNTS = [3, 2, 1];
 /** In layout units. */
 const WIDE = { minWidth: 840, listWidth: 196, gap: 22 } as const;
-/** In text units. The clients give up rows to leave the servers `ampleHeight`. */
-const NARROW = { minListWidth: 140, gap: 8, ampleHeight: 180 } as const;
+/** In text units. `minRoomHeights` is what one, two and three rows must leave to the servers. */
+const NARROW = { minListWidth: 140, gap: 8, minRoomHeights: [0, 170, 260] } as const;
 const ISLAND_OUTSET = 4;
 
 type Plan = {
@@ -57,7 +57,7 @@ function findNarrowPlan(
   const height = getListHeight('compact', rowCount) * textUnit;
   const room = { ...area, height: area.height - height - gap };
   if (width < NARROW.minListWidth * textUnit) return undefined;
-  if (rowCount === ROW_COUNTS[0] && room.height < NARROW.ampleHeight * textUnit) return undefined;
+  if (room.height < NARROW.minRoomHeights[rowCount - 1]! * textUnit) return undefined;
   const y = area.y + area.height - height;
   return {
     clients: addresses.map((address, i) =>
@@ -115,7 +115,9 @@ export function arrangeReads(
         { group: ring, placements: servers },
       ],
       links: getUserLinks(view),
-      routes: clients.flatMap(({ address, box }) => routeToServers(address, (share) => getPort(box, share), servers)),
+      routes: clients.flatMap(({ address, box }) =>
+        routeToServers(address, (share) => getPort(box, share), cluster, { room, unit }),
+      ),
       ...(islands.length > 0
         ? { partitionGroups: withDividers(includeClients(islands, clients, view, unit)) }
         : { islands }),

@@ -47,7 +47,7 @@ function getUntransformedBounds({ tag, attributes, text = '', marks = [] }: Mark
 
 const translateBox = (box: Box, right: number, down: number): Box => ({ ...box, x: box.x + right, y: box.y + down });
 
-const boundsOfPoints = (points: readonly Point[]): Box =>
+export const boundsOfPoints = (points: readonly Point[]): Box =>
   points.length === 0 ? centredBox({ x: 0, y: 0 }, 0, 0) : points.map((point) => centredBox(point, 0, 0)).reduce(union);
 
 /** The number of arguments of each SVG path command that our shapes use. */

@@ -1,11 +1,12 @@
 import { formatNumber } from '../../../format/format.ts';
 import { pointOnEdge } from '../../../scene/edges.ts';
-import type { Point, Size } from '../../../scene/parts/box.ts';
+import { boundsOfPoints, getMarkBounds } from '../../../scene/markBounds.ts';
+import { type Box, centredBox, inflate, type Point, type Size } from '../../../scene/parts/box.ts';
 import type { EdgeFlow, Gauge, Mark, Mask, Sprite } from '../../../scene/scene.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { createFlowTracker, type SmoothedFlow } from './flows.ts';
 import { getGaugeFraction } from './gauge.ts';
-import { createCachedLayer } from './layer.ts';
+import { clearAndClip, createCachedLayer, toDevicePixels } from './layer.ts';
 import { applyMarkDeltas, type MarkDelta } from './markDeltas.ts';
 import type { StyleResolver } from './paintMarks.ts';
 import { drawPulse, PULSE_MS, type Pulse } from './pulses.ts';
@@ -113,6 +114,16 @@ type ShapeState = {
   isConfirmed: boolean;
 };
 
+type Outline = { readonly path: Path2D; readonly bounds: Box };
+
+/** A visible sprite in one frame. `trail` is empty if it has none. */
+type PosedSprite = {
+  readonly item: EncodedSprite;
+  readonly stamp: Stamp;
+  readonly pose: SpritePose;
+  readonly trail: readonly Point[];
+};
+
 type Context2D = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
 /** With more flows than this, their rate labels would overlap. */
@@ -120,6 +131,10 @@ const MAX_RATE_LABELS = 10;
 /** The length of a lost message's trail, as a fraction of its path. A longer one would run through text. */
 const LOST_TAIL_FRACTION = 0.15;
 const TAIL_STEPS = 12;
+/** In units. */
+const TAIL_WIDTH = 2.5;
+/** With more changed areas than this, clipping to them saves little, so the whole canvas is repainted. */
+const MAX_DIRTY_RECTS = 100;
 
 export function createCanvasRenderer(
   canvas: HTMLCanvasElement | OffscreenCanvas,
@@ -134,65 +149,83 @@ export function createCanvasRenderer(
   const flows = createFlowTracker();
   const layer = createCachedLayer(resolve);
   let shapes: ShapeState | undefined;
-  let outlines = new Map<string, Path2D>();
+  let outlines = new Map<string, Outline>();
   let pulses: readonly (Pulse & { readonly startMs: number })[] = [];
   let scene: CanvasScene | undefined;
   let lastFrame: FrameState | undefined;
   let drawnEpoch: number | undefined;
+  /** Where the last frame drew sprites and gauges, in device pixels. Undefined if the canvas needs a full repaint. */
+  let animatedRects: readonly Box[] | undefined;
+  // Phones discard a canvas's contents under memory pressure.
+  canvas.addEventListener('contextrestored', () => {
+    animatedRects = undefined;
+  });
 
-  function draw(ctx: Context2D, { size, ratio, sprites, gauges, ...rest }: CanvasScene, now: FrameState): void {
-    const [widthPx, heightPx] = [Math.round(size.width * ratio), Math.round(size.height * ratio)];
-    if (canvas.width !== widthPx || canvas.height !== heightPx) [canvas.width, canvas.height] = [widthPx, heightPx];
-    ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
-    ctx.clearRect(0, 0, widthPx / ratio, heightPx / ratio);
+  /** Repaints only what has changed since the last frame, because blending the shapes costs time for each pixel. */
+  function draw(ctx: Context2D, { size, ratio, unit, masks, ...content }: CanvasScene, now: FrameState): void {
+    const pixels = { width: Math.round(size.width * ratio), height: Math.round(size.height * ratio) };
+    if (canvas.width !== pixels.width || canvas.height !== pixels.height) {
+      [canvas.width, canvas.height] = [pixels.width, pixels.height];
+      animatedRects = undefined;
+    }
+    const nowMs = clock();
     // While paused, the individual messages are drawn instead of flows.
     if (!now.isMoving) flows.clear();
-    const activeFlows = flows.update(rest.flows, clock());
-    for (const flow of activeFlows) drawFlow(ctx, flow, activeFlows.length <= MAX_RATE_LABELS, rest.unit, resolve);
+    const activeFlows = flows.update(content.flows, nowMs);
+    pulses = pulses.filter(({ startMs }) => nowMs - startMs < PULSE_MS);
     // Pulses, gauges and messages are hidden until all nodes have reached their new positions.
-    const isSettled = !now.areNodesMoving && !shapes?.animator.areMoving(clock());
-    if (isSettled) for (const item of sprites) drawSprite(ctx, item, now, { ratio, unit: rest.unit });
+    const isSettled = !now.areNodesMoving && !shapes?.animator.areMoving(nowMs);
+    const sprites = isSettled ? content.sprites.flatMap((item) => findPosedSprite(item, now) ?? []) : [];
+    const gauges = isSettled ? content.gauges : [];
+    const shapeLayer = shapes && layer.with(shapes.animator.at(nowMs), pixels, ratio);
+
+    const previousRects = animatedRects;
+    // Flows and pulses are rare, so they simply repaint everything.
+    const hasKnownBounds = activeFlows.length + pulses.length === 0;
+    animatedRects = hasKnownBounds
+      ? getBounds(sprites, gauges, unit).map((box) => toDevicePixels(box, ratio))
+      : undefined;
+    const dirtyRects = previousRects &&
+      animatedRects && [...previousRects, ...animatedRects, ...(shapeLayer?.dirtyRects ?? [])];
+    if (dirtyRects?.length === 0) return;
+
+    ctx.save();
+    clearAndClip(ctx, dirtyRects && dirtyRects.length <= MAX_DIRTY_RECTS ? dirtyRects : [{ x: 0, y: 0, ...pixels }]);
+    ctx.setTransform(ratio, 0, 0, ratio, 0, 0);
+    for (const flow of activeFlows) drawFlow(ctx, flow, activeFlows.length <= MAX_RATE_LABELS, unit, resolve);
+    for (const sprite of sprites) {
+      if (sprite.trail.length > 0) drawTail(ctx, sprite, unit, resolve);
+      ctx.globalAlpha = sprite.pose.opacity;
+      drawStamp(ctx, sprite.stamp, sprite.pose, now.isMoving ? undefined : ratio);
+    }
     ctx.globalAlpha = 1;
-    if (sprites.length + activeFlows.length > 0) erase(ctx, rest.masks);
+    if (sprites.length + activeFlows.length > 0) erase(ctx, masks);
     // The messages come first so that they alone are erased. Everything else goes below them, from top to bottom.
     ctx.globalCompositeOperation = 'destination-over';
-    if (isSettled) {
-      for (const gauge of gauges.toReversed()) drawGauge(ctx, gauge, outlines.get(gauge.d)!, now, resolve);
-      const nowMs = clock();
-      pulses = pulses.filter(({ startMs }) => nowMs - startMs < PULSE_MS);
-      for (const pulse of pulses) drawPulse(ctx, pulse, nowMs - pulse.startMs, resolve);
-      ctx.globalAlpha = 1;
-    }
-    if (shapes !== undefined) drawShapes(ctx, shapes, ratio);
-    ctx.globalCompositeOperation = 'source-over';
+    for (const gauge of gauges.toReversed()) drawGauge(ctx, gauge, outlines.get(gauge.d)!.path, now, resolve);
+    if (isSettled) for (const pulse of pulses) drawPulse(ctx, pulse, nowMs - pulse.startMs, resolve);
+    ctx.setTransform(1, 0, 0, 1, 0, 0);
+    if (shapeLayer) ctx.drawImage(shapeLayer.canvas, 0, 0);
+    ctx.restore();
+
+    if (shapes === undefined || shapes.isConfirmed) return;
+    shapes.isConfirmed = true;
+    emit({ type: 'painted', generation: shapes.generation });
   }
 
-  function drawShapes(ctx: Context2D, state: ShapeState, ratio: number): void {
-    const { width, height } = canvas;
-    ctx.drawImage(
-      layer.with(state.animator.at(clock()), { width, height }, ratio),
-      0,
-      0,
-      width / ratio,
-      height / ratio,
-    );
-    if (!state.isConfirmed) emit({ type: 'painted', generation: state.generation });
-    state.isConfirmed = true;
+  function findPosedSprite(item: EncodedSprite, now: FrameState): PosedSprite | undefined {
+    const points = paths.get(item.pathId)!;
+    const pose = getSpritePose({ ...item, points }, now.viewMicros, now.isStepped);
+    if (pose === undefined || pose.opacity <= 0) return undefined;
+    return { item, pose, stamp: stamps.get(item.stampId)!, trail: getTrail(item, points, pose) };
   }
 
-  function drawSprite(
-    ctx: Context2D,
-    item: EncodedSprite,
-    now: FrameState,
-    { ratio, unit }: Pick<CanvasScene, 'ratio' | 'unit'>,
-  ): void {
-    const spriteWithPath = { ...item, points: paths.get(item.pathId)! };
-    const pose = getSpritePose(spriteWithPath, now.viewMicros, now.isStepped);
-    if (pose === undefined || pose.opacity <= 0) return;
-    if (item.tail !== undefined && (item.kind !== 'lost' || pose.fraction < 1))
-      drawTail(ctx, spriteWithPath, pose, unit, resolve);
-    ctx.globalAlpha = pose.opacity;
-    drawStamp(ctx, stamps.get(item.stampId)!, pose, now.isMoving ? undefined : ratio);
+  function getBounds(sprites: readonly PosedSprite[], gauges: readonly Gauge[], unit: number): readonly Box[] {
+    return [
+      ...sprites.map(({ pose, stamp }) => centredBox(pose, stamp.sidePx, stamp.sidePx)),
+      ...sprites.flatMap(({ trail }) => (trail.length > 0 ? inflate(boundsOfPoints(trail), TAIL_WIDTH * unit) : [])),
+      ...gauges.map(({ d, widthPx }) => inflate(outlines.get(d)!.bounds, widthPx)),
+    ];
   }
 
   return (message) => {
@@ -223,7 +256,7 @@ export function createCanvasRenderer(
           sprites: resolveIndexes(scene?.sprites, sprites),
           gauges: resolveIndexes(scene?.gauges, gauges),
         };
-        outlines = new Map(scene.gauges.map(({ d }) => [d, oldOutlines.get(d) ?? new Path2D(d)]));
+        outlines = new Map(scene.gauges.map(({ d }) => [d, oldOutlines.get(d) ?? createOutline(d)]));
         return;
       }
       case 'shapes':
@@ -235,6 +268,7 @@ export function createCanvasRenderer(
         shapes.animator.set(shapes.groups, message.motion, clock());
         return;
       case 'clearShapes':
+        animatedRects = undefined;
         shapes = undefined;
         if (scene !== undefined && lastFrame !== undefined) draw(ctx, scene, lastFrame);
         return;
@@ -256,7 +290,6 @@ export function createCanvasRenderer(
         shapes = undefined;
         pulses = [];
         flows.clear();
-        ctx.setTransform(1, 0, 0, 1, 0, 0);
         ctx.clearRect(0, 0, canvas.width, canvas.height);
         return;
     }
@@ -265,6 +298,11 @@ export function createCanvasRenderer(
 
 const resolveIndexes = <T extends object>(before: readonly T[] | undefined, delta: readonly (T | number)[]): T[] =>
   delta.map((item) => (typeof item === 'number' ? before![item]! : item));
+
+const createOutline = (d: string): Outline => ({
+  path: new Path2D(d),
+  bounds: getMarkBounds({ tag: 'path', attributes: { d } })!,
+});
 
 function erase(ctx: Context2D, masks: readonly Mask[]): void {
   ctx.globalCompositeOperation = 'destination-out';
@@ -297,25 +335,23 @@ function drawGauge(
   ctx.stroke(path);
 }
 
-/** Draws the path that a message has travelled, which shows its sender. */
-function drawTail(
-  ctx: Context2D,
-  { kind, points, tail }: EncodedSprite & Pick<Sprite, 'points'>,
-  { fraction, opacity }: SpritePose,
-  unit: number,
-  resolve: StyleResolver,
-): void {
-  const isLost = kind === 'lost';
-  ctx.globalAlpha = opacity * (isLost ? 0.9 : 0.5);
-  ctx.strokeStyle = resolve(tail!);
-  ctx.lineWidth = 2.5 * unit;
+/** The path that a message has travelled, which shows its sender. */
+function getTrail({ kind, tail }: EncodedSprite, points: readonly Point[], { fraction }: SpritePose): readonly Point[] {
+  if (tail === undefined || (kind === 'lost' && fraction >= 1)) return [];
+  const start = kind === 'lost' ? Math.max(0, fraction - LOST_TAIL_FRACTION) : 0;
+  return Array.from({ length: TAIL_STEPS + 1 }, (_, step) =>
+    pointOnEdge({ points }, start + ((fraction - start) * step) / TAIL_STEPS),
+  );
+}
+
+function drawTail(ctx: Context2D, { item, pose, trail }: PosedSprite, unit: number, resolve: StyleResolver): void {
+  const isLost = item.kind === 'lost';
+  ctx.globalAlpha = pose.opacity * (isLost ? 0.9 : 0.5);
+  ctx.strokeStyle = resolve(item.tail!);
+  ctx.lineWidth = TAIL_WIDTH * unit;
   ctx.setLineDash(isLost ? [2 * unit, 5 * unit] : []);
   ctx.beginPath();
-  const start = isLost ? Math.max(0, fraction - LOST_TAIL_FRACTION) : 0;
-  for (let step = 0; step <= TAIL_STEPS; step++) {
-    const { x, y } = pointOnEdge({ points }, start + ((fraction - start) * step) / TAIL_STEPS);
-    ctx.lineTo(x, y);
-  }
+  for (const { x, y } of trail) ctx.lineTo(x, y);
   ctx.stroke();
 }
 

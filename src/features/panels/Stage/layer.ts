@@ -3,6 +3,8 @@ import { type Box, overlap, type Size } from '../../../scene/parts/box.ts';
 import type { Mark } from '../../../scene/scene.ts';
 import { paintMarks, type StyleResolver } from './paintMarks.ts';
 
+type LayerUpdate = { readonly canvas: OffscreenCanvas; readonly dirtyRects: readonly Box[] };
+
 /** An offscreen canvas that caches painted marks between frames, and repaints only the dirty rectangles. */
 export function createCachedLayer(resolve: StyleResolver) {
   let ctx: OffscreenCanvasRenderingContext2D | undefined;
@@ -30,10 +32,10 @@ export function createCachedLayer(resolve: StyleResolver) {
     /** Invalidates the cache, e.g. after a change of colours, fonts or pixel ratio. */
     forget: invalidate,
     /**
-     * Updates the canvas to show these marks, and returns it. `pixels` is in device pixels, `ratio` of them per CSS
-     * pixel.
+     * Updates the canvas to show these marks, and returns it with the areas that changed. These and `pixels` are in
+     * device pixels, `ratio` of them per CSS pixel.
      */
-    with(marks: readonly Mark[], pixels: Size, ratio: number): OffscreenCanvas {
+    with(marks: readonly Mark[], pixels: Size, ratio: number): LayerUpdate {
       const ctx = getContext(pixels);
       const [before, current] = [painted, new Set(marks)];
       painted = current;
@@ -48,26 +50,34 @@ export function createCachedLayer(resolve: StyleResolver) {
               ...marks.filter((other) => !before.has(other)),
               ...[...before].filter((other) => !current.has(other)),
             ].flatMap(getPixelBounds);
-      if (dirtyRects.length === 0) return ctx.canvas;
+      if (dirtyRects.length === 0) return { canvas: ctx.canvas, dirtyRects };
       ctx.save();
-      ctx.beginPath();
-      for (const { x, y, width, height } of dirtyRects) {
-        ctx.clearRect(x, y, width, height);
-        ctx.rect(x, y, width, height);
-      }
-      ctx.clip();
+      clearAndClip(ctx, dirtyRects);
       ctx.scale(ratio, ratio);
       const isDirty = (mark: Mark) =>
         getPixelBounds(mark).some((box) => dirtyRects.some((other) => overlap(other, box)));
       paintMarks(ctx, marks.filter(isDirty), resolve);
       ctx.restore();
-      return ctx.canvas;
+      return { canvas: ctx.canvas, dirtyRects };
     },
   };
 }
 
+/** Clears these areas, and limits all further drawing to them. */
+export function clearAndClip(
+  ctx: CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D,
+  rects: readonly Box[],
+): void {
+  ctx.beginPath();
+  for (const { x, y, width, height } of rects) {
+    ctx.clearRect(x, y, width, height);
+    ctx.rect(x, y, width, height);
+  }
+  ctx.clip();
+}
+
 /** Rounds a box outwards to device pixels, plus one for antialiasing. A partly cleared pixel would be painted twice. */
-function toDevicePixels({ x, y, width, height }: Box, ratio: number): Box {
+export function toDevicePixels({ x, y, width, height }: Box, ratio: number): Box {
   const [left, top] = [Math.floor(x * ratio) - 1, Math.floor(y * ratio) - 1];
   return {
     x: left,

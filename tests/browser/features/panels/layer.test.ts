@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { createCanvasRenderer } from '../../../../src/features/panels/Stage/drawing.ts';
 import { createCachedLayer } from '../../../../src/features/panels/Stage/layer.ts';
 import { reconcileMarks } from '../../../../src/features/panels/Stage/reconcileMarks.ts';
+import { createRendererClient } from '../../../../src/features/panels/Stage/rendererClient.ts';
 import { createSceneController } from '../../../../src/features/panels/Stage/sceneController.ts';
 import { getMarkBounds } from '../../../../src/scene/markBounds.ts';
 import { contains } from '../../../../src/scene/parts/box.ts';
@@ -52,6 +54,14 @@ const resolve = (css: string) =>
     ? 'sans-serif'
     : `hsl(${[...css].reduce((sum, letter) => sum * 7 + letter.charCodeAt(0), 0) % 360} 70% 50%)`;
 
+function expectSamePixels(patched: Uint8ClampedArray, whole: Uint8ClampedArray): void {
+  expect(whole.some((value) => value > 0)).toBe(true);
+  // Antialiased edges differ slightly where only part of a shape is repainted.
+  const isDifferent = (value: number, i: number) =>
+    Math.abs(value * whole[i | 3]! - patched[i]! * patched[i | 3]!) > 128 * 255;
+  expect(whole.filter(isDifferent).length).toBe(0);
+}
+
 test.for(['naive', 'dead-letters', 'one-slow-worker', 'paused-zombie-fenced', 'figure-8'])(
   '%s: repainting only the dirty regions matches a full repaint',
   (preset) => {
@@ -59,14 +69,41 @@ test.for(['naive', 'dead-letters', 'one-slow-worker', 'paused-zombie-fenced', 'f
     const pixels = { width: 875, height: 500 };
     const cachedLayer = createCachedLayer(resolve);
     const read = (layer: typeof cachedLayer, marks: readonly Mark[]) =>
-      layer.with(marks, pixels, ratio).getContext('2d')!.getImageData(0, 0, pixels.width, pixels.height).data;
+      layer.with(marks, pixels, ratio).canvas.getContext('2d')!.getImageData(0, 0, pixels.width, pixels.height).data;
     let last: readonly Mark[] = [];
     for (last of sampleMarks(preset, 40)) cachedLayer.with(last, pixels, ratio);
-    const [patched, whole] = [read(cachedLayer, last), read(createCachedLayer(resolve), last)];
-    expect(whole.some((value) => value > 0)).toBe(true);
-    // Antialiased edges differ slightly where only part of a shape is repainted.
-    const isDifferent = (value: number, i: number) =>
-      Math.abs(value * whole[i | 3]! - patched[i]! * patched[i | 3]!) > 128 * 255;
-    expect(whole.filter(isDifferent).length).toBe(0);
+    expectSamePixels(read(cachedLayer, last), read(createCachedLayer(resolve), last));
+  },
+);
+
+test.for(['sandbox-retries', 'sandbox-stream', 'paused-zombie-fenced', 'partition-3-2'])(
+  '%s: messages and rings leave nothing behind on the stage’s canvas',
+  (preset) => {
+    const session = createTestSession(preset, {}, () => 0);
+    const controller = createSceneController(session, stages[session.getState().world.id]!, VIEWPORT);
+    function createCanvas() {
+      const canvas = new OffscreenCanvas(1, 1);
+      const client = createRendererClient({ send: createCanvasRenderer(canvas) }, resolve, () => 1.25);
+      return {
+        draw() {
+          client.adopt(controller.picture());
+          client.paintShapes('none');
+          const { viewMicros } = session.getState();
+          client.draw({ viewMicros, isStepped: false, isMoving: true, areNodesMoving: false });
+        },
+        read: () => canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height).data,
+      };
+    }
+    const patched = createCanvas();
+    for (let frame = 1; frame <= 120; frame++) {
+      const { stepMicros, speed } = session.getState();
+      stepMicros(70_000 * speed);
+      controller.renew();
+      patched.draw();
+      if (frame % 40 !== 0) continue;
+      const whole = createCanvas();
+      whole.draw();
+      expectSamePixels(patched.read(), whole.read());
+    }
   },
 );

@@ -15,6 +15,7 @@ const createFakeContext = () => {
   const canvas = { width: 0, height: 0 };
   return {
     ...{ canvas, setTransform() {}, clearRect() {}, beginPath() {}, lineTo() {}, save() {}, restore() {}, fill() {} },
+    ...{ rect() {}, clip() {} },
     setLineDash: (dash: number[]) => (state.dash = dash),
     set strokeStyle(value: string) {
       state.stroke = value;
@@ -81,7 +82,7 @@ const CARD: EncodedSprite = {
 
 /** Creates a renderer with one sprite image, 20 pixels wide, and one path from x = 0 to 100. */
 function setUpRenderer() {
-  const canvas = { width: 0, height: 0, getContext: createFakeContext };
+  const canvas = { width: 0, height: 0, getContext: createFakeContext, addEventListener() {} };
   const hear = createCanvasRenderer(canvas as unknown as OffscreenCanvas);
   hear({ type: 'style', css: 'var(--x)', value: 'red' });
   hear({ type: 'stamp', id: 1, source: { marks: [], halfPx: 10, ratio: 1 } });

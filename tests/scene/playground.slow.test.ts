@@ -10,9 +10,6 @@ import { getPreset, getTexts, runTo } from './support.ts';
 
 const CASES = await Promise.all(PLAYGROUNDS.map(async (id) => [id, await getPlaygroundCases(id)] as const));
 
-/** A known fault: on a phone, eight lanes leave no room for a mark on each of the album's links. */
-const CROWDED_ALBUM = /^phone at \d+ ms: the cut between worker-\d and results is hidden$/;
-
 /**
  * The phone has the least room, so it gets every moment. The other screens take turns, shifted by one in each case, so
  * that each screen meets every case and every fault. All get the moments of the fullest picture.
@@ -52,9 +49,7 @@ describe.each(CASES)('%s', (_, cases) => {
         return found.map((problem) => `${name} at ${atMs} ms: ${problem}`);
       });
     });
-    const hasEightLanes = scenario.world === 'distribution' && run.view.parameters.workers === 8;
-    expect(problems.filter((problem) => !CROWDED_ALBUM.test(problem))).toEqual([]);
-    expect(problems.length > 0, problems.join('\n')).toBe(hasEightLanes);
+    expect(problems).toEqual([]);
   });
 });
 

@@ -94,7 +94,9 @@ export const consumer: Shape<ConsumerProps> = {
     { name: 'line', width: [84, 150], height: [20, 30] },
   ],
   draw(props, { box, body, size }, painter) {
-    const { name, shortName, hue, labels, tone, job, work, session } = props;
+    const { name, shortName, hue, tone, job, work, session } = props;
+    // Between close neighbours, there is no room for a tag that says so.
+    const labels = painter.fault === 'slow' && (size === 'low' || size === 'line') ? ['slow'] : props.labels;
     const { unit } = painter;
     drawProgressBorder(body, tone, work, painter);
     if (session !== undefined) {

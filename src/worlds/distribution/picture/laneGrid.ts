@@ -75,6 +75,8 @@ export function placeLanes(
   const form = forms.find(({ minPitch }) => pitch >= minPitch) ?? lowest;
   const height = Math.min(form.maxHeight, pitch - form.minGap) * unit;
   const width = (area.width - (columnCount - 1) * COLUMN_GAP * unit) / columnCount;
+  // A fault's tag would cover a neighbour, so such a lane has only a badge and its notes.
+  const isCrowded = form === SLIM || (lowest === SLIM && form === PLAIN && columnCount > 1);
   const gapPx = pitch * unit - height;
   const usedHeight = (rowCount * pitch + sides.length * spacing - Math.min(spacing, ISLAND.gap)) * unit - gapPx;
   const top = getCentre(area).y - usedHeight / 2;
@@ -83,7 +85,7 @@ export function placeLanes(
       const i = workers.indexOf(address);
       const x = area.x + Math.floor(i / rowCount) * (width + COLUMN_GAP * unit);
       const y = top + ((i % rowCount) * pitch + sideIndex * spacing) * unit;
-      return place(address, { x, y, width, height }, form.size);
+      return place(address, { x, y, width, height }, isCrowded ? 'crowded' : form.size);
     }),
   );
   const paddingPx = spacing > 0 ? ISLAND.padding * unit : gapPx / 2;

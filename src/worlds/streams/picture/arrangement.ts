@@ -46,6 +46,8 @@ const GRID_HEIGHT_IN_ROWS = 9;
 const MIN_TOPIC_WIDTH = 190;
 /** The album's records give way to partitions and consumers that would get less height than this. */
 const ALBUM_NEEDS_HEIGHT = { partition: 64, other: 34 };
+/** What each consumer keeps before the heading gets three lines, and two. On a phone, its name matters more. */
+const CONSUMER_NEEDS = { usual: [90, 44], phone: [44, MIN_ROW_HEIGHT] } as const;
 /** A partition that gets less, with its share of the heading, can't show its offsets. */
 const OFFSETS_NEED_HEIGHT = 41;
 /** A phone has no column for the producer, so it stands below the topic, beside the shelves. */
@@ -99,7 +101,13 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
   ];
   const topicX = area.x + (widths.producer + widths.inlet) * unit;
   const topicBox = { x: topicX, y: area.y, width: groupX - widths.outlet * unit - topicX, height };
-  const { heading, members } = placeMembers(addresses, frame, hasFrame, unit);
+  const { heading, members } = placeMembers(
+    addresses,
+    frame,
+    hasFrame,
+    hasLowProducer ? CONSUMER_NEEDS.phone : CONSUMER_NEEDS.usual,
+    unit,
+  );
   const ports = new Map(members.map(({ address, body }) => [address, getPort(body, topicBox, unit)]));
   const inletPx = widths.producer > 0 ? widths.inlet * unit : undefined;
   const rows = isGrid
@@ -171,12 +179,16 @@ function placeProducer(area: Box, width: number, unit: number): PlacedGroup<Stre
 }
 
 /** The group's heading, and the consumers below it. */
-function placeMembers(addresses: readonly Address[], frame: Box, hasFrame: boolean, unit: number) {
+function placeMembers(
+  addresses: readonly Address[],
+  frame: Box,
+  hasFrame: boolean,
+  [roomy, cramped]: readonly [number, number],
+  unit: number,
+) {
   const count = Math.max(1, addresses.length);
   const available = frame.height / unit;
   const [three, two, one] = hasFrame ? [70, 48, 24] : [52, 36, 18];
-  // Without a frame, only its name says what the heading is, so the consumers give way to it sooner.
-  const [roomy, cramped] = hasFrame ? [90, 44] : [44, MIN_ROW_HEIGHT];
   const [lines, headingHeight] =
     available - three >= roomy * count
       ? ['three lines', three]

@@ -110,14 +110,16 @@ export function drawCardNumber(
   // The long ids of an import are left out where they don't fit.
   if (job.isPlain && naturalWidth + 2 * unit > width) return;
   const style = { px, widthPx, isStrong: true, tone };
+  const lowY = 15 * unit - fontPx * 0.37;
   // A torn card keeps its tab, because the tear would run through the digits.
-  if (replacesPhoto && tone === undefined) return painter.condensedNumber({ x: -widthPx / 2, y: 0 }, text, style);
+  if (replacesPhoto && tone === undefined)
+    return painter.condensedNumber({ x: -widthPx / 2, y: job.failures ? lowY : 0 }, text, style);
   const corner = TAB.corner * unit;
   const left = 2 * unit - width / 2;
   const right = Math.min(left + widthPx + TAB.padding * unit, -left);
   const top = (HEIGHT / 2 - 5.5) * unit - 0.74 * fontPx;
   const [x0, x1, x2, y0, y1, y2] = [left, right - corner, right, top, top + corner, 14.9 * unit].map(round1);
   painter.path(`M${x0} ${y0}H${x1}Q${x2} ${y0} ${x2} ${y1}V${y2}H${x0}Z`, { fill: PAPER });
-  const at = { x: NUMBER_INSET * unit - width / 2, y: 15 * unit - fontPx * 0.37 };
+  const at = { x: NUMBER_INSET * unit - width / 2, y: lowY };
   painter.condensedNumber(at, text, style);
 }

@@ -222,13 +222,18 @@ export function findHiddenCuts({ nodes }: Scene, plan: SceneLayout, view: WorldV
   });
 }
 
+/** The tag of a new version is framed too, but filled with a colour. */
+const VERSION_TAG = /^v\d+$/;
+
 /** The part of a text's box that its glyphs fill, without the line spacing. */
 const getInkBox = ({ box, px }: TextBox): Box => centredBox(getCentre(box), box.width, 0.8 * px);
 
 /** Lists the labels that a link runs through. Framed tags, notices and jobs' cards lie on top of the links. */
 export function findLinksThroughLabels(scene: Scene, plan: SceneLayout, view: WorldView): string[] {
   const isOnTop = (mark: Mark, ground: Mark | undefined) =>
-    mark.attributes.className === 'card' || (isTagText(mark, ground) && ground?.attributes.stroke !== undefined);
+    mark.attributes.className === 'card' ||
+    VERSION_TAG.test(mark.text ?? '') ||
+    (isTagText(mark, ground) && ground?.attributes.stroke !== undefined);
   const labels = collectText([
     ...scene.background,
     ...[

@@ -177,6 +177,10 @@ export const pendingPods: Shape<PendingPodsProps> = {
         tone: 'suspect',
         widthPx: track.x - box.x - LABEL_INSET * unit,
       });
+    else
+      painter.text({ x: box.x, y }, painter.findFitting(['scheduler'], track.x - box.x - 4 * unit) ?? '', {
+        tone: 'soft',
+      });
     const noteStyle = { px: px - unit, tone: count > 0 ? undefined : 'soft', widthPx: right - track.x } as const;
     painter.text({ x: track.x + 2 * unit, y }, [...note, ''], noteStyle);
   },

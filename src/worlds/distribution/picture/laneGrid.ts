@@ -42,6 +42,7 @@ export const LANE_FORMS = {
 
 const MAX_PITCH = 98;
 const MIN_LANE_WIDTH = 104;
+const MIN_TAGGED_WIDTH = 135;
 export const COLUMN_GAP = 18;
 const ISLAND = { gap: 14, labelHeight: 24, padding: 6 } as const;
 
@@ -76,7 +77,7 @@ export function placeLanes(
   const height = Math.min(form.maxHeight, pitch - form.minGap) * unit;
   const width = (area.width - (columnCount - 1) * COLUMN_GAP * unit) / columnCount;
   // A fault's tag would cover a neighbour, so such a lane has only a badge and its notes.
-  const isCrowded = form === SLIM || (lowest === SLIM && form === PLAIN && columnCount > 1);
+  const isCrowded = form === SLIM || (lowest === SLIM && form === PLAIN && width < MIN_TAGGED_WIDTH * unit);
   const gapPx = pitch * unit - height;
   const usedHeight = (rowCount * pitch + sides.length * spacing - Math.min(spacing, ISLAND.gap)) * unit - gapPx;
   const top = getCentre(area).y - usedHeight / 2;

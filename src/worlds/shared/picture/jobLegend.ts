@@ -2,8 +2,8 @@ import { getItemHue } from '../../../scene/parts/hue.ts';
 import type { LegendEntry } from '../../../scene/scene.ts';
 
 /** In a tight layout, a job travels as a dot in its own hue. */
-export const getJobDotEntry = (label: string): LegendEntry => ({
-  label,
+export const getJobDotEntry = (noun: string): LegendEntry => ({
+  label: `${noun} (any colour)`,
   symbol: { kind: 'message', appearance: { form: 'dot', hue: getItemHue(1) } },
   rank: 1,
   isTightOnly: true,

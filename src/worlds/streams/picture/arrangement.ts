@@ -124,7 +124,6 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
   const uploads = lowProducer ? [getElbowRoute(lowProducer, broker, LOW_PRODUCER.reach * unit)] : [];
   return {
     groups: [
-      ...(lowProducer ? [placeOne(inlineChevron, lowProducer, () => ({ name: 'producer' }))] : []),
       ...(inletPx === undefined ? [] : [placeProducer(area, widths.producer, unit)]),
       placeOne<TopicProps, Streams>(isGrid ? partitionGrid : topic, broker, (now) => ({
         partitions: getPartitionsProps(now, partitions, ports),
@@ -136,6 +135,8 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
       })),
       { group: group(consumer, addresses, getConsumerProps, 'cells'), placements: members },
       ...shelves,
+      // It comes last, so that no neighbour covers its fault's tag.
+      ...(lowProducer ? [placeOne(inlineChevron, lowProducer, () => ({ name: 'producer' }))] : []),
     ],
     links:
       widths.album > 0

@@ -40,7 +40,7 @@ const ROW_GAPS: readonly LengthRange[] = [
 const PRODUCER = { width: 88, height: 34, reach: 42 } as const;
 const DEAD_LETTERS = { share: 0.54, reach: 14 } as const;
 const WORKER_GAP: LengthRange = [3, 12];
-const END_GAP: LengthRange = [8, 12];
+const END_GAP: LengthRange = [5, 14];
 /** Room for the frame around a pool. */
 const POOL_MARGIN = 8;
 /** Between rows that are closer, jobs travel as dots. */

@@ -29,9 +29,14 @@ export const findClippedContent = (page: Page): Promise<string[]> =>
  * controls and the one primary button must be in view.
  */
 export const findPanelFaults = (page: Page): Promise<string[]> =>
-  panel(page).evaluate((section) => {
+  panel(page).evaluate(async (section) => {
+    // A new verdict ignores taps for a moment.
+    const guards = section.lastElementChild!.getAnimations();
+    await Promise.allSettled(guards.map(({ finished }) => finished));
     const content = section.querySelector('[data-panel-content]')!;
-    const primary = section.querySelector('[data-primary]')!;
+    // Below a card or *Why?*, a phone has its dock instead of the primary button.
+    const play = document.querySelector('[data-covered] [aria-label="Playback"] button');
+    const primary = play ?? section.querySelector('[data-primary]')!;
     const { x, y, width, height, bottom } = primary.getBoundingClientRect();
     const primaries = [...document.querySelectorAll('button, a')].filter(
       (control) => control.checkVisibility() && /primary/.test(control.className),
@@ -52,7 +57,7 @@ export const findPanelFaults = (page: Page): Promise<string[]> =>
       content.scrollWidth > content.clientWidth + 1 && 'the text is too wide',
       bottom > innerHeight && 'the button is out of view',
       !primary.contains(document.elementFromPoint(x + width / 2, y + height / 2)) && 'the button is covered',
-      primaries.length !== 1 && `${primaries.length} primary buttons`,
+      primaries.length !== (play ? 0 : 1) && `${primaries.length} primary buttons`,
     ];
     return faults.filter((fault) => fault !== false);
   });

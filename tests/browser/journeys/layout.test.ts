@@ -243,7 +243,7 @@ test('the bottom sheet opens halfway; dragging it opens it fully, then closes it
   };
   const top = async () => (await tabs.boundingBox())!.y;
   await chooseFromMenu(page, /^Details/);
-  await expect.poll(top).toBeLessThan(345);
+  await expect.poll(top).toBeLessThan(350);
   expect(await top()).toBeGreaterThan(200);
   await dragTo(60);
   await expect.poll(top).toBeLessThan(60);

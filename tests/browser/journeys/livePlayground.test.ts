@@ -53,6 +53,7 @@ test('phones follow the wall out of a workshop and into a playground, and break 
 
   // Without permission, the controls are disabled and a tap inspects.
   await open('#/play?s=sandbox-raft&theme=projector');
+  await openControls(phone, 'Break it');
   await slider(phone, 'Network delay').waitFor();
   expect(await slider(phone, 'Network delay').isDisabled()).toBe(true);
   const server = await getCentre(phone, 'server-2', 'circle');
@@ -71,7 +72,6 @@ test('phones follow the wall out of a workshop and into a playground, and break 
   await phone.touchscreen.tap(server.x, server.y);
   await expectAction(/killed server 2\.$/);
 
-  await openControls(phone, 'Break it');
   // The slider rests on its way, which must not use up the phone's turn.
   const track = (await slider(phone, 'Message loss').boundingBox())!;
   await phone.mouse.move(track.x + track.width / 2, track.y + track.height / 2);

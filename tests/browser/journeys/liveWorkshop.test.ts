@@ -180,7 +180,7 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
   await click('Skip to the result');
   await showTools(wall);
   await expectOnWall('2 votes');
-  for (const phone of phones) await panel(phone).getByRole('button', { name: 'More', exact: true }).tap();
+  for (const phone of phones) await button(phone, 'More$').tap();
   for (const page of [wall, ...phones])
     await expect
       .poll(() => answers(page).allTextContents())

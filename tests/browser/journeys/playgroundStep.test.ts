@@ -30,7 +30,8 @@ const dares = (page: Page) => page.getByRole('list', { name: 'Dares' }).getByRol
 const dare = (page: Page) => page.locator('[data-dare], [data-dare-line]').last();
 const pickSetup = (page: Page, name: string) =>
   page.locator('label', { has: page.getByRole('radio', { name }) }).click();
-const waitForSetup = (page: Page, index: number) => dare(page).getByText(playgrounds[index]!.dares[0].say).waitFor();
+const waitForSetup = (page: Page, index: number) =>
+  dare(page).getByText(playgrounds[index]!.dares[0].stages[0]!.say).waitFor();
 const crashed = (page: Page, server: number) => node(page, `server-${server}`, CRASHED_LABEL);
 
 async function killServer(page: Page, server: number): Promise<void> {
@@ -45,6 +46,7 @@ async function killServer(page: Page, server: number): Promise<void> {
 
 test('on a phone, the whole dare fits below the set-ups', async ({ open }) => {
   const { page } = await open('#/learn/02-sharing-work?step=sandbox', PHONE);
+  await openControls(page, 'Dares');
   await dare(page).locator('[data-dare-need]').waitFor();
   await expect.poll(() => dare(page).evaluate((card) => card.scrollHeight - card.clientHeight)).toBe(0);
 });
@@ -66,6 +68,7 @@ test.for([
   await controls(page).waitFor();
   await crashed(page, 2).waitFor();
 
+  if (device === PHONE) await openControls(page, 'Dares');
   await pickSetup(page, 'Exactly once');
   await waitForSetup(page, 2);
   await button(page, 'Pause').waitFor();

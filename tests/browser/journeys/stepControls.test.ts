@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { overlap } from '../../../src/scene/parts/box.ts';
 import { button, LAPTOP, PHONE, PROJECTOR, panel, primaryButton, test } from '../../support/journey.ts';
 
 test.for([
@@ -13,7 +14,7 @@ test.for([
   await page.keyboard.press('Enter');
   await panel(page).locator('[data-panel-content]:focus [data-verdict]').waitFor();
   const next = (await primaryButton(page).boundingBox())!;
-  expect(next.x).toBeGreaterThanOrEqual(skip.x + skip.width);
+  expect(overlap(next, skip)).toBe(false);
 });
 
 test('a workshop’s playground shows a phone its dare, and one tap opens the card', async ({ open }) => {

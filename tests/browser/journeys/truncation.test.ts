@@ -127,8 +127,8 @@ test('on a small phone, a long verdict and “Why?” leave the picture upright 
   await button(page, 'Show the verdict').click();
   await panel(page).getByText('The cost').waitFor();
   await expectLegibleStage();
-  await button(page, 'What a click does').click({ trial: true });
   await panel(page).getByRole('button', { name: 'Why?' }).click();
+  await button(page, 'What a click does').click({ trial: true });
   await panel(page).getByRole('listitem').first().waitFor();
   await expectLegibleStage();
 });

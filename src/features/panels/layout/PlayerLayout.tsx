@@ -20,7 +20,7 @@ type PlayerLayoutProps = { readonly [slot in Slot]: ReactNode } & {
 function findFirstControl(panel: HTMLElement): HTMLElement | undefined {
   const controls = panel.querySelectorAll<HTMLElement>('button:enabled, input:enabled, a[href]');
   const shown = [...controls].filter((control) => control.offsetParent !== null && !control.closest('[inert]'));
-  return shown.find((control) => control.closest('[data-mode="playground"] [data-controls]')) ?? shown[0];
+  return shown.find((control) => control.matches('[data-mode="playground"] [data-controls] button')) ?? shown[0];
 }
 
 /** The one frame of every run. The slots never unmount, so the stage keeps its state when the mode changes. */

@@ -21,6 +21,13 @@ export function findUnnamedProcesses({ nodes }: Scene): string[] {
 const MAX_SHIFT = 0.15;
 const LEVEL = 0.03;
 
+/** Whether one lies within the other's extent, like a server above a client's wide list. Neither comes first then. */
+function areAligned({ nodes }: Scene, a: string, b: string, axis: 'x' | 'y'): boolean {
+  const [p, q] = nodes.filter(({ address }) => address === a || address === b).map(({ body }) => body);
+  const side = axis === 'x' ? 'width' : 'height';
+  return 2 * Math.abs(getCentre(p!)[axis] - getCentre(q!)[axis]) <= Math.abs(p![side] - q![side]);
+}
+
 /** Lists the processes that vanish, change their order or move far between two sizes of one picture. */
 export function findMovedProcesses(tall: Scene, short: Scene): string[] {
   const getPlaces = ({ nodes, size }: Scene) => {
@@ -39,6 +46,7 @@ export function findMovedProcesses(tall: Scene, short: Scene): string[] {
       if (Math.abs(before.get(address)![axis] - after.get(address)![axis]) > MAX_SHIFT)
         problems.push(`${address} moves along ${axis}`);
     for (const [a, b] of listPairs(common)) {
+      if (areAligned(tall, a, b, axis) && areAligned(short, a, b, axis)) continue;
       const gaps = [before, after].map((places) => places.get(a)![axis] - places.get(b)![axis]);
       if (Math.min(...gaps) < -LEVEL && Math.max(...gaps) > LEVEL) problems.push(`${a} and ${b} swap along ${axis}`);
     }

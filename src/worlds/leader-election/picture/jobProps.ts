@@ -87,7 +87,7 @@ function getAlbumTally(context: Context): TallyProps {
   if (fault !== undefined) return fault;
   if (duplicates === 0) return { labels: [`${title}: ${count}`, title], tone: 'waiting', pile };
   const repeats = formatCounted(duplicates, 'duplicate');
-  return { labels: [`${title}: ${repeats}`, repeats, title], tone: 'duplicate', pile };
+  return { labels: [`${title}: ${repeats}`, `${title}: ${duplicates} dup.`, title], tone: 'duplicate', pile };
 }
 
 function getWorkerTally(address: Address, context: Context): TallyProps {
@@ -98,7 +98,7 @@ function getWorkerTally(address: Address, context: Context): TallyProps {
 }
 
 /** In layout units. Spare width is shared in the same proportions. */
-const TALLY_WIDTH = { worker: 64, oneOfMany: 42, album: 82, cutOff: 126 } as const;
+const TALLY_WIDTH = { worker: 64, oneOfMany: 42, album: 106, cutOff: 126 } as const;
 const MAX_WIDE_TALLIES = 3;
 
 /** The workers, and then the album. */

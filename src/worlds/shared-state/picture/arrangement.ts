@@ -73,6 +73,7 @@ export function arrange(context: Context, area: Box, unit: number): Arrangement<
   const needs = {
     programs: apps.length === 0 ? [1] : apps.map((app) => getLines(app, context).length),
     subject: subject < 0 ? undefined : subject,
+    minLines: context.isPlayground ? 2 : 1,
     tables: getTableNames(view.parameters).length,
     sideStores: Math.max(0, stores.length - 1),
     hasWideStores: hasWideStores(view.parameters),

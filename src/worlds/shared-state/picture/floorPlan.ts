@@ -9,6 +9,8 @@ export type Needs = Readonly<{
   programs: readonly number[];
   /** The index of the app that the scenario is about. On a phone, its program is the last to be cut. */
   subject: number | undefined;
+  /** How many lines each app gets, if there is room, before the subject gets more. */
+  minLines: number;
   tables: number;
   /** The stores besides the database: none, the album, or the queue and the album. */
   sideStores: number;
@@ -112,14 +114,14 @@ function stackApps(column: Box, programs: readonly number[], gap: number): Box[]
   });
 }
 
-/** Each app gets one line, then the subject its whole program, and then the others the rest in turn. */
-function shareLines({ programs, subject }: Needs, budget: number): number[] {
-  const shown = programs.map((): number => (budget >= programs.length ? 1 : 0));
-  if (budget < programs.length) return shown;
-  if (subject !== undefined) shown[subject] = Math.min(programs[subject]!, 1 + budget - programs.length);
+/** Each app gets its first lines if there are enough, then the subject its whole program, and then the others the rest in turn. */
+function shareLines({ programs, subject, minLines }: Needs, budget: number): number[] {
+  if (budget < programs.length) return programs.map((_, app) => (app === subject ? Math.max(0, budget) : 0));
+  const shown = programs.map((length) => Math.min(length, minLines, Math.floor(budget / programs.length)));
+  if (subject !== undefined) shown[subject] = Math.min(programs[subject]!, shown[subject]! + budget - sum(shown));
   for (let line = 2; line <= Math.max(...programs); line++)
     for (const [app, length] of programs.entries())
-      if (app !== subject && line <= length && sum(shown) < budget) shown[app] = line;
+      if (app !== subject && line <= length && sum(shown) < budget) shown[app] = Math.max(shown[app]!, line);
   return shown;
 }
 
@@ -128,7 +130,11 @@ function getAppHeights(available: number, wantedByStores: number, needs: Needs):
   const spare = (available - wantedByStores - sum(programs.map(getPhoneAppHeight))) / programs.length;
   if (spare >= 0) return programs.map((lines) => Math.min(getPhoneAppHeight(lines) + spare, 30 + 22 * lines));
   // An app gets whole lines, and the stores the rest.
-  const minStores = needs.sideStores === 1 ? getMinDatabaseHeight(needs) : PHONE.minStores;
+  const isCramped = available < PHONE.minStores + programs.length * getPhoneAppHeight(1);
+  const minStores =
+    needs.sideStores === 1 || (isCramped && needs.subject !== undefined)
+      ? getMinDatabaseHeight(needs)
+      : PHONE.minStores;
   const budget = Math.floor((available - minStores - programs.length * PHONE.heading) / PHONE.line);
   return shareLines(needs, budget).map(getPhoneAppHeight);
 }

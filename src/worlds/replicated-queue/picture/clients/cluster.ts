@@ -3,7 +3,7 @@ import { MIN_FONT_PX } from '../../../../scene/painter.ts';
 import { getPartitionSides, type PartitionGroup, type Sides } from '../../../../scene/partitionGroups.ts';
 import { type Box, divideBox } from '../../../../scene/parts/box.ts';
 import { type LabelSize, placeRings } from '../../../../scene/ring.ts';
-import type { LayoutGroup, Placement } from '../../../../scene/sceneDescription.ts';
+import type { LayoutGroup, Placement, ShapeSize } from '../../../../scene/sceneDescription.ts';
 import { type DiscProps, valueDisc } from '../../../../scene/shapes/disc.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import type { RaftView, ReplicatedQueue } from '../../model/types.ts';
@@ -32,8 +32,14 @@ const FORMS_WITH_VALUE: readonly Form[] = [
   { size: 'tagged', label: { labelWidth: 96, labelHeight: 36, labelGap: 6 }, cost: 8 },
   { size: 'tagged', label: { labelWidth: 86, labelHeight: 33, labelGap: 3 }, cost: 36 },
 ];
-/** An island's share of the width counts this many extra servers. Each is tried. */
-const EXTRA_WEIGHTS = [4, 1, 0.5];
+/** Without a label, the disc alone must be large enough to tap. */
+const UNLABELLED_SIZE: ShapeSize = { name: 'bare', width: [44, 64], height: [44, 64] };
+/** In a narrower room, labels wouldn't fit at any height. */
+const MIN_UNLABELLED_WIDTH = 180;
+/** Below this score, the discs stand in a row or nearly touch. */
+const MIN_UNLABELLED_SCORE = -130;
+/** An island's share of the width counts this many extra servers. The first that fits is used, so the height rarely matters. */
+const EXTRA_WEIGHTS = [0.7, 0.5, 1, 4];
 /** The search is slow, and the picture is laid out again whenever a client turns to another server. */
 const cache = new Map<string, Cluster | undefined>();
 const MAX_CACHED_CLUSTERS = 200;
@@ -58,7 +64,9 @@ export function placeCluster(
   if (cache.size >= MAX_CACHED_CLUSTERS) cache.clear();
   if (!cache.has(key)) {
     const splits = isSplit ? EXTRA_WEIGHTS.map((extra) => splitRoom(sides, room, extra, scale.textUnit)) : [];
-    cache.set(key, findCluster(ring, splits, room, scale) ?? findCluster(ring, [[]], room, scale));
+    let cluster: Cluster | undefined;
+    for (const islands of [...splits, []]) cluster ??= findCluster(ring, islands, room, scale);
+    cache.set(key, cluster ?? findUnlabelledCluster(ring, room, scale));
   }
   return cache.get(key);
 }
@@ -79,34 +87,47 @@ function getInterior({ x, y, width, height }: Box, textUnit: number): Box {
   return { x: x + padding, y: y + top, width: width - 2 * padding, height: height - top };
 }
 
-/** Tries each form in each way of splitting the room. An empty split is the whole room. */
+const toRingScale = ({ unit, textUnit }: Scale) => ({ unit, labelUnit: (textUnit * MIN_FONT_PX.y) / MIN_FONT_PX.x });
+
+/** A crown or a cross still shows a server's role, and the clients' lists matter more than its term. A value needs its label. */
+function findUnlabelledCluster(
+  { members, shape }: LayoutGroup<ReplicatedQueue>,
+  room: Box,
+  scale: Scale,
+): Cluster | undefined {
+  if (shape === valueDisc || room.width < MIN_UNLABELLED_WIDTH * scale.unit) return undefined;
+  const noLabel = { labelWidth: 0, labelHeight: 0, labelGap: 0, minScore: MIN_UNLABELLED_SCORE };
+  const { places, isCrowded } = placeRings([{ members, box: room }], UNLABELLED_SIZE, noLabel, toRingScale(scale));
+  return isCrowded
+    ? undefined
+    : { servers: places.map(({ label, ...place }) => ({ ...place, box: place.body })), islands: [] };
+}
+
+/** Places the servers in their best form: in the islands, or without any in the whole room. */
 function findCluster(
   { members, shape }: LayoutGroup<ReplicatedQueue>,
-  splits: readonly Cluster['islands'][],
+  islands: Cluster['islands'],
   room: Box,
-  { unit, textUnit }: Scale,
+  scale: Scale,
 ): Cluster | undefined {
-  const scale = { unit, labelUnit: (textUnit * MIN_FONT_PX.y) / MIN_FONT_PX.x };
   const forms = shape === valueDisc ? FORMS_WITH_VALUE : FORMS;
+  const interiors = islands.map((island) => ({ ...island, box: getInterior(island.box, scale.textUnit) }));
+  const parts = islands.length > 0 ? interiors : [{ members, box: room }];
   let best: Cluster | undefined;
   let bestScore = Number.NEGATIVE_INFINITY;
   // The smallest form is the likeliest to fit, and its score prunes the search of the others.
-  for (const form of forms.toReversed()) {
-    const size = shape.sizes.find(({ name }) => name === form.size)!;
-    for (const islands of splits) {
-      const interiors = islands.map((island) => ({ ...island, box: getInterior(island.box, textUnit) }));
-      const parts = islands.length > 0 ? interiors : [{ members, box: room }];
-      const { places, score, isCrowded } = placeRings(
-        parts,
-        size,
-        { ...form.label, minScore: bestScore + form.cost },
-        scale,
-      );
-      if (isCrowded) continue;
-      best = { servers: places, islands };
-      bestScore = score - form.cost;
-    }
-    if (best === undefined) return undefined;
+  for (const { size: sizeName, label, cost } of forms.toReversed()) {
+    const size = shape.sizes.find(({ name }) => name === sizeName)!;
+    const { places, score, isCrowded } = placeRings(
+      parts,
+      size,
+      { ...label, minScore: bestScore + cost },
+      toRingScale(scale),
+    );
+    if (isCrowded && best === undefined) return undefined;
+    if (isCrowded) continue;
+    best = { servers: places, islands };
+    bestScore = score - cost;
   }
   return best;
 }

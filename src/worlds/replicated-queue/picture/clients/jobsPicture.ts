@@ -32,7 +32,7 @@ const WIDE = {
 /** In text units. */
 const NARROW = { listWidth: 128, listShare: 0.34, minAlbumWidth: 170, gap: 14, workerWidth: 58, workerGap: 4 } as const;
 /** In text units. */
-const LANE = { height: { full: 40, compact: 28 }, inset: 5, titleHeight: 19 } as const;
+const LANE = { height: { full: 40, compact: 28 }, inset: 5, titleHeight: 19, minTitledFrameHeight: 200 } as const;
 const CLIENT_GAP = 6;
 
 type Plan = {
@@ -128,7 +128,8 @@ export function arrangeJobs(
   const inside = inflate(frame, -LANE.inset * textUnit);
   const getBottom = (height: number): Box => ({ ...inside, y: inside.y + inside.height - height, height });
   const lane = getBottom(LANE.height[size] * textUnit);
-  const titledLane = getBottom(lane.height + LANE.titleHeight * textUnit);
+  const isLow = frame.height < LANE.minTitledFrameHeight * textUnit;
+  const titledLane = getBottom(lane.height + (isLow ? 0 : LANE.titleHeight * textUnit));
   const ring = group(taggedDisc, getServerAddresses(view), getServerProps, 'ring');
   const room = { ...inside, height: inside.height - titledLane.height };
   const cluster = placeCluster(view, ring, room, { unit, textUnit });

@@ -64,7 +64,7 @@ export function routeToServers(
   const known = cache.get(cluster) ?? new Map<string, readonly MessageRoute[]>();
   const key = JSON.stringify([from, ports]);
   if (known.has(key)) return known.get(key)!;
-  const labels = [...servers.map(({ label }) => label!.box), ...islands.map(({ labelBox }) => labelBox!)];
+  const labels = [...servers.flatMap(({ label }) => label?.box ?? []), ...islands.map(({ labelBox }) => labelBox!)];
   const bounds = ports.map((port) => centredBox(port, 0, 0)).reduce(union, room);
   const routes = servers.map(({ address: to, body }) => {
     const others = servers.filter(({ address }) => address !== to);

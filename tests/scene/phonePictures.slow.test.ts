@@ -19,7 +19,6 @@ import { getPlaygroundCases, PHONE_SCREENS, PLAYGROUND_SCREENS } from './playgro
 import { getPreset, getTexts, runTo } from './support.ts';
 
 const { tall, short, ...OTHER_SCREENS } = PHONE_SCREENS;
-const WORLDS = ['replicated-queue', 'leader-election', 'shared-state'];
 
 /** Both heights get every moment, and the other phones take turns. */
 function selectScreens(turn: number): [string, Screen][] {
@@ -35,8 +34,7 @@ const findProblems = ({ scene, layout }: { scene: Scene; layout: SceneLayout }, 
   ...findSplitNumbers(scene),
 ];
 
-const IDS = SETUP_IDS.filter((id) => WORLDS.includes(getPreset(id).world));
-const SETUPS = await Promise.all(IDS.map(async (id) => [id, await getPlaygroundCases(id)] as const));
+const SETUPS = await Promise.all(SETUP_IDS.map(async (id) => [id, await getPlaygroundCases(id)] as const));
 
 describe.each(SETUPS)('%s', (_, all) => {
   // The calmest picture, the fullest, and one that is split.
@@ -58,9 +56,7 @@ describe.each(SETUPS)('%s', (_, all) => {
   });
 });
 
-const SCENARIOS = catalogue.presets.filter(
-  ({ world, preset }) => WORLDS.includes(world) && !preset!.startsWith('sandbox-'),
-);
+const SCENARIOS = catalogue.presets.filter(({ preset }) => !preset!.startsWith('sandbox-'));
 
 it.each(SCENARIOS)('keeps links, labels and marks apart in $preset', (scenario) => {
   const { opensAtMs = 0, untilMs } = scenario;

@@ -23,7 +23,7 @@ const LONG_LANE_WIDTH = 400;
 const NARROWED_WIDTH = 1.6;
 
 /** A smaller card is stretched, so that its number fits. */
-const FLAT_SCALE = 0.48;
+const FLAT_SCALE = 0.54;
 
 const ABANDONED: LegendEntry = {
   label: 'its client gave up',

@@ -178,7 +178,7 @@ export const pendingPods: Shape<PendingPodsProps> = {
         widthPx: track.x - box.x - LABEL_INSET * unit,
       });
     else
-      painter.text({ x: box.x, y }, painter.findFitting(['scheduler'], track.x - box.x - 4 * unit) ?? '', {
+      painter.text({ x: box.x + 3 * unit, y }, painter.findFitting(['scheduler'], track.x - box.x - 5 * unit) ?? '', {
         tone: 'soft',
       });
     const noteStyle = { px: px - unit, tone: count > 0 ? undefined : 'soft', widthPx: right - track.x } as const;

@@ -38,7 +38,7 @@ const SCENARIO_TAPS = [
 const PLAYGROUND_TAPS = [
   { label: 'a process', ...THIRD_PROCESS },
   { label: 'Kill', selector: '[data-card] button', name: 'Kill' },
-  { label: 'Controls', name: 'Controls' },
+  { label: 'sheet', name: 'Controls' },
   { label: 'Fix it', name: 'Fix it' },
   { label: 'a fix', selector: '[role="switch"]' },
   { label: 'tools', name: 'What a click does', opens: true },

@@ -10,8 +10,8 @@ import { LAST_RELEASE, median, ROOT, withCommit } from './sides.mjs';
 import { openTab } from './tab.mjs';
 
 const LINK = '#/play?s=kill-the-leader';
-/** Two simulated minutes into Raft's playground. */
-const MOMENT_LINK = '#/play?s=sandbox-raft&r=7&until=120000&t=120000&e=5';
+/** A simulated minute into Raft's playground. */
+const MOMENT_LINK = '#/play?s=sandbox-raft&r=7&until=60000&t=60000&e=5';
 const MOMENT_MARK = 'moment shown';
 const TURNS = 5;
 const NETWORKS = [

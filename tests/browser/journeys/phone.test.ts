@@ -88,6 +88,11 @@ test.for([
   await expectUncovered(page.locator('[data-details]'));
 });
 
+test('a run without the setup’s first fault shows the next one', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-queue', PHONE);
+  await expectInView(button(page, 'Poison a job'));
+});
+
 test('Controls replaces a card with the sheet, and closing it brings back the large picture', async ({ open }) => {
   const { page } = await open('#/play?s=sandbox-retries&t=9000', PHONE);
   await waitForPlayer(page);

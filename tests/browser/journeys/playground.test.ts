@@ -68,7 +68,7 @@ async function getAlbumLink(page: Page, address: string): Promise<Point> {
   const isBelow = album!.y > worker!.y + worker!.height && album!.x < worker!.x;
   const centre = await getCentre(page, address);
   return isBelow
-    ? { x: centre.x, y: (worker!.y + worker!.height + 3 * album!.y) / 4 }
+    ? { x: centre.x, y: worker!.y + worker!.height + 4 }
     : { x: worker!.x + worker!.width + 12, y: centre.y };
 }
 

@@ -124,8 +124,10 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
   const back = showsAnswer ? { label: 'Back to the question', onPress: () => showAnswer(false) } : moves.back;
   const canSkipTask = isTaskPrimary && task.isOptional && !isFollowing && !showsRun;
   const field = step.kind === 'ask' ? step.field : undefined;
+  // Above *Send* and the following bar, there's no room for both a text field and the picture, which the wall shows.
+  const fillsPhone = needsScreen(step) || (isFollowing && field !== undefined);
   usePanelControls({
-    layout: showsRun ? 'run' : step.hidesRun ? 'page' : needsScreen(step) || field !== undefined ? 'full' : 'text',
+    layout: showsRun ? 'run' : step.hidesRun ? 'page' : fillsPhone ? 'full' : 'text',
     hasNoVerdict: true,
     primary: getPrimary(),
     skip: canSkipTask ? { label: 'Skip', onPress: moves.next.onPress } : undefined,

@@ -1,8 +1,11 @@
+import { readSlider } from '../../../simulation/scenarios/sliders.ts';
 import { useIsPhone } from '../../../ui/index.ts';
+import type { PlaygroundButton } from '../../../worlds/shared/picture/setup.ts';
 import { BreakSlider } from '../../controls/BreakSlider.tsx';
 import { BreakControls, ControlGroup, RepairButtons } from '../../controls/Controls.tsx';
 import { FixControls } from '../../controls/FixControls.tsx';
 import { usePlayground } from '../../controls/usePlayground.ts';
+import { isButtonShown } from '../../panels/actions.ts';
 import { useSession } from '../../panels/useSession.ts';
 import { hasDares } from '../dares/hasDares.ts';
 import { DareCard } from '../dares/lazyDares.ts';
@@ -39,7 +42,6 @@ export function PlaygroundPanel({ onSelectSetup }: PlaygroundPanelProps) {
   );
   const setups = onSelectSetup && <SetupPicker onSelect={onSelectSetup} />;
   if (isPhone) {
-    const mainSlider = playground.sliders.find(({ id }) => id === playground.mainSliderId) ?? playground.sliders[0];
     return (
       <ControlsSheet
         panels={{
@@ -53,13 +55,7 @@ export function PlaygroundPanel({ onSelectSetup }: PlaygroundPanelProps) {
           ),
         }}
       >
-        <div className={styles.main}>
-          <ControlGroup title="Break it">
-            {/* The button comes second, which keeps it away from the dock's Step. */}
-            {mainSlider && <BreakSlider key={mainSlider.id} slider={mainSlider} />}
-            <BreakControls buttons={faultButtons.slice(0, 1)} sliders={[]} />
-          </ControlGroup>
-        </div>
+        <MainControls faultButtons={faultButtons} />
       </ControlsSheet>
     );
   }
@@ -70,5 +66,22 @@ export function PlaygroundPanel({ onSelectSetup }: PlaygroundPanelProps) {
       {breakIt}
       {fixIt}
     </>
+  );
+}
+
+/** One slider and one fault. A scenario that the user keeps playing may lack the setup's main ones. */
+function MainControls({ faultButtons }: { readonly faultButtons: readonly PlaygroundButton[] }) {
+  const { sliders, mainSliderId } = usePlayground();
+  const button = useSession(({ frame }) => faultButtons.find((one) => isButtonShown(one, frame.view)));
+  const mainFirst = [...sliders.filter(({ id }) => id === mainSliderId), ...sliders];
+  const slider = useSession(({ world, frame }) => mainFirst.find((one) => readSlider(one, world, frame.view)));
+  return (
+    <div className={styles.main}>
+      <ControlGroup title="Break it">
+        {slider && <BreakSlider key={slider.id} slider={slider} />}
+        {/* The button comes second, which keeps it away from the dock's Step. */}
+        {button && <BreakControls buttons={[button]} sliders={[]} />}
+      </ControlGroup>
+    </div>
   );
 }

@@ -67,8 +67,10 @@ function findFaultTally(address: Address, name: string, view: View): TallyProps 
   return { labels, tone: FAULT_TONES[fault.kind], namesFault: true };
 }
 
-export function getBoardTally({ view }: Context): TallyProps {
-  const { count, tone = 'waiting' } = getBoardProps(view);
+export function getBoardTally({ view, isPlayground }: Context): TallyProps {
+  const { title, count, tone = 'waiting' } = getBoardProps(view);
+  // In a playground, people pick processes by name.
+  if (isPlayground) return { labels: [`${title}: ${count}`, title], tone, pile: {} };
   // Its place says what it is, and it has room for one word.
   return (
     findFaultTally(BROKER, '', view) ?? {

@@ -57,9 +57,18 @@ const DETAIL_AND_TABLE = { width: 38, height: 15 };
 /** A table with room for about this many rows makes them larger before it shows more. */
 const MIN_GROWN_ROWS = 4.5;
 
+/** Where a store has its name, which a neighbour's fault tag must not cover. In layout units. */
+const NAME = { x: 11, y: 5, width: 60, height: 12 };
+
 /** A database or a queue: a titled box with lists of rows, and optionally one row in detail. */
 export const rowStore: Shape<RowStoreProps> = {
   sizes: [{ name: 'tables', width: [90, 900], height: [22, 260] }],
+  getNoteBox: ({ x, y }, _, unit) => ({
+    x: x + NAME.x * unit,
+    y: y + NAME.y * unit,
+    width: NAME.width * unit,
+    height: NAME.height * unit,
+  }),
   draw(props, { box }, painter) {
     const inside = drawStoreFrame(props, box, painter);
     if (inside) drawContents(props, inside, painter);

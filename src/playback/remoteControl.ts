@@ -49,6 +49,7 @@ export function withRemoteControl(local: SessionActions, getRemote: () => Remote
     pause: guard(local.pause),
     autoPause: guard(local.autoPause),
     seek: guard(local.seek),
+    stopSeek: guard(local.stopSeek),
     scrub: guard(local.scrub),
     lookAt: guard(local.lookAt),
     stepEvent: guard(local.stepEvent),

@@ -1,4 +1,4 @@
-import type { Session } from '../../playback/session.ts';
+import { afterSeek, type Session } from '../../playback/session.ts';
 import { findStopAt } from '../../playback/stops.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { Scenario, Stop } from '../../simulation/scenarios/types.ts';
@@ -15,8 +15,10 @@ export const findRemarkAt = ({ stops = [] }: Scenario, micros: Micros): Stop | u
 /** Pauses and opens the remark editor at the current time. */
 export function openRemarkEditor(session: Session): void {
   session.getState().pause();
-  const { scenario, viewMicros } = session.getState();
-  startEditingRemark(findRemarkAt(scenario, viewMicros)?.at ?? []);
+  afterSeek(session, () => {
+    const { scenario, viewMicros } = session.getState();
+    startEditingRemark(findRemarkAt(scenario, viewMicros)?.at ?? []);
+  });
 }
 
 /** Adds or replaces the remark at the given time. Empty text removes it. */

@@ -1,4 +1,4 @@
-import { expect, getPositionMicros, goTo, LAPTOP, node, test, waitForIdle } from '../../support/journey.ts';
+import { button, expect, getPositionMicros, goTo, LAPTOP, node, test, waitForIdle } from '../../support/journey.ts';
 
 /** Millions of events, which no machine gets through before the test has ended. */
 const DISTANT_MOMENT = 's=elect&until=400000&set=servers:31,clients:9,operationIntervalMs:1&t=400000';
@@ -22,3 +22,12 @@ test.for([
     expect(await page.getByRole('progressbar').count()).toBe(0);
   },
 );
+
+test('a very long seek can be stopped at the moment that it has reached', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-raft&until=3600000&t=3600000&e=7');
+  await button(page, 'Stop here').click();
+  await node(page, 'server-1').waitFor();
+  const micros = await getPositionMicros(page);
+  expect(micros).toBeGreaterThan(0);
+  expect(micros).toBeLessThan(3_600_000_000);
+});

@@ -72,7 +72,7 @@ test.each([
   ['a scenario’s run', {}, true, 'docked'],
   ['a lesson’s run', { step: 'undecided' }, true, 'none'],
   ['a card over a verdict', { phase: 'verdict', hasText: true, isCovered: true }, true, 'docked'],
-  ['a card over a goal', { mode: 'goal', hasText: true, isCovered: true }, true, 'none'],
+  ['a goal', { mode: 'goal', hasText: true }, true, 'none'],
   ['a bet', { phase: 'question', hasText: true }, false, 'ifChosen'],
   ['a follower', { mode: 'playground', role: 'follower' }, false, 'folded'],
   ['an on-call round', { mode: 'onCall' }, false, 'folded'],

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { getComparison } from '../../../playback/comparison.ts';
+import { Button } from '../../../ui/index.ts';
 import { useSecondSession } from '../useSecondSession.ts';
 import { useSessionStore } from '../useSession.ts';
 import styles from './SeekProgress.module.css';
@@ -38,11 +39,12 @@ function ProgressBar() {
   const second = useSecondSession(first) ?? first;
   const percent = (useStore(first.seekProgress) + useStore(second.seekProgress)) / 2;
   return (
-    <div className={styles.cover}>
+    <div className={styles.cover} data-seek-progress="">
       <label className={styles.label}>
         Fast-forwarding the run…
         <progress max={100} value={Math.floor(percent)} />
       </label>
+      {!first.isRemoteControlled() && <Button onClick={first.getState().stopSeek}>Stop here</Button>}
     </div>
   );
 }

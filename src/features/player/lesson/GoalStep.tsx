@@ -166,8 +166,7 @@ function Attempt(props: AttemptProps) {
     // A run by hand starts with its first step.
     if (phase === 'read' && !rule.isUntimed)
       return { label: 'Start', icon: <PlayIcon size={18} />, onPress: playback.toggle };
-    // A phone has no transport here.
-    const isInterrupted = !isPlaying && (isPressPlaying || (isPhone && !rule.isUntimed));
+    const isInterrupted = !isPlaying && isPressPlaying;
     return canSkip || isInterrupted
       ? playback.action
       : { ...help, isQuiet: true, isEnterOnly: true, isRunControl: true };

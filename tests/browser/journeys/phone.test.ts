@@ -134,6 +134,20 @@ test('a solved dare, a caption and a notice stand above the picture', async ({ o
   await expectInView(button(page, 'The other run'));
 });
 
+test('a switch says what it is for, and Undo names it', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-raft&t=900', PHONE);
+  await openControls(page, 'Fix it');
+  await page.getByRole('switch', { name: /^Pre-vote for / }).tap();
+  await button(page, 'Undo').tap();
+  await page.locator('[data-notice]').getByText('Pre-vote').waitFor();
+});
+
+test('the meter of a state that the status line warns of is in trouble', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-leader', PHONE);
+  await page.getByRole('slider', { name: 'Network partition' }).fill('1');
+  await fastForwardTo(button(page, 'Leaders 2, warning'));
+});
+
 test('a meter that is in trouble takes one of the three places', async ({ open }) => {
   const { page } = await open('#/play?s=sandbox-retries', PHONE);
   const meters = page.locator('[data-meter]');

@@ -15,7 +15,8 @@ const VARIANTS = [
 
 /** The current step above a phone's picture, and after the first action what it still needs. It opens the dare's card. */
 export function DareLine() {
-  const { name, stage, notice } = useDares().current;
+  const { name, stage, metCount, notice } = useDares().current;
+  const title = metCount === 0 ? name : `${name}, step ${metCount + 1}`;
   const need = useNeed();
   const hasActed = useSession(({ scenario }) => scenario.script.length > 0);
   const progress = hasActed && need ? `${need}${notice ? ' See why.' : ''}` : '';
@@ -29,8 +30,12 @@ export function DareLine() {
       onClick={() => openSheet('dares')}
     >
       <span ref={text}>
-        {hasName && <b>{stage ? name : `${name} solved.`}</b>} {stage?.say ?? 'See why, and get the next dare.'}
-        {hasNeed && progress && <span className={styles.missing}> {progress}</span>}
+        {hasName && <b>{stage ? title : `${name} solved.`}</b>} {stage?.say ?? 'See why, and get the next dare.'}
+        {hasNeed && progress && (
+          <>
+            . <span className={styles.missing}>{progress}</span>
+          </>
+        )}
       </span>
       <ChevronRightIcon size={14} />
     </button>

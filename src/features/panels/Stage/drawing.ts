@@ -180,11 +180,10 @@ export function createCanvasRenderer(
     const shapeLayer = shapes && layer.with(shapes.animator.at(nowMs), pixels, ratio);
 
     const previousRects = animatedRects;
-    // Flows and pulses are rare, so they simply repaint everything.
-    const hasKnownBounds = activeFlows.length + pulses.length === 0;
-    animatedRects = hasKnownBounds
-      ? getBounds(sprites, gauges, unit).map((box) => toDevicePixels(box, ratio))
-      : undefined;
+    // Flows and pulses are rare, so they simply repaint everything. So does a canvas without shapes, such as
+    // an export's, whose antialiasing must not depend on earlier frames.
+    const isPartial = shapes !== undefined && activeFlows.length + pulses.length === 0;
+    animatedRects = isPartial ? getBounds(sprites, gauges, unit).map((box) => toDevicePixels(box, ratio)) : undefined;
     const dirtyRects = previousRects &&
       animatedRects && [...previousRects, ...animatedRects, ...(shapeLayer?.dirtyRects ?? [])];
     if (dirtyRects?.length === 0) return;

@@ -176,7 +176,8 @@ test.for([
     const session = createTestSession(preset, { script: [], stops: [], opensAtMs });
     // At this speed every message is visible, as it is while paused.
     session.getState().setSpeed(0.001);
-    await renderStage(session, world);
+    // A world's legend lists more marks during playback than while paused.
+    await renderStage(session, { ...world, getLegend: () => [] });
     session.getState().play();
     await waitForCanvas(session);
     session.getState().pause();

@@ -17,7 +17,7 @@ type AnimatedShape = {
   readonly group: Mark;
   /** Keyed by the mark's key. */
   readonly transitions: Map<string, readonly Transition[]>;
-  /** Removed cards that are still fading out. */
+  /** Removed cards that are still fading out. One whose place is taken disappears immediately. */
   readonly exiting: readonly { readonly mark: Mark; readonly fading: Transition }[];
   readonly move?: Transition | undefined;
 };
@@ -36,6 +36,13 @@ const fadeIn = (sinceMs: number): Transition => ({
   sinceMs,
   ms: CARD_MS,
   at: (mark, progress) => withAttributes(mark, { opacity: easeQuadOut(progress) }),
+});
+
+/** Hides a new card while its place is being vacated. */
+const waitForSlide = (sinceMs: number): Transition => ({
+  sinceMs,
+  ms: CARD_MS,
+  at: (mark) => withAttributes(mark, { opacity: 0 }),
 });
 
 const fadeOut = (sinceMs: number): Transition => ({
@@ -105,6 +112,8 @@ function updateShape(
   if (motion === 'nodes') return { ...base, move };
 
   const previous = new Map(before.group.marks?.map((mark) => [mark.key, mark]));
+  const vacated = new Set<string>();
+  const added: Mark[] = [];
   for (const mark of group.marks ?? []) {
     const { className } = mark.attributes;
     if (mark.key === undefined || !ANIMATED_CLASSES.includes(className)) continue;
@@ -114,13 +123,18 @@ function updateShape(
     const running = (before.transitions.get(mark.key) ?? []).filter((transition) => isRunning(transition, nowMs));
     // A torn card needs no fade-in: its sprite has just fallen to that spot.
     if (old === undefined && className === 'torn') continue;
-    if (old === undefined) base.transitions.set(mark.key, [fadeIn(nowMs), ...(isCrown ? [dropIn(nowMs)] : [])]);
+    if (old === undefined) added.push(mark);
     else if (getTransform(old) === getTransform(mark)) base.transitions.set(mark.key, running);
     else {
+      vacated.add(getTransform(old));
       // An interrupted slide continues from the card's current position.
       const from = getTransform(isCrown ? old : applyTransitions(old, running, nowMs));
       base.transitions.set(mark.key, [slideFrom(from, nowMs, CARD_MS, easeQuadOut)]);
     }
+  }
+  for (const mark of added) {
+    const entrance = vacated.has(getTransform(mark)) ? waitForSlide(nowMs) : fadeIn(nowMs);
+    base.transitions.set(mark.key!, mark.attributes.className === 'crown' ? [entrance, dropIn(nowMs)] : [entrance]);
   }
   const removed = [...previous.values()].filter(
     ({ attributes }) => attributes.className === 'card' || attributes.className === 'row',
@@ -128,7 +142,7 @@ function updateShape(
   const exiting = [
     ...before.exiting.filter(({ fading }) => isRunning(fading, nowMs)),
     ...removed.map((mark) => ({ mark, fading: fadeOut(nowMs) })),
-  ];
+  ].filter(({ mark }) => !group.marks?.some((other) => getTransform(other) === getTransform(mark)));
   return { ...base, exiting, move };
 }
 

@@ -87,3 +87,10 @@ it('animates no cards in a crowded scene, and nothing with reduced motion', () =
     startTransition(node([createMark('card', 10)]), node([createMark('card', 210)], 200), 'none').at(0)[0]!.x,
   ).toBe(210);
 });
+
+it('lets no cards overlap while a full row moves up', () => {
+  const createRow = (ids: number[]) => node(ids.map((id, i) => ({ ...createMark('card', 50 * i), key: `job ${id}` })));
+  const { at } = startTransition(createRow([24, 25]), createRow([25, 26]));
+  const getVisibleXs = (ms: number) => at(ms).flatMap(({ x, opacity }) => (opacity === 0 ? [] : x));
+  expect([80, 160].map(getVisibleXs)).toEqual([[12.5], [0, 50]]);
+});

@@ -10,6 +10,8 @@ export type StageNodeProps = {
   readonly node: SceneNode;
   /** The UI scale: 1 for ordinary text, more for a projector. */
   readonly unit: number;
+  /** How far outside the node its outlines run, in pixels. */
+  readonly outset: number;
   /** What the tool does to it. Without one, the node opens its menu. */
   readonly verb: string | undefined;
   /** Whether this node is the stage's tab stop. */
@@ -29,9 +31,8 @@ export type StageNodeProps = {
  * A node on the stage: a button that applies the tool. Its accessible name repeats its visible text in reading order.
  */
 export const StageNode = memo(function StageNode(props: StageNodeProps) {
-  const { node, unit, verb, isTabStop, isSelected, isCutOff, isHighlighted, onPress, onKey, onFocus } = props;
+  const { node, unit, outset, verb, isTabStop, isSelected, isCutOff, isHighlighted, onPress, onKey, onFocus } = props;
   const { address, box, body, isRound, name, state } = node;
-  const outset = 4 * unit;
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG has no button element
     <g

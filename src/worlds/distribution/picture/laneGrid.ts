@@ -24,6 +24,7 @@ const LOW_BELT = { size: 'lowBelt', minPitch: 44, maxHeight: 45, minGap: 4 } as 
 const PLAIN = { size: 'plain', minPitch: 23, maxHeight: 34, minGap: 3 } as const;
 /** A narrow picture can't make its lanes longer, so it makes them higher. */
 const HIGH = { size: 'high', minPitch: 58, maxHeight: 68, minGap: 6 } as const;
+const LOW = { size: 'low', minPitch: 42, maxHeight: 45, minGap: 2 } as const;
 /** It keeps the lanes in one column, and so in their places, while a phone's picture is short. */
 const SLIM = { size: 'plain', minPitch: 18, maxHeight: 34, minGap: 1.5 } as const;
 
@@ -37,7 +38,7 @@ type LaneForm = {
 /** From the highest form to the lowest. */
 export const LANE_FORMS = {
   usual: [BELT, LOW_BELT, PLAIN],
-  narrow: [HIGH, { ...LOW_BELT, minPitch: 42, minGap: 2 }, PLAIN, SLIM],
+  narrow: [HIGH, LOW, PLAIN, SLIM],
 } as const;
 
 const MAX_PITCH = 98;

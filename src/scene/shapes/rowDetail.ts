@@ -51,16 +51,23 @@ const MIN_ACCESS_WIDTH = 12.5;
 const RESERVED_ACCESSES = 4;
 const MAX_ACCESSES = 6;
 
-export function drawRowDetail(row: RowDetail, box: Box, painter: Painter): void {
+/** Where a race wouldn't fit, its list also takes the `headroom`: the free height above the box, beside a title. */
+export function drawRowDetail(row: RowDetail, box: Box, painter: Painter, headroom = 0): void {
   const { unit } = painter;
   const px = painter.fontSize();
-  painter.box(box, getRowStyle(row, unit), 6);
-  painter.dataArea(box, row.job?.id);
-  painter.namePart(row.name, box, 6);
   const inside = inflate(box, -(box.height > 9 * px ? 5 : 2) * unit);
   const isBeside = inside.width >= (VALUE_WIDTH.min + MIN_ACCESS_WIDTH) * px && inside.width > 1.5 * inside.height;
+  const isRaised = isBeside && headroom > 0 && inside.height < RESERVED_ACCESSES * ACCESS_HEIGHT.min * px;
+  const frame = isRaised ? { ...box, width: getValueWidth(inside, px) + 3 * unit } : box;
+  painter.box(frame, getRowStyle(row, unit), 6);
+  painter.dataArea(box, row.job?.id);
+  painter.namePart(row.name, frame, 6);
   const list = isBeside ? drawValueBeside(row, inside, painter) : drawValueAbove(row, inside, painter);
-  drawAccesses(row.accesses, list, painter);
+  drawAccesses(
+    row.accesses,
+    isRaised ? { ...list, y: box.y - headroom, height: box.height + headroom } : list,
+    painter,
+  );
 }
 
 export function drawAccesses(accesses: readonly AccessAppearance[], list: Box, painter: Painter): void {
@@ -73,9 +80,12 @@ export function drawAccesses(accesses: readonly AccessAppearance[], list: Box, p
     drawLabel({ texts: ['Reads and writes appear here.'], tone: 'soft' }, list, painter, { anchor: 'middle' });
 }
 
+const getValueWidth = ({ width }: Box, px: number): number =>
+  clamp(0.28 * width, VALUE_WIDTH.min * px, VALUE_WIDTH.max * px);
+
 function drawValueBeside(row: RowDetail, box: Box, painter: Painter): Box {
   const px = painter.fontSize();
-  const width = clamp(0.28 * box.width, VALUE_WIDTH.min * px, VALUE_WIDTH.max * px);
+  const width = getValueWidth(box, px);
   const top = Math.max(0, box.height / 2 - 3.3 * px);
   drawValue(row, trimTop({ ...box, width }, top), painter);
   return trimBox(box, width + 2 * painter.unit);

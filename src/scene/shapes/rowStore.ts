@@ -71,15 +71,17 @@ export const rowStore: Shape<RowStoreProps> = {
   }),
   draw(props, { box }, painter) {
     const inside = drawStoreFrame(props, box, painter);
-    if (inside) drawContents(props, inside, painter);
+    if (inside === undefined) return;
+    const isHeadingFree = !props.summary.texts.some(Boolean) && painter.fault === undefined;
+    drawContents(props, inside, isHeadingFree ? inside.y - box.y - 3 * painter.unit : 0, painter);
   },
 };
 
-function drawContents({ tables, detail }: RowStoreProps, box: Box, painter: Painter): void {
+function drawContents({ tables, detail }: RowStoreProps, box: Box, headroom: number, painter: Painter): void {
   const px = painter.fontSize();
   const gap = ROW_GAP * painter.unit;
   if (detail === undefined) drawTables(tables, box, painter);
-  else if (tables.length === 0) drawRowDetail(detail, box, painter);
+  else if (tables.length === 0) drawRowDetail(detail, box, painter, headroom);
   else if (box.width >= DETAIL_AND_TABLE.width * px) {
     const width = 0.36 * box.width;
     drawTables(tables, { ...box, width }, painter);
@@ -88,7 +90,7 @@ function drawContents({ tables, detail }: RowStoreProps, box: Box, painter: Pain
     const height = Math.max(11 * px, 0.55 * box.height);
     drawTables(tables, { ...box, height: box.height - height - gap }, painter);
     drawRowDetail(detail, trimTop(box, box.height - height), painter);
-  } else drawRowDetail(detail, box, painter);
+  } else drawRowDetail(detail, box, painter, headroom);
 }
 
 export function drawTables(tables: readonly TableAppearance[], box: Box, painter: Painter): void {

@@ -34,9 +34,9 @@ const createPhoneScreen = (width: number, height: number, isUpright = true): Scr
 
 /** A phone's picture is tall at rest, and short while a card, the sheet or a question is open. */
 export const PHONE_SCREENS = {
-  tall: createPhoneScreen(390, 384),
-  short: createPhoneScreen(390, 260),
-  'narrow and tall': createPhoneScreen(360, 360),
+  tall: createPhoneScreen(390, 380),
+  short: createPhoneScreen(390, 265),
+  'narrow and tall': createPhoneScreen(360, 356),
   'narrow and short': createPhoneScreen(360, 240),
   largest: createPhoneScreen(430, 560),
   sideways: createPhoneScreen(508, 300, false),

@@ -90,8 +90,11 @@ export function drawNotices(
   if (noticeBox) drawInLine(noticeBox);
   if (legendBox) drawInLine(legendBox, getWidthBesideLegend(legendBox, unit));
   drawWhereFree(anywhere, false);
-  // A fault matters more than the legend's last entry.
-  if (legendBox) drawInLine(getRestOfLine(legendBox, painter, unit));
+  // A fault matters more than the legend's last entry, but takes no more of its room than it must.
+  if (legendBox) {
+    const rest = getRestOfLine(legendBox, painter, unit);
+    drawInLine(rest, Math.min(rest.width, getShortestWidth([...pending], painter)));
+  }
   // In a narrow picture, it would hide too many links. The controls still show what a full line leaves out.
   if (!isNarrow(layout) || legendBox === undefined) drawWhereFree(anywhere, true);
 }
@@ -100,6 +103,9 @@ const isNarrow = ({ size, unit }: SceneLayout): boolean => size.width < NARROW_W
 
 const getWidthBesideLegend = ({ width }: Box, unit: number): number =>
   width - Math.max(LEGEND_ROOM.share * width, LEGEND_ROOM.min * unit);
+
+const getShortestWidth = (notices: readonly Notice[], painter: Painter): number =>
+  sumBy(notices, ({ labels }) => measure(labels.slice(-1), painter).width + GAP * painter.unit);
 
 /** The widest part of a line that the drawn notices leave free. */
 export function getRestOfLine(line: Box, { marks }: Pick<SceneObject, 'marks'>, unit: number): Box {

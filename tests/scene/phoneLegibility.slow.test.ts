@@ -18,9 +18,11 @@ const { tall, short } = PHONE_SCREENS;
 const PAIRS = [
   [tall, short],
   [PHONE_SCREENS['narrow and tall'], PHONE_SCREENS['narrow and short']],
+  [tall, PHONE_SCREENS['above the sheet']],
+  [PHONE_SCREENS['narrow and tall'], PHONE_SCREENS['narrow, above a card']],
 ] as const;
-/** How many notices the legend must survive. A short picture has one line for both. */
-const MAX_NOTICES = { tall: 4, short: 1 } as const;
+/** How many notices the legend must survive. A short picture has one line for both, and for the Heal button. */
+const MAX_NOTICES = { tall: 4, short: 2, besideHealButton: 1 } as const;
 
 const SETUPS = await Promise.all(SETUP_IDS.map(async (id) => [id, await getPlaygroundCases(id)] as const));
 
@@ -39,13 +41,14 @@ describe.each(SETUPS)('%s', (_, cases) => {
       const problems = momentsMs.flatMap((atMs) => {
         run.runUntil(msToMicros(atMs));
         return PAIRS.flatMap((pair) => {
-          const [high, low] = pair.map((screen) => drawPlaygroundFrame(screen).scene) as [Scene, Scene];
+          const { scene: high } = drawPlaygroundFrame(pair[0]);
+          const { scene: low, layout } = drawPlaygroundFrame(pair[1]);
           return [
             ...[high, low].flatMap((scene) => [...findUnnamedProcesses(scene), ...findHiddenPhotos(scene)]),
             ...findNoticeProblems(high, MAX_NOTICES.tall),
-            ...findNoticeProblems(low, MAX_NOTICES.short),
+            ...findNoticeProblems(low, layout.rulesWithCutPartition ? MAX_NOTICES.besideHealButton : MAX_NOTICES.short),
             ...findMovedProcesses(high, low),
-          ].map((problem) => `${high.size.width} wide: ${problem}`);
+          ].map((problem) => `${low.size.width} × ${low.size.height}: ${problem}`);
         });
       });
       expect([...new Set(problems)]).toEqual([]);
@@ -78,14 +81,31 @@ it.each([
 
 it('keeps retries inside the queue, and counts the dead letters', () => {
   const { drawPlaygroundFrame } = runWith('sandbox-retries', { retryStrategy: 'exponential', failureProbability: 1 });
-  for (const screen of [tall, short]) {
+  for (const screen of [tall, short, PHONE_SCREENS['above the sheet']]) {
     const { scene } = drawPlaygroundFrame(screen);
     const { cards, body } = getNode(scene, 'broker');
     expect(getLegendTexts(scene)).toContain('waiting to retry');
     expect(cards.filter(({ box }) => !contains(body, box))).toEqual([]);
     const tray = getNode(scene, 'dead-letter-queue');
-    expect(tray.cards).not.toEqual([]);
+    if (screen.size.height >= short.size.height) expect(tray.cards).not.toEqual([]);
     expect(getTexts(tray.marks).join(' ').match(/\d+/)![0]).toBe(tray.state.split(' ')[0]);
+  }
+});
+
+it('keeps the legend beside the notices of a failure rate and an outage', () => {
+  const script = [
+    { atMs: 0, do: 'set', parameter: 'failureProbability', value: 0.3 },
+    { atMs: 20_000, do: 'outage' },
+  ];
+  const { drawPlaygroundFrame } = runTo({ ...getPreset('sandbox-retries'), untilMs: 24_000, script }, 24_000);
+  for (const [name, screen] of Object.entries(PHONE_SCREENS)) {
+    const { scene } = drawPlaygroundFrame(screen);
+    const { marks } = scene.staticObjects.find(({ key }) => key === 'notices')!;
+    expect(
+      marks.filter(({ tag }) => tag === 'rect'),
+      name,
+    ).toHaveLength(2);
+    expect(getLegendTexts(scene), name).not.toEqual([]);
   }
 });
 

@@ -38,6 +38,8 @@ export const PHONE_SCREENS = {
   short: createPhoneScreen(390, 265),
   'narrow and tall': createPhoneScreen(360, 356),
   'narrow and short': createPhoneScreen(360, 240),
+  'above the sheet': createPhoneScreen(390, 247),
+  'narrow, above a card': createPhoneScreen(360, 253),
   largest: createPhoneScreen(430, 560),
   sideways: createPhoneScreen(508, 300, false),
   'narrow and sideways': createPhoneScreen(345, 290, false),

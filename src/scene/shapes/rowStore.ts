@@ -57,17 +57,17 @@ const DETAIL_AND_TABLE = { width: 38, height: 15 };
 /** A table with room for about this many rows makes them larger before it shows more. */
 const MIN_GROWN_ROWS = 4.5;
 
-/** Where a store has its name, which a neighbour's fault tag must not cover. In layout units. */
-const NAME = { x: 11, y: 5, width: 60, height: 12 };
+/** Where a store has its text, which a neighbour's fault tag must not cover. In layout units. */
+const TEXT_INSET = { x: 11, y: 5 };
 
 /** A database or a queue: a titled box with lists of rows, and optionally one row in detail. */
 export const rowStore: Shape<RowStoreProps> = {
   sizes: [{ name: 'tables', width: [90, 900], height: [22, 260] }],
-  getNoteBox: ({ x, y }, _, unit) => ({
-    x: x + NAME.x * unit,
-    y: y + NAME.y * unit,
-    width: NAME.width * unit,
-    height: NAME.height * unit,
+  getNoteBox: ({ x, y, width, height }, _, unit) => ({
+    x: x + TEXT_INSET.x * unit,
+    y: y + TEXT_INSET.y * unit,
+    width: width - 2 * TEXT_INSET.x * unit,
+    height: height - 2 * TEXT_INSET.y * unit,
   }),
   draw(props, { box }, painter) {
     const inside = drawStoreFrame(props, box, painter);

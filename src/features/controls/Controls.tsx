@@ -96,7 +96,9 @@ export function BreakButton({ action, lockedReason, isShort, className }: BreakB
 
   /** Touch and keyboard users get no tooltip, so a press shows the reason too. */
   function press(): void {
-    if (disabledReason === undefined) performStageAction(session, action);
+    // A seek's first moment may lack a target that its last one has.
+    const isSeeking = session.getState().pendingSeekMicros !== undefined;
+    if ((isSeeking ? lockedReason : disabledReason) === undefined) performStageAction(session, action);
     else session.setState({ notice: disabledReason });
   }
 

@@ -1,4 +1,4 @@
-import type { Session } from '../../playback/session.ts';
+import { afterSeek, type Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import type { Address, Command, Micros, WorldView } from '../../simulation/kernel/types.ts';
 import { getStageActions, isStep } from '../../simulation/scenarios/stageActions.ts';
@@ -79,13 +79,15 @@ export function tapNthNode(session: Session, position: number): boolean {
 export const isButtonShown = (button: PlaygroundButton, view: WorldView): boolean =>
   button.appliesTo?.(view.parameters) !== false;
 
-/** Performs a stage action, if it has a target. */
+/** Performs a stage action, if it has a target. During a seek, it looks for that target on arrival. */
 export function performStageAction(session: Session, action: PlaygroundButton): void {
-  const { frame, performAll, toggleArmed } = session.getState();
-  const commands = getPressCommands(action, frame.view);
-  if (commands.length > 0) resumeForAction(session, commands);
-  if (action.wait) toggleArmed(action);
-  else if (commands.length > 0) performAll(commands);
+  afterSeek(session, () => {
+    const { frame, performAll, toggleArmed } = session.getState();
+    const commands = getPressCommands(action, frame.view);
+    if (commands.length > 0) resumeForAction(session, commands);
+    if (action.wait) toggleArmed(action);
+    else if (commands.length > 0) performAll(commands);
+  });
 }
 
 /** Performs the action whose button carries this key. A mode without tools allows it only if the run asks for it. */

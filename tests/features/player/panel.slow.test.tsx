@@ -20,6 +20,7 @@ import {
   betAndRun,
   emulatePhone,
   expectPrimary,
+  finishSeek,
   getAnswer,
   getPanel,
   getPrimary,
@@ -100,6 +101,7 @@ describe('the bet', () => {
     expect(queryAnswer()).not.toBeNull();
     revealAction('Kill the leader');
     await userEvent.click(button(new RegExp(`^${name}\\s?$`)));
+    await finishSeek();
     expect(getRun().playing).toBe(true);
     expect(queryAnswer()).toBeNull();
     await heading(preset('kill-the-leader').question!);
@@ -113,6 +115,19 @@ describe('the bet', () => {
     act(() => getRun().play());
     expect(getRun().pendingSeekMicros).toBeDefined();
     expect(queryAnswer()).toBeNull();
+  });
+
+  it('is closed by a fault whose target appears only at the opening moment, which a slow device still seeks', async () => {
+    let nowMs = performance.now();
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 100));
+    open('s=kill-the-leader');
+    revealAction('Kill the leader');
+    fireEvent.click(button(/^Kill the leader/));
+    expect(getRun().pendingSeekMicros).toBeDefined();
+    clock.mockRestore();
+    await finishSeek();
+    expect(getRun().scenario.script).toContainEqual(expect.objectContaining({ do: 'crash' }));
+    expect(getRun().playing).toBe(true);
   });
 
   it('is withdrawn by a change before the run, until that is undone', async () => {

@@ -120,6 +120,7 @@ test('the first user action ends the replay at that time', () => {
 const pictureOfRun = (scenario: Scenario) => {
   const session = createSession({ world: getWorld('work-queue')!, scenario });
   session.getState().seek(5_000_000);
+  session.getState().advance(0, Number.POSITIVE_INFINITY);
   const { frame } = session.getState();
   const { view } = frame;
   const room = { size: { width: 1310, height: 546 }, unit: 1, insets: { top: 52, bottom: 48 } };

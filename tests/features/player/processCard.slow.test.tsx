@@ -8,7 +8,7 @@ import { takeStep } from '../../../src/features/panels/Cards/stepping.ts';
 import { useCardStore } from '../../../src/state/cardStore.ts';
 import { getPlayground, worldModules } from '../../../src/state/worldModules.ts';
 import { PLAYGROUNDS } from '../../../src/worlds/registry/playgrounds.ts';
-import { finishSeek, getRun, getSession, open, setUpPlayer } from './player.tsx';
+import { emulatePhone, finishSeek, getRun, getSession, open, setUpPlayer } from './player.tsx';
 
 beforeAll(() => Promise.all([...worldModules.values()].map((module) => module.load())));
 setUpPlayer();
@@ -149,4 +149,16 @@ it.each([
   await visit(`s=${preset}&t=900&p=jobs`);
   await screen.findByRole('tab', { name: 'Events' });
   expect(screen.queryByRole('tab', { name: 'Jobs' }) !== null).toBe(hasTab);
+});
+
+it.each([
+  { isPhone: false, isOnCard: true },
+  { isPhone: true, isOnCard: false },
+])('repeats a notice on the step’s card only on a laptop (phone: $isPhone)', async ({ isPhone, isOnCard }) => {
+  if (isPhone) emulatePhone();
+  await visit('s=sandbox-raft&t=900&card=step');
+  const card = (await screen.findByLabelText('Stop at every message and timer')).closest('[data-card]')!;
+  act(() => getSession().setState({ notice: 'A notice.' }));
+  await waitFor(() => expect(document.querySelector('[data-notice]')).toHaveTextContent('A notice.'));
+  expect(card.textContent!.includes('A notice.')).toBe(isOnCard);
 });

@@ -1,4 +1,6 @@
 import { easeBackOut, easeQuadInOut, easeQuadOut } from 'd3-ease';
+import { getMarkBounds } from '../../../scene/markBounds.ts';
+import { distanceToBox } from '../../../scene/parts/box.ts';
 import { interpolateTransform } from '../../../scene/parts/transform.ts';
 import type { Mark } from '../../../scene/scene.ts';
 import { getInverseTransform, NODE_MOVE_MS } from './nodeAnimation.ts';
@@ -139,11 +141,19 @@ function updateShape(
   const removed = [...previous.values()].filter(
     ({ attributes }) => attributes.className === 'card' || attributes.className === 'row',
   );
+  const isPlaceTaken = (mark: Mark) =>
+    group.marks?.some((other) => getTransform(other) === getTransform(mark) || isTextBelow(other, mark));
   const exiting = [
     ...before.exiting.filter(({ fading }) => isRunning(fading, nowMs)),
     ...removed.map((mark) => ({ mark, fading: fadeOut(nowMs) })),
-  ].filter(({ mark }) => !group.marks?.some((other) => getTransform(other) === getTransform(mark)));
+  ].filter(({ mark }) => !isPlaceTaken(mark));
   return { ...base, exiting, move };
+}
+
+/** Such as “empty”, where the last card was. */
+function isTextBelow({ text, attributes: { x, y } }: Mark, card: Mark): boolean {
+  const bounds = text === undefined ? undefined : getMarkBounds(card);
+  return bounds !== undefined && distanceToBox({ x: Number(x), y: Number(y) }, bounds) === 0;
 }
 
 const getBody = ({ attributes: { x = 0, y = 0, width = 0, height = 0 } }: Mark) => ({

@@ -7,7 +7,6 @@ import { WEIGHTS } from '../../../playback/scoreboard.ts';
 import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import type { World } from '../../../simulation/scenarios/types.ts';
 import { sumBy } from '../../../utils/math.ts';
-import { capitalize } from '../../../utils/text.ts';
 import type { Outcome } from '../../../worlds/shared/picture/outcome.ts';
 
 /** What the latest fix or repair has done, compared with the same run without it. */
@@ -76,7 +75,7 @@ function describe(verdict: Verdict, change: FixChange, world: World): WinText {
     case 'helped':
       return {
         headline: `${name} ${has} ${describeGain(verdict.gain, 'participle')}.`,
-        brief: `${capitalize(describeGap(verdict.gain))}.`,
+        brief: `The change helped: ${describeGap(verdict.gain)}.`,
         detail: verdict.cost && `The cost: ${describeGap(verdict.cost)}.`,
       };
     case 'hurt':

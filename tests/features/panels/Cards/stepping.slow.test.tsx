@@ -17,6 +17,7 @@ import { getComparison } from '../../../../src/playback/comparison.ts';
 import { followPresenter } from '../../../../src/playback/followPresenter.ts';
 import { findMessage } from '../../../../src/playback/messageHistory.ts';
 import type { Session } from '../../../../src/playback/session.ts';
+import { isKind } from '../../../../src/simulation/kernel/trace.ts';
 import type { SideName } from '../../../../src/simulation/scenarios/types.ts';
 import { getCardKeys, useCardStore } from '../../../../src/state/cardStore.ts';
 import { catalogue } from '../../../../src/worlds/registry/library.ts';
@@ -287,4 +288,16 @@ describe('a message’s card', () => {
     expect(container).not.toHaveTextContent('callKey');
     expect(container.textContent.length).toBeLessThan(2_000);
   });
+});
+
+it('tells apart a step’s messages to the same recipient', async () => {
+  const session = openAfterCrash('sandbox-leader', 'leader');
+  const countWrites = () =>
+    findStepInView(session)!.entries.filter((entry) => isKind(entry, 'messageSent') && entry.data.to === 'storage')
+      .length;
+  do await takeStep(session, 1);
+  while (countWrites() < 2);
+  render(<Card />);
+  const names = (await screen.findAllByRole('button', { name: /storage/ })).map(({ textContent }) => textContent);
+  expect(new Set(names).size).toBe(countWrites());
 });

@@ -94,3 +94,12 @@ it('lets no cards overlap while a full row moves up', () => {
   const getVisibleXs = (ms: number) => at(ms).flatMap(({ x, opacity }) => (opacity === 0 ? [] : x));
   expect([80, 160].map(getVisibleXs)).toEqual([[12.5], [0, 50]]);
 });
+
+it.each([
+  { textX: 10, markCount: 1 },
+  { textX: 40, markCount: 2 },
+])('fades out a card only if no text takes its place (text at $textX)', ({ textX, markCount }) => {
+  const text: Mark = { tag: 'text', text: 'empty', attributes: { x: textX, y: 0, fontSize: 12 } };
+  const { glides } = startTransition(node([createMark('card', 10)]), node([text]));
+  expect(glides.at(1_050)).toHaveLength(markCount);
+});

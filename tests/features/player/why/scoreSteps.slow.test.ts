@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { describeActions } from '../../../../src/features/player/why/scoreSteps.ts';
 import { groupWaits } from '../../../../src/narration/waits.ts';
-import { openLink } from '../../../forks/support.ts';
+import { splitTimeLinks } from '../../../../src/narration/wording.ts';
+import { getRun, openLink } from '../../../forks/support.ts';
 import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../../support/playground/driver.ts';
 import links from './stepLinks.json' with { type: 'json' };
 import { listWaits, readSteps } from './support.ts';
@@ -185,4 +187,13 @@ it('explains Raft’s term by the latest election if no candidate is cut off', (
   );
   expect(question.about).toBeUndefined();
   expect(text).toMatch(/crashed.*timed out/);
+});
+
+it('names a repeated action once, with each of its times', () => {
+  const kill = { do: 'crash', target: 'leader' };
+  const player = openPlayground('sandbox-raft').wait(5).perform(kill).wait(10).perform(kill).wait(2);
+  const { parameters } = player.state.scenario;
+  const actions = describeActions(getRun(player), player.state.viewMicros, parameters);
+  expect(actions.match(/leader/g)).toHaveLength(1);
+  expect(splitTimeLinks(actions).filter(({ atMicros }) => atMicros !== undefined)).toHaveLength(2);
 });

@@ -209,7 +209,7 @@ export const primaryButton = (page: Page) => page.locator('[data-primary]');
 /** Starts or resumes the run, without a bet. */
 export const play = (page: Page): Promise<void> =>
   page
-    .getByRole('button', { name: /^(Play|Play again|Resume|Run it|Run it without a bet|No bet)$/, disabled: false })
+    .getByRole('button', { name: /^(Play|Replay|Resume|Run it|Run it without a bet|No bet)$/, disabled: false })
     .first()
     .click();
 

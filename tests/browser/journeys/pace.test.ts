@@ -2,6 +2,7 @@ import type { Page } from 'playwright';
 import {
   action,
   button,
+  dock,
   expect,
   expectAbsent,
   getPositionMicros,
@@ -45,6 +46,8 @@ test('on a phone, a link past the end opens at the end, from where the run can c
     .getByText(/but the run ends at 40.s/)
     .waitFor();
   expect(await getPositionMicros(page)).toBe(40_000_000);
+  const labelsFit = (buttons: Element[]) => buttons.every((one) => one.scrollWidth <= one.clientWidth);
+  expect(await dock(page).getByRole('button').evaluateAll(labelsFit)).toBe(true);
   await button(page, 'Run longer').tap();
   await expect.poll(() => getPositionMicros(page)).toBeGreaterThan(40_000_000);
   await expectAbsent(button(page, 'Run longer'));

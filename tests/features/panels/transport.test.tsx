@@ -105,7 +105,7 @@ describe('Transport', () => {
     expect(await openMenuItem('Run longer')).toBeNull();
     const { untilMicros } = session.getState();
     act(() => session.getState().seek(untilMicros));
-    button('Play again');
+    button('Replay');
     await userEvent.click((await openMenuItem('Run longer'))!);
     expect(session.getState().untilMicros).toBeGreaterThan(untilMicros);
   });

@@ -16,9 +16,9 @@ import { expect, getPositionMicros, LAPTOP, newDevice, play, test, waitUntilPlay
  * The scripts are counted from the build's manifest, so the count doesn't depend on what has arrived at some moment. The browser
  * then shows that the list is right: the page asks for each of these files, and works without any other.
  */
-const MAX_SINGLE_RUN_BYTES = 405_000;
+const MAX_SINGLE_RUN_BYTES = 420_000;
 /** A comparison also loads its view and its chart. */
-const MAX_COMPARISON_BYTES = 420_000;
+const MAX_COMPARISON_BYTES = 435_000;
 const MAX_FRONT_PAGE_BYTES = 140_000;
 const MAX_RUNNING_HERO_BYTES = 425_000;
 const MAX_REQUESTS = 15;

@@ -78,7 +78,8 @@ test('on a phone, the fixes scroll below the picture, and give the controls back
   await getFixes(page).getByText('max.poll.interval.ms').scrollIntoViewIfNeeded();
   expect((await getStageBox(page))!.height).toBeGreaterThanOrEqual(244);
   expect(await getHorizontalOverflow(page)).toBe(0);
-  await primaryButton(page).tap({ trial: true });
+  await button(page, 'Step$').tap({ trial: true });
   await button(page, 'Close').tap();
+  await primaryButton(page).tap({ trial: true });
   await page.getByRole('slider', { name: 'Moment of the run' }).waitFor();
 });

@@ -104,7 +104,7 @@ test('phones follow the wall out of a workshop and into a playground, and break 
 
   await wall.reload();
   const latecomer = await room.openParticipant();
-  await controls(latecomer).waitFor();
+  await openControls(latecomer, 'Break it');
   await expectFollowing(wall, [phone, latecomer]);
   // The latecomer has the run before it has replayed it up to the wall's moment.
   await expect.poll(() => getValue(latecomer, 'Message loss')).toBe('60%');

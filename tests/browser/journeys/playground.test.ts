@@ -153,7 +153,8 @@ describe.each(INPUTS)('by $input', ({ input, device, press }) => {
 });
 
 test('a mouse is told what a click does, cuts and restores a link, and a swipe is one undo step', async ({ open }) => {
-  const page = await openPlaying(open, 'sandbox-queue', LAPTOP);
+  // Without jobs, because a click on one that passes by opens it and pauses the run.
+  const page = await openPlaying(open, 'sandbox-queue&set=arrivalRatePerSecond:0', LAPTOP);
   await node(page, 'worker-2').hover();
   await page.getByText('Kill worker 2', { exact: true }).waitFor();
   const link = await getAlbumLink(page, 'worker-2');

@@ -13,6 +13,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   page: [
     'app/main.tsx',
     'utils/',
+    'curriculum/plan.ts',
     'format/format.ts',
     'failures/pageId.ts',
     'ui/sleep.ts',

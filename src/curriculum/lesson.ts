@@ -1,3 +1,5 @@
+import type { AboutSteps } from './plan.ts';
+
 /** The six stages of every workshop, in their order. */
 export const stageIds = ['context', 'observe', 'discuss', 'implement', 'test', 'reflect'] as const;
 
@@ -26,7 +28,7 @@ export type Lesson = {
 };
 
 /** Something that can happen in a workshop, and how to respond. */
-export type Contingency = { readonly when: string; readonly then: string };
+export type Contingency = AboutSteps & { readonly when: string; readonly then: string };
 
 /** One of our terms and its equivalent elsewhere: in the C# workshop series, the Raft paper or a product. */
 export type NamePair = {

@@ -6,6 +6,7 @@ import type { StageView } from '../simulation/scenarios/stageView.ts';
 import type { ProgramId } from '../worlds/registry/programIds.ts';
 import type { Choice } from './choice.ts';
 import type { Goal } from './goal.ts';
+import type { AboutSteps } from './plan.ts';
 import type { Preview } from './preview.ts';
 import type { TaughtFix } from './verdict.ts';
 
@@ -32,6 +33,9 @@ export type StepRun<Id extends string = string> = {
 /** Optional steps behind a link. After the last one, the lesson returns to the step that has the link. */
 export type Detour<Id extends string = string> = { readonly label: string; readonly steps: readonly Step<Id>[] };
 
+/** A passage in one of a step's texts that refers to other steps. A plan without any of them replaces or removes it. */
+type Mention = { readonly of: readonly string[]; readonly text: string; readonly otherwise?: string };
+
 type StepBase<Id extends string> = StepRun<Id> & {
   /** Unique in its lesson. It appears in links, so it must not change. */
   readonly id: string;
@@ -46,6 +50,9 @@ type StepBase<Id extends string> = StepRun<Id> & {
   /** For a workshop's first step. */
   readonly preview?: Preview;
   readonly more?: readonly Detour<Id>[];
+  /** The ids of the steps that a plan brings along, besides those that `getNeeds` infers. */
+  readonly needs?: readonly string[];
+  readonly mentions?: readonly Mention[];
   /** The ids by which custom lessons import this step, instead of its own. They are stored, so they must not change. */
   readonly sections?: readonly string[];
   /**
@@ -86,7 +93,7 @@ export type ReadStep<Id extends string = string> = StillStep<Id> & {
   /** A figure or table below the text. `takeaways` ends a workshop. */
   readonly part?: 'photo' | 'names' | 'ladder' | 'policies' | 'takeaways';
   /** For `takeaways`: fixes to list although the main path doesn't play them. */
-  readonly moreFixes?: readonly TaughtFix[];
+  readonly moreFixes?: readonly (TaughtFix & AboutSteps)[];
   /** For `takeaways`. */
   readonly operatorSection?: OperatorSection;
   /** For `takeaways`: an experiment with a real program. `address` is a fragment. */

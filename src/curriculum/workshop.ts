@@ -17,8 +17,8 @@ export type WorkshopContent<Id extends string = string> = {
   readonly pictures?: { readonly logs: SceneDescription; readonly votes: SceneDescription };
   /** In a custom lesson: the workshop of each imported step, by the step's id. It has that step's challenge and names. */
   readonly origins?: ReadonlyMap<string, WorkshopContent>;
-  /** The ids of the steps to show in a talk or a team meeting of at most 20 minutes. */
-  readonly shortPath: readonly string[];
+  /** The ids of the steps for a slot of at most this many minutes. A custom lesson has none. */
+  readonly shortPlans?: { readonly 45: readonly string[]; readonly 20: readonly string[] };
   /** Specific to this workshop; `facilitating.ts` has the common ones. */
   readonly contingencies: readonly Contingency[];
 };

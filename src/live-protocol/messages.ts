@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { MAX_PLAN_STEPS, MAX_STEP_ID_LENGTH } from '../curriculum/plan.ts';
 import { SIDES } from '../simulation/scenarios/compare.ts';
 import { STAGE_VIEWS } from '../simulation/scenarios/stageView.ts';
 import { LIVE_LIMITS } from './limits.ts';
@@ -58,6 +59,13 @@ export const pollSchema = v.strictObject({
 
 const name = v.pipe(v.string(), v.regex(/^[\w-]{0,40}$/));
 
+const stepId = v.pipe(v.string(), v.maxLength(MAX_STEP_ID_LENGTH), v.regex(/^[\w-]+$/));
+
+const plan = v.strictObject({
+  steps: v.optional(v.pipe(v.array(stepId), v.maxLength(MAX_PLAN_STEPS), v.readonly())),
+  language: v.optional(v.literal('csharp')),
+});
+
 /** What the presenter's panel shows. Outside a lesson, the names are empty. A custom lesson is sent as a link in `own`. */
 const lessonLocation = v.strictObject({
   lesson: name,
@@ -68,6 +76,7 @@ const lessonLocation = v.strictObject({
   poll: v.optional(pollSchema),
   /** The options of a choice whose results the presenter has shown. */
   tried: v.optional(v.pipe(v.array(answerIndex), v.readonly())),
+  plan: v.optional(plan),
   own: v.optional(v.strictObject({ id: v.pipe(v.string(), v.maxLength(100)), link })),
 });
 

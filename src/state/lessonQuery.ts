@@ -1,4 +1,5 @@
 import { type StageId, stageIds } from '../curriculum/lesson.ts';
+import { findUnknownLanguage, type Plan, parsePlan } from '../curriculum/plan.ts';
 import type { Problem } from '../simulation/scenarios/types.ts';
 import { describeValue, formatAlternatives } from '../simulation/scenarios/validation.ts';
 import { lessonDefaults } from '../worlds/registry/workshops/lessonDefaults.prepared.ts';
@@ -8,6 +9,8 @@ export type OpenLesson = {
   readonly stage: StageId;
   /** Not validated here, because the lesson's steps load later. */
   readonly step: string | undefined;
+  readonly plan: Plan;
+  readonly unknownLanguage: string | undefined;
   /** The preset that the URL names. */
   readonly preset: string | undefined;
   /** The preset to open if the URL names no scenario: the step's, or else the stage's. */
@@ -16,7 +19,7 @@ export type OpenLesson = {
   readonly isBare: boolean;
 };
 
-const BARE_KEYS: readonly string[] = ['lesson', 'stage', 'step', 'theme', 'panel'];
+const BARE_KEYS: readonly string[] = ['lesson', 'stage', 'step', 'steps', 'lang', 'theme', 'panel'];
 
 /** Parses the lesson, stage and step from a query. Undefined if it names no available lesson. */
 export function parseLessonQuery(query: URLSearchParams): OpenLesson | undefined {
@@ -25,11 +28,15 @@ export function parseLessonQuery(query: URLSearchParams): OpenLesson | undefined
   const stage = stageIds.find((id) => id === query.get('stage')) ?? stageIds[0];
   const step = query.get('step') ?? undefined;
   const preset = query.get('s') ?? undefined;
+  const plan = parsePlan(query);
   return {
     id: lesson.id,
     stage,
     // The player adds the run to the URL. Without a step, that URL would open whichever step plays the run.
-    step: step ?? (preset === undefined ? lesson.firstSteps[stage] : undefined),
+    // A plan's first step is known only once the steps have loaded.
+    step: step ?? (preset === undefined && plan.steps === undefined ? lesson.firstSteps[stage] : undefined),
+    plan,
+    unknownLanguage: findUnknownLanguage(query),
     preset,
     defaultPreset: lesson.stepPresets.find(([id]) => id === step)?.[1] ?? lesson.opens[stage],
     isBare: [...query.keys()].every((key) => BARE_KEYS.includes(key)),

@@ -1,9 +1,11 @@
+import type { Plan } from '../curriculum/plan.ts';
 import { MAX_BLOB_BYTES } from '../simulation/scenarios/blob.ts';
 import { type LinkView, MAX_LINK_LENGTH } from '../simulation/scenarios/linkFormat.ts';
 import { createLinkWriter, type LinkWriter } from '../simulation/scenarios/linkPacking.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { getCatalogue } from './catalogues.ts';
 import { openLink } from './openLink.ts';
+import { to } from './route.ts';
 
 /** The URL, the draft and *Share* link to the same scenario, each with another view. */
 const writers = new WeakMap<Scenario, LinkWriter>();
@@ -44,11 +46,16 @@ export function isTooLongForLink(scenario: Scenario): boolean {
 }
 
 /** Rewrites a playground link as a lesson URL, so that the lesson stays open with the run. */
-export function toLessonLink(link: string, lesson: string | undefined, stage?: string, step?: string): string {
+export function toLessonLink(
+  link: string,
+  lesson: string | undefined,
+  stage?: string,
+  step?: string,
+  plan?: Plan,
+): string {
   if (lesson === undefined) return link;
-  const query = link.slice(link.indexOf('?') + 1);
-  const place = `${stage ? `stage=${stage}&` : ''}${step ? `step=${encodeURIComponent(step)}&` : ''}`;
-  return `#/learn/${lesson}?${place}${query}`;
+  const place = to.lesson(lesson, stage, step, plan);
+  return `${place}${place.includes('?') ? '&' : '?'}${link.slice(link.indexOf('?') + 1)}`;
 }
 
 /** A link to a playground, whose world need not be loaded. */

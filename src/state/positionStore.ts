@@ -1,8 +1,13 @@
 import { create } from 'zustand';
+import type { Plan } from '../curriculum/plan.ts';
 import type { Position } from '../curriculum/step.ts';
 
 /** A position with its lesson and stage. Outside a lesson, only `phase` is not empty. */
-export type LessonPlace = Position & { readonly lesson: string; readonly stage: string };
+export type LessonPlace = Position & {
+  readonly lesson: string;
+  readonly stage: string;
+  readonly plan?: Plan | undefined;
+};
 
 type Places = {
   /** What this page's panel shows. The wall sends it to its notes and to the participants. */

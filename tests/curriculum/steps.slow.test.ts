@@ -83,8 +83,8 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
   });
 
   it('has a short path of at most 20 minutes', () => {
-    const short = mainSteps.filter(({ id }) => content.shortPath.includes(id));
-    expect(short.map(({ id }) => id)).toEqual(content.shortPath);
+    const short = mainSteps.filter(({ id }) => content.shortPlans![20].includes(id));
+    expect(short.map(({ id }) => id)).toEqual(content.shortPlans![20]);
     expect(short.length).toBeGreaterThan(2);
     expect(sumBy(short, ({ minutes }) => minutes)).toBeLessThanOrEqual(20);
   });

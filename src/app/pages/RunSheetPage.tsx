@@ -89,7 +89,7 @@ function Sheet({ lesson, content }: { readonly lesson: Lesson; readonly content:
           Choose these from the step menu, or under “All steps” in your notes. End with “Keep this workshop”.
         </p>
         <ul className={styles.list}>
-          {getSchedule(content.shortPath.map((id) => all.get(id)!)).map((row) => (
+          {getSchedule(content.shortPlans![20].map((id) => all.get(id)!)).map((row) => (
             <li key={row.step.id}>
               <StepLink lesson={lesson} placed={row} />
               {` (minutes ${row.fromMinute}–${row.toMinute})`}

@@ -1,4 +1,5 @@
 import type { StoreApi } from 'zustand';
+import type { Plan } from '../../curriculum/plan.ts';
 import { findSubmittedProgram } from '../../live-protocol/submissions.ts';
 import type { Session } from '../../playback/session.ts';
 import type { LiveHost } from '../../state/absoluteUrl.ts';
@@ -12,6 +13,7 @@ import {
 } from '../../state/lessonPosition.ts';
 import { createLink, toLessonLink } from '../../state/links.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
+import { to } from '../../state/route.ts';
 import { isFromLink, readLessons } from '../../state/savedLessons.ts';
 import { CAST_VOTE } from '../../worlds/replicated-queue/model/protocol/rules.ts';
 import { openCard } from '../authoring/lessons/customCards.ts';
@@ -55,9 +57,9 @@ export function createLiveNotes(
     return submitted && { ...entryInNotes, code: submitted.code, failure: submitted.failure };
   }
 
-  function openLesson(id: string): void {
+  function openLesson(id: string, plan: Plan | undefined): void {
     const customLesson = readLessons().find(({ key }) => toCustomLessonId(key) === id);
-    if (customLesson === undefined) location.hash = `#/learn/${id}`;
+    if (customLesson === undefined) location.hash = to.lesson(id, '', '', plan);
     else
       openCard(customLesson.lesson, { key: customLesson.key, card: 0 }).then(
         (notice) => notice && getSession()?.setState({ notice }),
@@ -111,7 +113,7 @@ export function createLiveNotes(
         case 'readProgram':
           return store.setState({ entryInNotes: command.entry });
         case 'goTo':
-          return openLesson(command.lesson);
+          return openLesson(command.lesson, command.plan);
         case 'keep':
           return savePresenterSummary(recorder.read(), live);
         case 'vote':
@@ -124,9 +126,9 @@ export function createLiveNotes(
 
 /** Opens a run without leaving the projected lesson, which keeps its step and its clock. */
 function openBesideLesson(link: string): void {
-  const { lesson = '', stage, step } = usePositionStore.getState().shown ?? {};
+  const { lesson = '', stage, step, plan } = usePositionStore.getState().shown ?? {};
   const custom = getLessonState().lesson;
-  location.hash = toLessonLink(link, lesson === '' || isCustomLessonId(lesson) ? undefined : lesson, stage, step);
+  location.hash = toLessonLink(link, lesson === '' || isCustomLessonId(lesson) ? undefined : lesson, stage, step, plan);
   setLessonState({ lesson: custom, step: step ? { id: step } : undefined });
 }
 

@@ -46,6 +46,7 @@ import { createLink, toLessonLink } from '../../state/links.ts';
 import { openLink } from '../../state/openLink.ts';
 import { PLAYGROUND_PANEL_ID } from '../../state/panelIds.ts';
 import { setPresentedPosition, usePositionStore } from '../../state/positionStore.ts';
+import { to } from '../../state/route.ts';
 import { getSolvedDares, subscribeToSolvedDares } from '../../state/solvedDares.ts';
 import { readTabValue, writeTabValue } from '../../state/tabStorage.ts';
 import { lazyModule } from '../../ui/index.ts';
@@ -271,8 +272,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   }
 
   /** Everyone plays a workshop's playground by themselves. A run that is already open there, as after a reload, stays. */
-  function openOwnPlayground({ lesson, stage }: PresenterLocation): void {
-    const link = `#/learn/${lesson}?stage=${stage}&step=${PLAYGROUND_STEP_ID}`;
+  function openOwnPlayground({ lesson, stage, plan }: PresenterLocation): void {
+    const link = to.lesson(lesson, stage, PLAYGROUND_STEP_ID, plan);
     stepAside();
     if (!location.hash.startsWith(link)) location.replace(link);
     store.setState({ hasRun: true });
@@ -291,13 +292,13 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     if (attached !== undefined && appliedView !== view) applyView(attached.session);
     if (clock?.speed && original !== undefined)
       sessionLog.recordRun(original, { opened: createLink(original) ?? run.opened, now: run.now });
-    const { lesson, stage, step = '', phase, own, poll, tried } = presenterLocation ?? {};
+    const { lesson, stage, step = '', phase, own, poll, tried, plan } = presenterLocation ?? {};
     const { presented } = usePositionStore.getState();
     if (phase && (presented?.step !== step || presented.phase !== phase)) discardOwnCard();
     setPresentedPosition(phase && { step, phase });
     const needsPlaygroundKey = isPlayground && original !== undefined && !isPlaygroundPreset(original);
     const playgroundLink = needsPlaygroundKey ? createLink(original, { panel: PLAYGROUND_PANEL_ID }) : undefined;
-    const nextFragment = toLessonLink(playgroundLink ?? run.opened, lesson || undefined, stage, step);
+    const nextFragment = toLessonLink(playgroundLink ?? run.opened, lesson || undefined, stage, step, plan);
     // Read before `location.replace` clears it.
     const before = getLessonPosition();
     if (fragment !== nextFragment) {

@@ -454,8 +454,8 @@ export function createPresenterClient(
   };
 }
 
-function getLessonLocation({ lesson, stage, step }: LessonPlace): PresenterLocation {
-  if (!isCustomLessonId(lesson)) return { lesson, stage, step };
+function getLessonLocation({ lesson, stage, step, plan }: LessonPlace): PresenterLocation {
+  if (!isCustomLessonId(lesson)) return { lesson, stage, step, ...((plan?.steps || plan?.language) && { plan }) };
   const link = getProjectedLesson()?.lesson.own?.link;
   return { lesson: '', stage: '', step: link ? step : '', ...(link && { own: { id: lesson, link } }) };
 }

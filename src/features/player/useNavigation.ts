@@ -1,5 +1,6 @@
 import { type RefObject, useMemo, useRef } from 'react';
 import { PLAYGROUND_STEP_ID, type StageId } from '../../curriculum/lesson.ts';
+import type { Plan } from '../../curriculum/plan.ts';
 import { toPlayground } from '../../playback/playground.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
@@ -26,6 +27,7 @@ import { useLiveSession } from '../../state/liveSession.ts';
 import { longRuns } from '../../state/longRuns.ts';
 import { PLAYGROUND_PANEL_ID } from '../../state/panelIds.ts';
 import { openPlaygroundTab, type TabRun } from '../../state/playgroundTabs.ts';
+import { withPlan } from '../../state/route.ts';
 import type { UrlContext } from '../../state/urlSync.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import { useIsProjected } from '../panels/layout/useIsProjected.ts';
@@ -39,7 +41,7 @@ export type RunToOpen = {
 };
 
 /** A step's lesson: a workshop, which the URL names, or a custom lesson, which only the history entry does. */
-export type StepOwner = { readonly id: string; readonly stage: StageId } | LessonPosition;
+export type StepOwner = { readonly id: string; readonly stage: StageId; readonly plan: Plan } | LessonPosition;
 
 /** Opens scenarios and steps of a lesson. Each adds an entry to the browser's history. */
 export function useNavigation(
@@ -77,7 +79,7 @@ export function useNavigation(
       session.getState().open(scenario, { viewMicros, ...choice, isPlayground });
       if (isRound(scenario)) showGame();
       if (viewMicros !== undefined || !isUnanswered(scenario, live)) session.getState().play();
-      pushEntry(toLessonLink(fragment, lesson?.id, lesson?.stage, stepId), {
+      pushEntry(toLessonLink(fragment, lesson?.id, lesson?.stage, stepId, lesson?.plan), {
         lesson: custom,
         step: step && { id: step.id },
       });
@@ -102,7 +104,7 @@ export function useNavigation(
         longRuns.open(scenario);
         setLessonState({ lesson: owner, step });
       } else if ('key' in owner) pushEntry(fragment!, { lesson: owner, step });
-      else pushEntry(toLessonLink(fragment!, owner.id, owner.stage, step.id), { step });
+      else pushEntry(toLessonLink(fragment!, owner.id, owner.stage, step.id, owner.plan), { step });
     }
 
     /** Opens the playground on the run at the moment in view. It leaves a lesson, and Back returns to the verdict. */
@@ -138,8 +140,9 @@ export function useNavigation(
       if (left !== undefined && playing) session.getState().play();
     }
 
+    /** The room keeps its language. */
     function openLesson(id: string): void {
-      location.hash = `#/learn/${id}${theme ? `?theme=${theme}` : ''}`;
+      location.hash = withPlan(`#/learn/${id}${theme ? `?theme=${theme}` : ''}`, { language: lesson?.plan.language });
     }
 
     return { openScenario, openStep, keepPlaying, openPlayground, openSetup, openLesson };

@@ -1,5 +1,7 @@
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
+import { withPlan } from '../../state/route.ts';
 import { MenuButton, type MenuItem, MoreIcon } from '../../ui/index.ts';
+import { usePlan } from '../lessons/planContext.ts';
 import { useSessionStore } from '../panels/useSession.ts';
 import { getMinutesSince, restartClock } from './lessonClock.ts';
 import { getTabId, setLessonClock, useLessonClock } from './projectorStore.ts';
@@ -16,12 +18,13 @@ type FacilitatorMenuProps = {
 export function FacilitatorMenu({ className, firstItems, laterItems = [] }: FacilitatorMenuProps) {
   const session = useSessionStore();
   const clock = useLessonClock();
+  const plan = usePlan();
   const nowMs = useNow();
 
   function openNotes(): void {
     // The notes get a custom lesson from this page, not from their URL.
     const url = `#/notes?${isCustomLessonId(clock.lesson) ? '' : `lesson=${clock.lesson}&`}tab=${getTabId()}`;
-    if (window.open(url, `lockstep-notes-${getTabId()}`, 'popup,width=620,height=760') === null)
+    if (window.open(withPlan(url, plan), `lockstep-notes-${getTabId()}`, 'popup,width=620,height=760') === null)
       session.setState({ notice: 'The browser has blocked the second window. Allow pop-ups for this page.' });
   }
   const items: MenuItem[] = [

@@ -7,11 +7,13 @@ import { isPlayed } from '../../curriculum/step.ts';
 import type { WorkshopContent } from '../../curriculum/workshop.ts';
 import { getLiveUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
+import { withPlan } from '../../state/route.ts';
 import { Button, PauseIcon, PlayIcon } from '../../ui/index.ts';
 import { QrCode } from '../../ui/QrCode.tsx';
 import { listProgramIds } from '../../worlds/registry/programIds.ts';
 import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
 import { Byline } from '../authoring/Byline.tsx';
+import { usePlan } from '../lessons/planContext.ts';
 import { INTERLUDE_TITLES } from './interludes.ts';
 import { LiveControls } from './LiveControls.tsx';
 import { getMinutesSince, type LessonClock, moveClock } from './lessonClock.ts';
@@ -42,6 +44,7 @@ export type LessonNotesProps = {
 export function LessonNotes(props: LessonNotesProps) {
   const { lesson, content, clock, setClock, stage, wall, sendCommand, canFollow } = props;
   const { run, room: liveStatus, interlude, place } = wall ?? {};
+  const plan = usePlan();
   const path = getLessonPath(content);
   const { main, all } = path;
   const placed = findStep(path, clock.step) ?? main.find((step) => step.stage === stage) ?? main[0];
@@ -126,7 +129,10 @@ export function LessonNotes(props: LessonNotesProps) {
         </ol>
       </details>
       {canFollow && (liveStatus || lesson.own === undefined) && (
-        <OtherDeviceLink hash={`#/notes?lesson=${lesson.id}&step=${step.id}`} address={liveStatus?.address} />
+        <OtherDeviceLink
+          hash={withPlan(`#/notes?lesson=${lesson.id}&step=${step.id}`, plan)}
+          address={liveStatus?.address}
+        />
       )}
       {wall ? (
         <Remote buttons={wall.buttons} onPress={(button) => sendCommand({ do: 'press', button })}>

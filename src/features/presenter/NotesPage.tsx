@@ -1,10 +1,13 @@
 import { useContext, useEffect, useMemo, useRef, useState } from 'react';
+import type { Plan } from '../../curriculum/plan.ts';
+import { resolvePlan } from '../../curriculum/resolvePlan.ts';
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
 import { type OpenLesson, parseLessonQuery, validateLessonQuery } from '../../state/lessonQuery.ts';
 import { Lazy } from '../../ui/index.ts';
 import { lessons } from '../../worlds/registry/lessons.ts';
 import { getPresentedLesson } from '../authoring/lessons/presentedLesson.ts';
 import { getLessonSteps } from '../lessons/lessonSteps.ts';
+import { PlanContext } from '../lessons/planContext.ts';
 import BadLink from '../share/BadLink.tsx';
 import { LessonNotes } from './LessonNotes.tsx';
 import type { LessonClock } from './lessonClock.ts';
@@ -35,10 +38,11 @@ export default function NotesPage({ query }: { readonly query: URLSearchParams }
 type ConnectedNotesProps = { readonly connect: ConnectNotes | undefined; readonly requested: OpenLesson | undefined };
 
 function ConnectedNotes({ connect, requested }: ConnectedNotesProps) {
-  // The step and a custom lesson's link outlast the connection, so that the notes stay while the wall reloads.
+  // The step, the plan and a custom lesson's link outlast the connection, so that the notes stay while the wall reloads.
   const [clock, setClock] = useState<LessonClock | undefined>(
     requested && { lesson: requested.id, step: requested.step ?? '' },
   );
+  const [plan, setPlan] = useState<Plan>(requested?.plan ?? {});
   const [ownLink, setOwnLink] = useState<string>();
   const [wall, setWall] = useState<WallState>();
   const connection = useRef<NotesConnection>(undefined);
@@ -48,6 +52,7 @@ function ConnectedNotes({ connect, requested }: ConnectedNotesProps) {
       if (update.do !== 'follow') return;
       const { place, room, own } = update;
       if (own) setOwnLink(own);
+      if (place) setPlan(place.plan ?? {});
       if (place) setClock({ ...update.clock, lesson: place.lesson, step: place.step });
       else if (room) setClock(undefined);
     });
@@ -67,18 +72,23 @@ function ConnectedNotes({ connect, requested }: ConnectedNotesProps) {
     );
   return (
     <Lazy key={lesson.id} name="the workshop" module={getLessonSteps(lesson)}>
-      {(content) => (
-        <LessonNotes
-          lesson={lesson}
-          content={content}
-          clock={clock}
-          setClock={moveWithoutWall}
-          sendCommand={sendCommand}
-          stage={requested?.stage}
-          wall={wall?.place && wall}
-          canFollow={connect !== undefined}
-        />
-      )}
+      {(content) => {
+        const resolved = resolvePlan(content, plan);
+        return (
+          <PlanContext value={resolved.plan}>
+            <LessonNotes
+              lesson={lesson}
+              content={resolved.content}
+              clock={clock}
+              setClock={moveWithoutWall}
+              sendCommand={sendCommand}
+              stage={requested?.stage}
+              wall={wall?.place && wall}
+              canFollow={connect !== undefined}
+            />
+          </PlanContext>
+        );
+      }}
     </Lazy>
   );
 }

@@ -1,3 +1,4 @@
+import type { Plan } from '../../curriculum/plan.ts';
 import type {
   Poll,
   ProgramBoardEntry,
@@ -64,7 +65,7 @@ export type LiveSessionCommand =
    */
   | { readonly do: 'showBets' | 'keep' | 'vote' }
   | { readonly do: 'letAct'; readonly isOpen: boolean }
-  | { readonly do: 'goTo'; readonly lesson: string }
+  | { readonly do: 'goTo'; readonly lesson: string; readonly plan?: Plan }
   | { readonly do: 'showSentence'; readonly text: string; readonly isShown: boolean }
   /** Projects the code of the participant with this `id`, without running it. */
   | { readonly do: 'showProgram'; readonly id: string; readonly program: string }

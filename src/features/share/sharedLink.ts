@@ -37,7 +37,7 @@ export function createSharedLink(
   if (runLink === undefined) return undefined;
   const isInWorkshop = place !== undefined && place.lesson !== '' && !isCustomLessonId(place.lesson);
   if (!isInWorkshop) return { runLink, link: runLink, previewPath: getRunPreviewPath(run, view, runLink) };
-  const link = isHiddenByStep(run) ? runLink : toLessonLink(runLink, place.lesson, place.stage, place.step);
+  const link = isHiddenByStep(run) ? runLink : toLessonLink(runLink, place.lesson, place.stage, place.step, place.plan);
   return { runLink, link, previewPath: `${toWorkshopPageId(place.lesson)}/${link}` };
 }
 

@@ -12,6 +12,7 @@ import { setShownPlace } from '../../../state/positionStore.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
 import { type LessonHost, LessonHostContext } from '../../lessons/lessonContext.ts';
 import type { PanelAction } from '../../lessons/panelStore.ts';
+import { usePlan } from '../../lessons/planContext.ts';
 import { useStepScenario } from '../../lessons/stepRun.ts';
 import { ProgramSlot } from '../../panels/layout/ProgramSlot.tsx';
 import { setStepPicture } from '../../panels/stepPictureStore.ts';
@@ -94,7 +95,8 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   }, [picture]);
 
   useEffect(() => () => setShownPlace(undefined), []);
-  const onPhase = (phase: Phase) => setShownPlace({ lesson: lesson.id, stage, step: step.id, phase });
+  const plan = usePlan();
+  const onPhase = (phase: Phase) => setShownPlace({ lesson: lesson.id, stage, step: step.id, phase, plan });
   const host = useMemo<LessonHost>(() => ({ onOpen: openScenario }), [openScenario]);
 
   const menu = { lesson, path, placed, moves, interlude };

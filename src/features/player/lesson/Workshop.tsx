@@ -1,20 +1,24 @@
 import { useEffect, useMemo } from 'react';
 import type { Lesson } from '../../../curriculum/lesson.ts';
 import { findStep, getLessonPath, isFinalStep } from '../../../curriculum/lessonPath.ts';
+import { getPlanKeys } from '../../../curriculum/plan.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { describeValue } from '../../../simulation/scenarios/validation.ts';
 import { useStepState } from '../../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';
 import { useParticipant } from '../../../state/liveSession.ts';
+import { splitFragment, to } from '../../../state/route.ts';
 import { subscribeToWorkshopWork } from '../../../state/savedWork.ts';
 import { saveWorkshopPlace } from '../../../state/workshopProgress.ts';
 import { Lazy, UpdateGate, useNewVersion } from '../../../ui/index.ts';
 import { lessons } from '../../../worlds/registry/lessons.ts';
 import { getLessonSteps } from '../../lessons/lessonSteps.ts';
+import { PlanContext } from '../../lessons/planContext.ts';
 import { useSessionStore } from '../../panels/useSession.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { findLinkedStep } from './findStep.ts';
 import { LessonPlayer } from './LessonPlayer.tsx';
+import { useLinkedPlan } from './useLinkedPlan.ts';
 
 type WorkshopProps = { readonly link: OpenLesson };
 
@@ -31,10 +35,11 @@ export function Workshop(props: WorkshopProps) {
 function LoadedWorkshop({
   link,
   lesson,
-  content,
+  content: whole,
 }: WorkshopProps & { readonly lesson: Lesson; readonly content: WorkshopContent }) {
   const session = useSessionStore();
   const { openLesson } = useNavigationContext();
+  const { content, plan } = useLinkedPlan(whole, link);
   const path = getLessonPath(content);
   const stepId = useStepState()?.id;
   const linked = useMemo(() => findLinkedStep(path, link), [path, link]);
@@ -47,9 +52,9 @@ function LoadedWorkshop({
 
   const isUnknown = link.step !== undefined && findStep(path, link.step) === undefined;
   useEffect(() => {
-    const notice = `This workshop has no step ${describeValue(link.step)}, so it opens at “${linked.step.title}”.`;
+    const notice = `This ${plan.steps ? 'plan' : 'workshop'} has no step ${describeValue(link.step)}, so it opens at “${linked.step.title}”.`;
     if (isUnknown) session.setState({ notice });
-  }, [session, isUnknown, link.step, linked]);
+  }, [session, isUnknown, link.step, linked, plan.steps]);
 
   // Opening a link stores nothing: the history entry names a step only once the learner has pressed something.
   const hasActed = stepId !== undefined;
@@ -58,29 +63,45 @@ function LoadedWorkshop({
   const isOutdated = useParticipant() !== undefined && hasNewVersion;
   useEffect(() => {
     const { stage, step } = placed;
-    const isFinished = isFinalStep(path, placed);
+    // Progress is shared with the whole workshop, whose end a plan may leave out.
+    const wholePath = getLessonPath(whole);
+    const isFinished = isFinalStep(
+      wholePath,
+      wholePath.all.get(step.id) ?? wholePath.all.get(path.main[placed.index]!.step.id)!,
+    );
     const savePlace = () => {
       if (!isOutdated) saveWorkshopPlace(lesson.id, { stage, step: step.id, isFinished });
     };
     if (hasActed) savePlace();
     return subscribeToWorkshopWork(savePlace);
-  }, [hasActed, isOutdated, lesson, path, placed]);
+  }, [hasActed, isOutdated, lesson, whole, path, placed]);
 
   const next = lessons[lessons.indexOf(lesson) + 1];
   const finish = next
     ? { label: `Next: Workshop ${next.number}`, leadsOn: true, onPress: () => openLesson(next.id) }
     : { label: 'All scenarios', leadsOn: true, onPress: () => location.assign('#/scenarios') };
+  // The player would write its run into the URL, and a reload would then open whichever step plays that run.
+  const lacksStep = link.step === undefined && link.preset === undefined;
+  useEffect(() => {
+    if (!lacksStep) return;
+    const { query } = splitFragment(location.hash);
+    for (const key of ['stage', 'step', 'steps']) query.delete(key);
+    const place = to.lesson(link.id, linked.stage, linked.step.id, { steps: link.plan.steps });
+    location.replace([place, String(query)].filter(Boolean).join('&'));
+  }, [lacksStep, link, linked]);
+  if (lacksStep) return null;
+
   return (
-    <>
+    <PlanContext key={getPlanKeys(plan).join()} value={plan}>
       {isUnknown && <UpdateGate link={link.step} />}
       <LessonPlayer
         lesson={lesson}
         content={content}
         placed={placed}
         finish={finish}
-        getOwner={({ stage }) => ({ id: lesson.id, stage })}
+        getOwner={({ stage }) => ({ id: lesson.id, stage, plan })}
         bareLink={stepId === undefined && link.isBare ? link : undefined}
       />
-    </>
+    </PlanContext>
   );
 }

@@ -19,7 +19,20 @@ export const workshop: WorkshopContent<DistributionPresetId> = {
   verdicts,
   challenge,
   names: { beside: 'C#', pairs: names },
-  shortPath: ['game', 'slow-worker', 'overload', 'retries', 'recap'],
+  shortPlans: {
+    45: [
+      'game',
+      'round-robin',
+      'slow-worker',
+      'overload',
+      'your-balancer',
+      'build',
+      'retries',
+      'retry-budget',
+      'recap',
+    ],
+    20: ['game', 'slow-worker', 'overload', 'retries', 'recap'],
+  },
   contingencies: [
     {
       when: '“The game is unfair, I was too slow.”',

@@ -19,7 +19,10 @@ export const workshop: WorkshopContent<LeaderElectionPresetId> = {
   verdicts,
   challenge,
   names: { beside: 'elsewhere', pairs: names },
-  shortPath: ['cut-off', 'lease', 'pause', 'fencing'],
+  shortPlans: {
+    45: ['one-in-charge', 'cut-off', 'lease', 'starter', 'one-winner', 'build', 'pause', 'fencing', 'recap'],
+    20: ['cut-off', 'lease', 'pause', 'fencing'],
+  },
   contingencies: [
     {
       when: '“Just ask the lock service before each write.”',

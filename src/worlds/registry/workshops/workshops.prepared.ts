@@ -36,6 +36,8 @@ export type Workshop = {
   readonly finalStepIds: readonly string[];
   /** The ids that open the first step with the program's editor, or one of its optional steps. */
   readonly buildStepIds: readonly string[];
+  /** The command's arguments that create and run the C# starter of its main exercise. */
+  readonly csharpCheck: string;
 };
 
 const SLOT_MINUTES = 15;
@@ -65,6 +67,12 @@ function getStorageKeys(step: Step, lesson: string): readonly string[] {
 const findReachedStage = (storageKey: string, { stage, detour }: PlacedStep): StageId | undefined =>
   RELEASED_STAGES[storageKey] ?? (detour === undefined ? stage : undefined);
 
+function getCSharpCheck(steps: readonly Step[]): string {
+  const program = steps.find((step) => step.kind === 'program')?.program;
+  if (program !== undefined) return `build ${program} ${capitalize(program)}.cs`;
+  return `exercise ${steps.find((step) => step.kind === 'code')!.exercise} rule.cs`;
+}
+
 function summarise({ id, world, number, title, about }: Lesson): Workshop {
   const path = getLessonPath(getForWorld(workshopContents, world));
   const stages = getStages(path);
@@ -89,6 +97,7 @@ function summarise({ id, world, number, title, about }: Lesson): Workshop {
     buildStepIds: [...path.all.values()].flatMap(({ step, index }) =>
       path.main[index]!.step.id === BUILD_STEP_ID ? getStepIds(step) : [],
     ),
+    csharpCheck: getCSharpCheck(path.main.map(({ step }) => step)),
     finalStepIds: [...path.all.values()].flatMap((placed) =>
       isFinalStep(path, placed) ? getStepIds(placed.step) : [],
     ),

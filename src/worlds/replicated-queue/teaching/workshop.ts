@@ -21,7 +21,10 @@ export const workshop: WorkshopContent<ReplicatedQueuePresetId> = {
   challenge,
   pictures,
   names: { beside: 'Raft paper', pairs: names },
-  shortPath: ['five-servers', 'kill-the-leader', 'quorum', 'partition', 'recap'],
+  shortPlans: {
+    45: ['five-servers', 'kill-the-leader', 'log', 'quorum', 'partition', 'starter', 'build', 'stale-read', 'recap'],
+    20: ['five-servers', 'kill-the-leader', 'quorum', 'partition', 'recap'],
+  },
   contingencies: [
     { when: '“Two leaders! It’s broken.”', then: '“Read the two terms. Which of them can still get a quorum?”' },
     {

@@ -17,7 +17,20 @@ export const workshop: WorkshopContent<SharedStatePresetId> = {
   stages: { context, observe, discuss, implement, test, reflect: [...reflect, playground] },
   verdicts,
   challenge,
-  shortPath: ['lose-a-like', 'version-check', 'dual-write', 'outbox', 'recap'],
+  shortPlans: {
+    45: [
+      'lose-a-like',
+      'version-check',
+      'atomic-update',
+      'two-claim-one',
+      'conditional-claim',
+      'save',
+      'dual-write',
+      'outbox',
+      'recap',
+    ],
+    20: ['lose-a-like', 'version-check', 'dual-write', 'outbox', 'recap'],
+  },
   contingencies: [
     {
       when: '“We use transactions, so we are safe.”',

@@ -19,7 +19,20 @@ export const workshop: WorkshopContent<StreamsPresetId> = {
   verdicts,
   challenge,
   names: { beside: 'Elsewhere', pairs: names },
-  shortPath: ['three-words', 'crash', 'rebalance-loop', 'smaller-batches', 'recap'],
+  shortPlans: {
+    45: [
+      'log',
+      'three-words',
+      'crash',
+      'commit-first',
+      'idempotent-consumer',
+      'which-offset',
+      'rebalance-loop',
+      'smaller-batches',
+      'recap',
+    ],
+    20: ['three-words', 'crash', 'rebalance-loop', 'smaller-batches', 'recap'],
+  },
   contingencies: [
     { when: '“Kafka has exactly-once.”', then: '“Only for what you write to Kafka. Where do your results go?”' },
     {

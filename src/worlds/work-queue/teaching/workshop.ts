@@ -17,7 +17,10 @@ export const workshop: WorkshopContent<WorkQueuePresetId> = {
   stages: { context, observe, discuss, implement, test, reflect: [...reflect, playground] },
   verdicts,
   challenge,
-  shortPath: ['naive', 'exponential', 'visibility-too-short', 'idempotent', 'recap'],
+  shortPlans: {
+    45: ['naive', 'worker-dies', 'retry-at-once', 'exponential', 'starter', 'poison', 'your-worker', 'build', 'recap'],
+    20: ['naive', 'worker-dies', 'visibility-too-short', 'idempotent', 'recap'],
+  },
   contingencies: [
     {
       when: '“We use SQS or Kafka, it does all that.”',

@@ -1,0 +1,103 @@
+import { stageIds } from './lesson.ts';
+import { findStep, getLessonPath, type PlacedStep } from './lessonPath.ts';
+import type { AboutSteps, Plan, PlanLength } from './plan.ts';
+import type { Detour, Step } from './step.ts';
+import { getNeeds, listPlannableSteps } from './stepNeeds.ts';
+import type { WorkshopContent } from './workshop.ts';
+
+/** A step that the plan didn't name, and the one that brought it along. */
+export type Addition = { readonly step: Step; readonly neededBy: Step };
+
+export type ResolvedPlan = {
+  /** Its main path is the plan's steps. */
+  readonly content: WorkshopContent;
+  /** With the additions and without the unknown ids, in the workshop's order. */
+  readonly plan: Plan;
+  readonly unknownIds: readonly string[];
+  readonly additions: readonly Addition[];
+};
+
+/** A plan that names no known step is the whole workshop. */
+export function resolvePlan(content: WorkshopContent, { steps: ids = [], language }: Plan): ResolvedPlan {
+  const path = getLessonPath(content);
+  const unknownIds = [...new Set(ids.filter((id) => findStep(path, id) === undefined))];
+  const chosen = new Set(ids.flatMap((id) => findStep(path, id) ?? []));
+  const additions: Addition[] = [];
+  // The loop also visits the steps that it adds.
+  for (const placed of chosen)
+    for (const needed of getNeeds(path, placed).map((id) => path.all.get(id)!)) {
+      if (!chosen.has(needed)) additions.push({ step: needed.step, neededBy: placed.step });
+      chosen.add(needed);
+    }
+  const isMainPath = chosen.size === path.main.length && path.main.every((placed) => chosen.has(placed));
+  const rest = language && { language };
+  if (chosen.size === 0 || isMainPath) return { content, plan: { ...rest }, unknownIds, additions };
+  const planned = listPlannableSteps(content).filter((placed) => chosen.has(placed));
+  const steps = planned.map(({ step }) => step.id);
+  return { content: getPlannedContent(content, planned), plan: { steps, ...rest }, unknownIds, additions };
+}
+
+/** The steps that fill a slot. Undefined for the whole main path. */
+export const getPlanSteps = ({ shortPlans }: WorkshopContent, length: PlanLength): Plan['steps'] =>
+  length === 90 ? undefined : shortPlans?.[length];
+
+/** The page compares steps by identity, so a plan's content must outlast the link that named it. */
+const cache = new WeakMap<WorkshopContent, Map<string, WorkshopContent>>();
+
+function getPlannedContent(content: WorkshopContent, planned: readonly PlacedStep[]): WorkshopContent {
+  const known = cache.get(content) ?? new Map<string, WorkshopContent>();
+  const key = planned.map(({ step }) => step.id).join();
+  if (!known.has(key)) cache.set(content, known.set(key, createPlannedContent(content, planned)));
+  return known.get(key)!;
+}
+
+const TEXT_FIELDS = ['title', 'say', 'question', 'answer', 'after', 'misconception', 'notes', 'ifRunningLate'];
+
+function createPlannedContent(content: WorkshopContent, planned: readonly PlacedStep[]): WorkshopContent {
+  const ids = new Set(planned.map(({ step }) => step.id));
+  const isKept = ({ of }: AboutSteps) => of === undefined || of.some((id) => ids.has(id));
+
+  /** `offered` has the steps that a learner has passed on the way to this detour. */
+  function adaptDetour({ label, steps }: Detour, offered: readonly string[]): readonly Detour[] {
+    const reachable = [...offered, ...steps.map(({ id }) => id)];
+    const isAvailable = (id: string) => ids.has(id) || reachable.includes(id);
+    const kept = steps.filter(({ id, needs = [] }) => !ids.has(id) && needs.every(isAvailable));
+    // The label announces the first step.
+    if (kept[0] !== steps[0]) return [];
+    return [{ label, steps: kept.map((step) => adapt(step, reachable)) }];
+  }
+
+  function adapt(step: Step, offered: readonly string[]): Step {
+    const stale = (step.mentions ?? []).filter(
+      (mention) => !isKept(mention) && !mention.of.some((id) => offered.includes(id)),
+    );
+    const texts = Object.entries(step).flatMap(([field, value]) => {
+      if (!TEXT_FIELDS.includes(field) || typeof value !== 'string') return [];
+      const edited = stale.reduce(
+        (text, { text: passage, otherwise = '' }) => text.replace(passage, () => otherwise),
+        value,
+      );
+      return edited === value ? [] : [[field, tidy(edited)]];
+    });
+    return {
+      ...step,
+      ...Object.fromEntries(texts),
+      ...(step.more && { more: step.more.flatMap((detour) => adaptDetour(detour, offered)) }),
+      ...(step.kind === 'read' && step.moreFixes && { moreFixes: step.moreFixes.filter(isKept) }),
+    };
+  }
+
+  const getSteps = (stage: string) =>
+    planned.filter((placed) => placed.stage === stage).map(({ step }) => adapt(step, []));
+  const stages = Object.fromEntries(stageIds.map((stage) => [stage, getSteps(stage)]));
+  return { ...content, stages: { ...content.stages, ...stages }, contingencies: content.contingencies.filter(isKept) };
+}
+
+/** Removes what a deleted passage leaves behind: an empty list item or paragraph, and spare spaces. */
+const tidy = (text: string): string =>
+  text
+    .replace(/^- *(\n|$)/gm, '')
+    .replace(/ {2,}/g, ' ')
+    .replace(/^ | $/gm, '')
+    .replace(/\n{3,}/g, '\n\n')
+    .trim();

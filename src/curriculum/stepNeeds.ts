@@ -1,0 +1,53 @@
+import { getLessonPath, type LessonPath, type PlacedStep } from './lessonPath.ts';
+import { isChoiceAfter, type Step } from './step.ts';
+import type { WorkshopContent } from './workshop.ts';
+
+/** A workshop's steps in their fixed order. Optional ones follow the step that offers them, but never part a run from its fix. */
+export function listPlannableSteps(content: WorkshopContent): readonly PlacedStep[] {
+  const { main, all } = getLessonPath(content);
+  const optional = [...all.values()].filter(({ detour }) => detour !== undefined);
+
+  function listDetours({ step, fix }: PlacedStep): readonly (readonly PlacedStep[])[] {
+    const own = optional.filter(({ detour }) => detour!.from === step.id);
+    const detours = [...new Set(own.map(({ detour }) => detour))].map((one) =>
+      own.filter(({ detour }) => detour === one),
+    );
+    const playsFix = ([first]: readonly PlacedStep[]) => first!.step.id === fix || isChoiceAfter(step, first!.step);
+    return [...detours.filter(playsFix), ...detours.filter((detour) => !playsFix(detour))];
+  }
+
+  function flatten(steps: readonly PlacedStep[]): readonly PlacedStep[] {
+    const flat: PlacedStep[] = [];
+    const pending: PlacedStep[] = [];
+    for (const [index, placed] of steps.entries()) {
+      if (!continues(steps[index - 1]?.step, placed.step)) flat.push(...pending.splice(0));
+      flat.push(placed);
+      pending.push(...listDetours(placed).flatMap(flatten));
+    }
+    return [...flat, ...pending];
+  }
+  return flatten(main);
+}
+
+/** Whether a step makes sense only right after the one before it. */
+const continues = (previous: Step | undefined, step: Step): boolean =>
+  previous !== undefined && (step.kind === 'fix' || 'isContinuation' in step);
+
+/** The ids of the steps that a plan must bring along with this one. */
+export function getNeeds({ main, all }: LessonPath, { step, index, previous, detour }: PlacedStep): readonly string[] {
+  const followsPrevious = detour !== undefined || continues(all.get(previous ?? '')?.step, step);
+  const recalled =
+    step.kind === 'ask' && step.recalls !== undefined
+      ? [...all.values()].find((other) => other.step.kind === 'ask' && other.step.field === step.recalls)
+      : undefined;
+  const earlierBuild =
+    step.kind === 'program' && step.task !== 'watch'
+      ? main
+          .slice(0, index)
+          .findLast(
+            ({ step: other }) => other.kind === 'program' && other.task === 'build' && other.program === step.program,
+          )
+      : undefined;
+  const implied = [followsPrevious ? (previous ?? detour?.from) : undefined, recalled?.step.id, earlierBuild?.step.id];
+  return [...new Set([...implied.filter((id) => id !== undefined), ...(step.needs ?? [])])];
+}

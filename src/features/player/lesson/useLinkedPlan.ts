@@ -1,0 +1,23 @@
+import { useEffect, useMemo } from 'react';
+import { getPlanKeys, parsePlan } from '../../../curriculum/plan.ts';
+import { describeAddition, listPlanProblems } from '../../../curriculum/planNotices.ts';
+import { type ResolvedPlan, resolvePlan } from '../../../curriculum/resolvePlan.ts';
+import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import type { OpenLesson } from '../../../state/lessonQuery.ts';
+import { useSession, useSessionStore } from '../../panels/useSession.ts';
+
+/** The plan that a workshop's link names. A notice says how it differs from what the link asked for. */
+export function useLinkedPlan(whole: WorkshopContent, link: OpenLesson): ResolvedPlan {
+  const session = useSessionStore();
+  // Each step has a new link with the same plan.
+  const keys = getPlanKeys(link.plan).join('&');
+  const resolved = useMemo(() => resolvePlan(whole, parsePlan(new URLSearchParams(keys))), [whole, keys]);
+  const problems = listPlanProblems(resolved, link.unknownLanguage);
+  const notice = [...problems, ...resolved.additions.slice(0, 1).map(describeAddition)].join(' ');
+  const opened = useSession((state) => state.opened);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: opening the step's run clears the notice.
+  useEffect(() => {
+    if (notice !== '') session.setState({ notice });
+  }, [session, notice, opened]);
+  return resolved;
+}

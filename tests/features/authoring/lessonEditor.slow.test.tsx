@@ -1,11 +1,13 @@
-import { act, fireEvent, screen, waitFor } from '@testing-library/react';
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import type { RunStep } from '../../../src/curriculum/step.ts';
+import { loadCustomContent } from '../../../src/features/authoring/lessons/customSteps.ts';
 import { LessonEditor } from '../../../src/features/authoring/lessons/LessonEditor.tsx';
 import { loadSection } from '../../../src/features/authoring/lessons/sections.ts';
 import { setLessonPosition } from '../../../src/state/lessonPosition.ts';
 import { readLessons, saveLesson } from '../../../src/state/savedLessons.ts';
+import { workshops } from '../../curriculum/support/workshops.ts';
 import { createTestSession, renderWithSession } from '../panels/testSession.tsx';
 
 beforeEach(async () => {
@@ -106,6 +108,21 @@ test('sections and words stay in the order in which they were added', async () =
   await click('Add words');
   expect(cards().slice(2)).toEqual([...sections, { say: 'Your words' }, { say: 'Three' }]);
 });
+
+test.each(workshops)(
+  'names the steps of $lesson.id that it leaves out, and links to the run sheet',
+  async ({ lesson, main }) => {
+    renderWithSession(createTestSession('naive'), <LessonEditor />);
+    fireEvent.change(screen.getByLabelText('From a workshop'), { target: { value: `${lesson.id}/*` } });
+    await click('Add it');
+    const { origins } = await loadCustomContent(readLessons()[0]!.lesson);
+    const importedIds = [...origins!.keys()].map((id) => id.replace(/^\d+-/, ''));
+    const omitted = main.filter(({ step }) => !importedIds.includes(step.id));
+    const note = screen.getByRole('note');
+    expect(note.textContent.match(/(?<=“).+?(?=”)/g)).toEqual(omitted.map(({ step }) => step.title));
+    expect(within(note).getByRole('link')).toHaveAttribute('href', `#/run-sheet/${lesson.id}`);
+  },
+);
 
 test('Undo can’t discard what another tab has written since', async () => {
   openLesson();

@@ -1,3 +1,4 @@
+import { getLessonPath } from '../../../curriculum/lessonPath.ts';
 import { listSections, type Section } from '../../../curriculum/stepSections.ts';
 import { getForWorld } from '../ids.ts';
 import { lessons } from '../lessons.ts';
@@ -11,8 +12,16 @@ export const reusableSections: readonly {
   readonly lesson: string;
   readonly number: number;
   readonly sections: readonly Omit<Section, 'steps'>[];
-}[] = lessons.map(({ id, number, world }) => ({
-  lesson: id,
-  number,
-  sections: listSections(getForWorld(workshopContents, world)).map(({ steps: _, ...section }) => section),
-}));
+  /** The titles of the main path's steps that are in no section. */
+  readonly omittedTitles: readonly string[];
+}[] = lessons.map(({ id, number, world }) => {
+  const content = getForWorld(workshopContents, world);
+  const sections = listSections(content);
+  const omitted = getLessonPath(content).main.filter(({ step }) => !sections.some(({ steps }) => steps.includes(step)));
+  return {
+    lesson: id,
+    number,
+    sections: sections.map(({ steps: _, ...section }) => section),
+    omittedTitles: omitted.map(({ step }) => step.title),
+  };
+});

@@ -223,7 +223,7 @@ export async function stepToVerdict(page: Page): Promise<void> {
   // Reads the label and clicks in one task, because the verdict can replace the button at any moment.
   const step = () =>
     primaryButton(page).evaluate((primary: HTMLElement) => {
-      if (primary.textContent?.startsWith('Step app')) primary.click();
+      if (primary.textContent?.startsWith('Step ')) primary.click();
       return document.querySelector('[data-verdict]') !== null;
     });
   await expect.poll(step, { interval: 250 }).toBe(true);

@@ -16,6 +16,8 @@ export type PanelAction = {
   readonly isQuiet?: boolean;
   /** It follows the last step. A clicker doesn't press it, so that one press too many can't end the workshop. */
   readonly leavesLesson?: boolean;
+  /** The id of the scenario's action that it performs in a lesson, which then has no button of its own. */
+  readonly stageActionId?: string | undefined;
   readonly isDisabled?: boolean;
   readonly onPress: () => void;
 };
@@ -32,7 +34,7 @@ export type PanelControls = {
   readonly layout: PanelLayout;
   readonly primary?: PanelAction | undefined;
   readonly back?: PanelAction | undefined;
-  /** Leads on without an answer. */
+  /** Leads on without an answer, or without an optional task. */
   readonly skip?: PanelAction | undefined;
   /** The step's own controls decide its run, in place of the scenario's actions. */
   readonly task?: 'goal' | 'choice';

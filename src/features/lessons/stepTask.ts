@@ -5,7 +5,7 @@ export type StepTask = {
   readonly label: string;
   readonly onPress: () => void;
   readonly isDisabled?: boolean;
-  /** A *Skip* button beside the task leads to the next step. */
+  /** The exercise is passed and this task is an extra, so *Next* stands beside it. */
   readonly isOptional?: boolean;
   /** Once the task is done, the primary button leads to the next step. */
   readonly isDone: boolean;

@@ -50,7 +50,7 @@ async function solveExercise(page: Page): Promise<void> {
   }
   await primaryButton(page).getByText('Stress-test with').waitFor();
   const { step } = await readScreen(page);
-  await page.getByRole('button', { name: 'Skip', exact: true }).tap();
+  await page.getByRole('button', { name: 'Next', exact: true }).tap();
   await expect.poll(async () => (await readScreen(page)).step).not.toBe(step);
 }
 

@@ -350,11 +350,11 @@ describe('an exercise', () => {
     await expectStep('poison');
   });
 
-  it('offers the stress test once its checks pass, which can be skipped', async () => {
+  it('offers the stress test and Next once its checks pass', async () => {
     saveRuleCode(afterFailure, afterFailure.solution.code, undefined);
     openStep('rule');
     await expectPrimary('Stress-test with 100 runs');
-    await userEvent.click(screen.getByRole('button', { name: 'Skip' }));
+    await userEvent.click(screen.getByRole('button', { name: 'Next' }));
     await expectStep('build');
   });
 

@@ -5,9 +5,11 @@ import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
 import { isStep } from '../../../simulation/scenarios/stageActions.ts';
 import { hasBet } from '../../../state/bets.ts';
 import { isRound } from '../../../state/gameRound.ts';
+import { usePositionStore } from '../../../state/positionStore.ts';
 import { hasBegun, type VerdictRule } from '../../../state/runProgress.ts';
 import { PauseIcon, PlayIcon } from '../../../ui/index.ts';
 import { type PanelAction, usePanelStore } from '../../lessons/panelStore.ts';
+import { useIsPlainWall } from '../../lessons/wallContext.ts';
 import { findAwaitedAction, performStageAction } from '../../panels/actions.ts';
 import { playToVerdict } from '../../panels/playToVerdict.ts';
 import { togglePlayback } from '../../panels/togglePlayback.ts';
@@ -50,14 +52,20 @@ export function usePlaybackAction(rule?: VerdictRule): PlaybackAction {
   const awaitedByRun = useSession(findAwaitedAction);
   const awaited = awaitedByFix ?? awaitedByRun;
   const isVote = useIsVoteRun();
+  const isInLesson = usePositionStore(({ shown }) => Boolean(shown?.lesson));
+  const isPlainWall = useIsPlainWall();
   // Details would hide the verdict, and on a phone it also hides the transport's *Pause*.
   const isCovered = usePanelStore(({ uncover }) => uncover !== undefined);
   const canSkip = !useSession(needsUser) && !isVote && !isCovered;
 
   const toggle = () => togglePlayback(session);
   function getAction(): PanelAction {
-    if (awaited !== undefined && isBegun)
-      return { label: awaited.label, isRunControl: isStepped, onPress: () => performStageAction(session, awaited) };
+    if (awaited !== undefined && isBegun) {
+      const action = { label: awaited.label, onPress: () => performStageAction(session, awaited) };
+      if (!isStepped) return { ...action, stageActionId: isInLesson ? awaited.id : undefined };
+      // Each process keeps its own button, because the learner chooses the order. A wall shows none of those.
+      return { ...action, isRunControl: true, ...(isInLesson && !isPlainWall && { label: 'Step in turn' }) };
+    }
     if (isPlaying && canSkip)
       return {
         label: 'Skip to the result',

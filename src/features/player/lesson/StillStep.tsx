@@ -130,7 +130,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
     layout: showsRun ? 'run' : step.hidesRun ? 'page' : fillsPhone ? 'full' : 'text',
     hasNoVerdict: true,
     primary: getPrimary(),
-    skip: canSkipTask ? { label: 'Skip', onPress: moves.next.onPress } : undefined,
+    skip: canSkipTask ? { label: 'Next', leadsOn: true, onPress: moves.next.onPress } : undefined,
     back: isFollowing || showsRun ? undefined : back,
   });
 

@@ -7,6 +7,7 @@ import { lazyComponent } from '../../../ui/index.ts';
 import type { PlaygroundButton } from '../../../worlds/shared/picture/setup.ts';
 import { BreakControls, ControlGroup } from '../../controls/Controls.tsx';
 import { type Controls, toControls } from '../../controls/controls.ts';
+import { usePanelStore } from '../../lessons/panelStore.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { isShallowEqual, useSession } from '../../panels/useSession.ts';
 import { useRunKey } from '../guide/useRunKey.ts';
@@ -38,7 +39,9 @@ export function RecordedRule() {
 }
 
 export const ScenarioActions = memo(function ScenarioActions({ actions }: Pick<PlayerParts, 'actions'>) {
-  const controls = useScenarioControls();
+  const { buttons, sliders } = useScenarioControls();
+  const primaryId = usePanelStore(({ primary }) => primary?.stageActionId);
+  const controls = { sliders, buttons: buttons.filter(({ id }) => id !== primaryId) };
   const runKey = useRunKey();
   if (actions === 'none' || controls.buttons.length + controls.sliders.length === 0) return null;
   if (actions === 'offered') return <OfferedActions key={runKey} buttons={controls.buttons} />;

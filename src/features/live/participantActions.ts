@@ -10,6 +10,7 @@ import type { World } from '../../simulation/scenarios/types.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
+import { differsFromBaseline } from '../../state/scenarioChanges.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import { isProgramShown } from '../lessons/panelStore.ts';
 import { describeParticipantAction } from './actionDescriptions.ts';
@@ -22,16 +23,22 @@ const NETWORK_COMMANDS: readonly string[] = ['partition', 'heal', 'cut', 'mend',
 export const isBreakableRun = ({ opened, scenario }: SessionState): boolean =>
   scenario.rule === undefined && scenario.compare === undefined && !isRound(opened);
 
-/** A goal gives the participants no tools. In a choice, a fault before the verdict would replace the fix that is being tried. */
-function isReservedForPoll(): boolean {
+/** An attempt at a goal has no tools. Before its verdict, a fault would spoil a goal's solution or a choice's fix. */
+function isReservedForPoll({ opened, scenario }: SessionState): boolean {
   const kind = usePollStore.getState().poll?.kind;
-  return kind === 'goal' || (kind === 'choice' && usePositionStore.getState().shown?.phase !== 'verdict');
+  if (kind === undefined) return false;
+  const isAttempt = kind === 'goal' && opened.question === undefined;
+  if (isAttempt) return true;
+  // The first fault withdraws the verdict, which must not take the tools away again.
+  return usePositionStore.getState().shown?.phase !== 'verdict' && !differsFromBaseline(opened, scenario);
 }
 
 /** Whether participants may act on the run now. They may not in the past, where an action would discard later ones. */
 export function acceptsParticipantActions(session: Session): boolean {
   const state = session.getState();
-  return state.viewMicros >= state.frontierMicros && isBreakableRun(state) && !isReservedForPoll() && !isProgramShown();
+  return (
+    state.viewMicros >= state.frontierMicros && isBreakableRun(state) && !isReservedForPoll(state) && !isProgramShown()
+  );
 }
 
 /** Decides both whether a participant's action is performed, and whether the presenter's page invites one. */

@@ -3,7 +3,9 @@ import { acceptsParticipantActions, performParticipantAction } from '../../../sr
 import type { Command } from '../../../src/simulation/kernel/types.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { usePollStore } from '../../../src/state/pollStore.ts';
+import { setShownPlace } from '../../../src/state/positionStore.ts';
 import { createWorkQueueSession } from '../panels/Stage/support.ts';
+import { createTestSession } from '../panels/testSession.tsx';
 
 await loadCatalogue('work-queue');
 
@@ -57,4 +59,25 @@ test.each(['goal', 'choice'] as const)('neither offers nor performs actions whil
   const session = createPlayingSession();
   expect(acceptsParticipantActions(session)).toBe(false);
   expect(performParticipantAction(session, crash, 'Otter')).toBeUndefined();
+});
+
+test.each([
+  { kind: 'goal', preset: 'worker-dies' },
+  { kind: 'choice', preset: 'exponential' },
+] as const)('takes actions from the verdict of a $kind’s run on, although they withdraw it', ({ kind, preset }) => {
+  const showPhase = (phase: 'run' | 'verdict') =>
+    setShownPlace({ lesson: '01-work-queues', stage: 'context', step: preset, phase });
+  usePollStore.setState({ poll: { kind, key: kind, question: '', options: [] } });
+  onTestFinished(() => {
+    usePollStore.setState({ poll: undefined });
+    setShownPlace(undefined);
+  });
+  const session = createTestSession(preset);
+  session.getState().play();
+  showPhase('run');
+  expect(acceptsParticipantActions(session)).toBe(false);
+  showPhase('verdict');
+  expect(performParticipantAction(session, { do: 'cut', from: 'broker', to: 'worker-2' }, 'Otter')).toBeDefined();
+  showPhase('run');
+  expect(acceptsParticipantActions(session)).toBe(true);
 });

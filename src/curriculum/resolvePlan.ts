@@ -68,9 +68,11 @@ function createPlannedContent(content: WorkshopContent, planned: readonly Placed
   }
 
   function adapt(step: Step, offered: readonly string[]): Step {
-    const stale = (step.mentions ?? []).filter(
-      (mention) => !isKept(mention) && !mention.of.some((id) => offered.includes(id)),
-    );
+    const more = step.more?.flatMap((detour) => adaptDetour(detour, offered));
+    const stale = [
+      ...(step.mentions ?? []).filter((mention) => !isKept(mention) && !mention.of.some((id) => offered.includes(id))),
+      ...findStaleLinkAdvice(step, more),
+    ];
     const texts = Object.entries(step).flatMap(([field, value]) => {
       if (!TEXT_FIELDS.includes(field) || typeof value !== 'string') return [];
       const edited = stale.reduce(
@@ -82,7 +84,7 @@ function createPlannedContent(content: WorkshopContent, planned: readonly Placed
     return {
       ...step,
       ...Object.fromEntries(texts),
-      ...(step.more && { more: step.more.flatMap((detour) => adaptDetour(detour, offered)) }),
+      ...(more && { more }),
       ...(step.kind === 'read' && step.moreFixes && { moreFixes: step.moreFixes.filter(isKept) }),
     };
   }
@@ -91,6 +93,18 @@ function createPlannedContent(content: WorkshopContent, planned: readonly Placed
     planned.filter((placed) => placed.stage === stage).map(({ step }) => adapt(step, []));
   const stages = Object.fromEntries(stageIds.map((stage) => [stage, getSteps(stage)]));
   return { ...content, stages: { ...content.stages, ...stages }, contingencies: content.contingencies.filter(isKept) };
+}
+
+/** The sentences of a step's notes that say to open a link which the plan no longer has. */
+function findStaleLinkAdvice(
+  { more = [], notes = '' }: Step,
+  kept: readonly Detour[] = [],
+): NonNullable<Step['mentions']> {
+  const removed = more.filter(({ label }) => !kept.some((detour) => detour.label === label));
+  return notes
+    .split(/(?<=\.)\s+/)
+    .filter((sentence) => removed.some(({ label }) => sentence.includes(`open “${label}”`)))
+    .map((text) => ({ of: [], text }));
 }
 
 /** Removes what a deleted passage leaves behind: an empty list item or paragraph, and spare spaces. */

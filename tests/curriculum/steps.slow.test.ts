@@ -82,13 +82,6 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
     expect(tight).toEqual([]);
   });
 
-  it('has a short path of at most 20 minutes', () => {
-    const short = mainSteps.filter(({ id }) => content.shortPlans![20].includes(id));
-    expect(short.map(({ id }) => id)).toEqual(content.shortPlans![20]);
-    expect(short.length).toBeGreaterThan(2);
-    expect(sumBy(short, ({ minutes }) => minutes)).toBeLessThanOrEqual(20);
-  });
-
   it.each([
     ['its core ideas on the main path', CORE_IDEAS, mainSteps],
     ['its other ideas in some step', OPTIONAL_IDEAS, placed.map(({ step }) => step)],

@@ -25,18 +25,20 @@ export const workshop: WorkshopContent<DistributionPresetId> = {
       'round-robin',
       'slow-worker',
       'overload',
+      'your-settings',
       'your-balancer',
       'build',
       'retries',
       'retry-budget',
       'recap',
     ],
-    20: ['game', 'slow-worker', 'overload', 'retries', 'recap'],
+    20: ['game', 'round-robin', 'slow-worker', 'overload', 'recap'],
   },
   contingencies: [
     {
       when: '“The game is unfair, I was too slow.”',
       then: '“A load balancer that takes too long to decide has the same problem. Look at the jobs that waited for you.”',
+      of: ['game'],
     },
     {
       when: '“We use Kubernetes, it balances.”',
@@ -45,10 +47,12 @@ export const workshop: WorkshopContent<DistributionPresetId> = {
     {
       when: '“Just add workers.”',
       then: '“How long does one take to start?” At “When you are full”, open “Why not add workers?”.',
+      of: ['build-overload'],
     },
     {
       when: '“We only see errors when we deploy.”',
       then: 'At “Check these on Monday”, press *Tools*, and open “Errors at every deploy”.',
+      of: ['recap'],
     },
   ],
 };

@@ -20,15 +20,31 @@ export const workshop: WorkshopContent<LeaderElectionPresetId> = {
   challenge,
   names: { beside: 'elsewhere', pairs: names },
   shortPlans: {
-    45: ['one-in-charge', 'cut-off', 'lease', 'starter', 'one-winner', 'build', 'pause', 'fencing', 'recap'],
-    20: ['cut-off', 'lease', 'pause', 'fencing'],
+    45: [
+      'one-in-charge',
+      'cut-off',
+      'lease',
+      'starter',
+      'slow-clock',
+      'one-winner',
+      'build',
+      'pause',
+      'fencing',
+      'recap',
+    ],
+    20: ['one-in-charge', 'cut-off', 'lease', 'kill', 'recap'],
   },
   contingencies: [
     {
       when: '“Just ask the lock service before each write.”',
       then: '“Good. When would a freeze have to come to defeat that?” Run that option in the step “A zombie’s write”.',
+      of: ['fencing'],
     },
-    { when: '“Isn’t the fencing token the same as Raft’s term?”', then: '“Yes! Keep that for Workshop 4.”' },
+    {
+      when: '“Isn’t the fencing token the same as Raft’s term?”',
+      then: '“Yes! Keep that for Workshop 4.”',
+      of: ['fencing', 'last-level'],
+    },
     {
       when: '“We don’t have a leader.”',
       then: '“Who runs your nightly job? What if two servers think that it is their turn?”',

@@ -22,11 +22,25 @@ export const workshop: WorkshopContent<ReplicatedQueuePresetId> = {
   pictures,
   names: { beside: 'Raft paper', pairs: names },
   shortPlans: {
-    45: ['five-servers', 'kill-the-leader', 'log', 'quorum', 'partition', 'starter', 'build', 'stale-read', 'recap'],
-    20: ['five-servers', 'kill-the-leader', 'quorum', 'partition', 'recap'],
+    45: [
+      'five-servers',
+      'kill-the-leader',
+      'log',
+      'quorum',
+      'partition',
+      'starter',
+      'three-continents',
+      'build',
+      'recap',
+    ],
+    20: ['five-servers', 'kill-the-leader', 'log', 'quorum', 'partition', 'recap'],
   },
   contingencies: [
-    { when: '“Two leaders! It’s broken.”', then: '“Read the two terms. Which of them can still get a quorum?”' },
+    {
+      when: '“Two leaders! It’s broken.”',
+      then: '“Read the two terms. Which of them can still get a quorum?”',
+      of: ['partition', 'stale-read'],
+    },
     {
       when: '“Our broker guarantees exactly-once.”',
       then: '“What exactly happens only once? And the email that the worker sends?”',

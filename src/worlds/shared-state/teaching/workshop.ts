@@ -22,11 +22,12 @@ export const workshop: WorkshopContent<SharedStatePresetId> = {
       'lose-a-like',
       'version-check',
       'atomic-update',
-      'two-claim-one',
-      'conditional-claim',
+      'slow-commit',
       'save',
       'dual-write',
       'outbox',
+      'relay-crashes',
+      'inbox',
       'recap',
     ],
     20: ['lose-a-like', 'version-check', 'dual-write', 'outbox', 'recap'],
@@ -35,6 +36,7 @@ export const workshop: WorkshopContent<SharedStatePresetId> = {
     {
       when: '“We use transactions, so we are safe.”',
       then: '“So do these two apps. Which isolation level do you use?”',
+      of: ['lose-a-like'],
     },
     { when: '“We run only one instance.”', then: '“Does it serve two requests at a time? And during a deploy?”' },
     {

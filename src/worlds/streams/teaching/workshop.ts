@@ -27,11 +27,12 @@ export const workshop: WorkshopContent<StreamsPresetId> = {
       'commit-first',
       'idempotent-consumer',
       'which-offset',
+      'zombie',
       'rebalance-loop',
       'smaller-batches',
       'recap',
     ],
-    20: ['three-words', 'crash', 'rebalance-loop', 'smaller-batches', 'recap'],
+    20: ['log', 'crash', 'commit-first', 'idempotent-consumer', 'recap'],
   },
   contingencies: [
     { when: '“Kafka has exactly-once.”', then: '“Only for what you write to Kafka. Where do your results go?”' },

@@ -33,10 +33,12 @@ export const workshop: WorkshopContent<WorkQueuePresetId> = {
     {
       when: 'A pair has passed its levels early',
       then: '“No level needs jitter. Add it, and pass them all again.”',
+      of: ['build'],
     },
     {
       when: '“Our workers never crash.”',
       then: '“Do you deploy?” After the step “Two deliveries, one result”, press *Tools* and open “Exactly once, deploys and batches”.',
+      of: ['idempotent'],
     },
   ],
 };

@@ -46,6 +46,12 @@ NGINX, Envoy and AWS’s Application Load Balancer all default to **round robin*
     sections: ['fair'],
     notes:
       'Point at the load balancer, a worker (a square) and its queue (the grey strip before it). Most of the runs that follow compare two setups, which get the same jobs at the same moments.',
+    mentions: [
+      {
+        of: ['slow-worker', 'backpressure', 'circuit-breaker', 'retries'],
+        text: 'Most of the runs that follow compare two setups, which get the same jobs at the same moments.',
+      },
+    ],
     more: [
       {
         label: 'Where you meet this every day',

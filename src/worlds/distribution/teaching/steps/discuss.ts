@@ -25,5 +25,12 @@ export const discuss: readonly Step<DistributionPresetId>[] = [
     notes:
       'Round robin without a limit assumes equal requests, equal servers and clients that wait for ever. In the first 20 seconds of the overload, a limit of 9 serves 36 jobs in time, but a limit of 12 serves only 16. Ask three people to read their answers aloud.',
     ifRunningLate: 'Never leave this out.',
+    mentions: [
+      { of: ['overload'], text: 'In our overloaded run, that was', otherwise: 'For example,' },
+      {
+        of: ['overload'],
+        text: 'In the first 20 seconds of the overload, a limit of 9 serves 36 jobs in time, but a limit of 12 serves only 16.',
+      },
+    ],
   },
 ];

@@ -103,6 +103,12 @@ export const circuitBreaker: Step<DistributionPresetId> = {
   notes:
     'In *Broken worker*, a retry saved the jobs, but the broken worker kept getting calls. Before the vote, read the chart: least outstanding requests gives the broken worker more jobs than round robin does.\n\nPolly’s breaker sits in the client and opens at a `FailureRatio`. Behind one address it sees the whole service, so it can’t single out a worker. What Envoy calls `circuit_breakers` are concurrency limits.',
   ifRunningLate: 'After the vote, run only the fix that works.',
+  mentions: [
+    {
+      of: ['build-failures'],
+      text: 'In *Broken worker*, a retry saved the jobs, but the broken worker kept getting calls.',
+    },
+  ],
   more: [
     {
       label: 'Dashboards and health checks',

@@ -75,6 +75,7 @@ export const implement: readonly Step<DistributionPresetId>[] = [
     say: 'Now it’s your turn to write the load balancer. You can see the workers’ queues, but your code can’t. It only knows about its own calls: which are still in flight, which have failed and how long they took.',
     notes: 'Form pairs now, with one laptop each. The code carries over from level to level.',
     sections: [],
+    needs: ['build'],
   },
   {
     kind: 'program',
@@ -122,6 +123,7 @@ export const implement: readonly Step<DistributionPresetId>[] = [
       'Allow three calls in flight for each worker, and reject the rest immediately. This is Little’s law from Discuss: at 1 job/s and a timeout of 4 s, stay below 4. A request that is dropped without `requests.reject` leaves its client waiting.',
     ifRunningLate: 'Write it together on the screen.',
     sections: [],
+    mentions: [{ of: ['your-settings'], text: ' from Discuss' }],
     more: [{ label: 'Why not add workers?', steps: [shortRush] }],
   },
 ];

@@ -138,6 +138,7 @@ const starter: Step<DistributionPresetId> = {
   notes:
     'Only one worker gets jobs, for two reasons. Everyone sees `workers[0]`. Few see that the loop awaits each call, so that even round robin would keep only one worker busy at a time. Leave that for the first level to show.',
   sections: [],
+  mentions: [{ of: ['build'], text: 'Leave that for the first level to show.' }],
 };
 
 const policies: readonly Step<DistributionPresetId>[] = [
@@ -150,7 +151,14 @@ const policies: readonly Step<DistributionPresetId>[] = [
     minutes: 4,
     sections: ['one-slow-worker'],
     notes:
-      'Everyone bets; then press “Show the bets”. NGINX calls the policy `least_conn`, and HAProxy `leastconn`. If there is time, play again with “Everyone may break it” on.',
+      'Everyone bets; then press “Show the bets”. NGINX calls the policy `least_conn`, and HAProxy `leastconn`. A comparison takes no faults from the phones. If there is time after the verdict, press *Tools* and *Playground*, and switch on “Everyone may break it”.',
+    mentions: [
+      {
+        of: ['round-robin'],
+        text: 'One uses round robin.',
+        otherwise: 'On one, the workers take turns (**round robin**).',
+      },
+    ],
     more: [
       {
         label: 'Fairness, random picks, work stealing',
@@ -184,7 +192,7 @@ const overload: readonly Step<DistributionPresetId>[] = [
     id: 'overload',
     title: 'More jobs than capacity',
     preset: 'more-than-they-can-do',
-    say: 'Now {arrivalRatePerSecond as number} jobs arrive each second, but the workers can finish only 2. Clients time out after {clientTimeoutMs}, and their jobs turn grey. Choose a **concurrency limit**: while that many jobs are unfinished, the load balancer rejects new ones.',
+    say: 'Here, {arrivalRatePerSecond as number} jobs arrive each second, but the workers can finish only 2. Clients time out after {clientTimeoutMs}, and their jobs turn grey. Choose a **concurrency limit**: while that many jobs are unfinished, the load balancer rejects new ones.',
     minutes: 4.5,
     sections: ['more-than-they-can-do'],
     notes:

@@ -1,3 +1,4 @@
+import { formatChecklist } from '../../../../curriculum/checklist.ts';
 import type { Detour, Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
@@ -89,6 +90,14 @@ const furtherReading: Detour<DistributionPresetId> = {
 
 const { getFix } = createFixLookup(fixTexts);
 
+const checklist = [
+  { of: ['slow-worker', 'build'], text: '**Uneven load:** use least outstanding requests.' },
+  { of: ['circuit-breaker', 'last-level'], text: '**Fast errors:** add a circuit breaker.' },
+  { of: ['build-failures'], text: '**Crashes:** time out and retry on another worker.' },
+  { of: ['overload', 'backpressure', 'build-overload'], text: '**Overload:** shed load or apply backpressure.' },
+  { of: ['retries'], text: '**Metastable failure:** set a retry budget.' },
+];
+
 export const reflect: readonly Step<DistributionPresetId>[] = [
   {
     kind: 'read',
@@ -97,16 +106,24 @@ export const reflect: readonly Step<DistributionPresetId>[] = [
     ...OVERLOADED,
     hidesRun: true,
     part: 'takeaways',
-    moreFixes: [getFix('client-retries'), getFix('circuit-breaker'), getFix('health-checks')],
-    say: `- **Uneven load:** use least outstanding requests.
-- **Fast errors:** add a circuit breaker.
-- **Crashes:** time out and retry on another worker.
-- **Overload:** shed load or apply backpressure.
-- **Metastable failure:** set a retry budget.`,
+    moreFixes: [
+      { ...getFix('least-outstanding'), of: ['build'] },
+      { ...getFix('client-retries'), of: ['build-failures'] },
+      { ...getFix('circuit-breaker'), of: ['last-level'] },
+      { ...getFix('shed-load'), of: ['build-overload'] },
+      { ...getFix('retry-budget'), of: ['retries'] },
+      { ...getFix('health-checks'), of: ['circuit-breaker', 'break-it'] },
+    ],
+    say: formatChecklist(checklist),
     minutes: 3,
     sections: ['this-week'],
     notes:
       'Ask one pair what their program still gets wrong. Everyone names the setting that they will check first. The link of a run replays exactly what they saw and did, so they can show it to their team. Then press “Keep this workshop”.',
+    mentions: [
+      ...checklist,
+      { of: ['backpressure'], text: ' or apply backpressure' },
+      { of: ['build'], text: 'Ask one pair what their program still gets wrong.' },
+    ],
     more: [
       { label: 'Errors at every deploy', steps: [deploy] },
       { label: 'All policies in one table', steps: [policies] },

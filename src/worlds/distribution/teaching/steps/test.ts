@@ -20,6 +20,7 @@ const endTheStorm: Step<DistributionPresetId> = {
   notes:
     'Everyone tries it on their own phone. Ask who added workers first: six can’t keep up with the retries. With four workers, a limit of 16 keeps the queues too long, and a limit of 1 leaves workers idle. Blocking all new jobs for ten seconds also works, if you do it early.',
   ifRunningLate: 'Play it only on the screen.',
+  mentions: [{ of: ['retries'], text: 'down again, and this time you', otherwise: 'down, and you' }],
 };
 
 export const test: readonly Step<DistributionPresetId>[] = [
@@ -75,6 +76,13 @@ export const test: readonly Step<DistributionPresetId>[] = [
       'With two broken workers, the retry fails too. Take a worker out of rotation for about 5 s after an error, which takes three lines. If it never comes back, the last traffic spike fails. Envoy calls this outlier detection.',
     ifRunningLate: 'Leave it as homework.',
     sections: [],
+    mentions: [
+      {
+        of: ['circuit-breaker'],
+        text: 'You’ve seen a [circuit breaker](circuit-breakers) skip a failing worker and try it again later.',
+        otherwise: 'A [circuit breaker](circuit-breakers) skips a failing worker and tries it again later.',
+      },
+    ],
     more: [{ label: 'On call: end a retry storm', steps: [endTheStorm] }],
   },
   {

@@ -21,6 +21,7 @@ The circles are **coordinators**. The one with the crown is the **leader**, whic
     notes:
       'Show the QR code, and let everyone come in. In Workshop 1 every free worker took the next job; here someone has to see all waiting jobs and decide. They are on the job board. Ask: “What happens if your nightly job runs twice?” Write three processes that must never run twice on the board, and leave them there until Reflect. Ask for each: *would a queue be enough?* Often it would, and then you don’t need a leader.',
     ifRunningLate: 'Write down only one process.',
+    mentions: [{ of: ['your-zombie'], text: ', and leave them there until Reflect' }],
     more: [
       {
         label: 'Why not one coordinator, or two?',

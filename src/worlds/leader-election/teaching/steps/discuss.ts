@@ -36,6 +36,7 @@ export const discuss: readonly Step<LeaderElectionPresetId>[] = [
         'In Kubernetes, a lease lasts 15 seconds and the renew deadline is 10. What are the other 5 seconds for?',
     },
     hidesRun: true,
+    needs: ['slow-clock'],
     more: [
       { label: 'Run it with Kubernetes’ defaults', steps: [kubernetes] },
       {

@@ -15,13 +15,13 @@ const leaseRule: Step<LeaderElectionPresetId> = {
 - **A crash:** a new leader takes over soon, and no job is lost.
 - **A deploy:** a new leader takes over much sooner.
 - **A cut-off leader with a half-speed clock:** there are never two leaders.
-- **A frozen leader:** storage refuses its late write. The *Test* stage explains how.
+- **A frozen leader:** storage refuses its late write. Try the switches.
 - **Lost messages:** the leader rarely loses its lease.`,
   notes: `Work in pairs. One types; before each change the other says which check will turn green. Swap after each green check. Say: “First make one check green.” Call out the time after 5 and 10 minutes.
 
 “From when I *asked*, not from when I was answered” is the sentence to hear from somebody. Then a slow clock breaks it, and the lease has to end earlier still. *The end that the lock service named* looks best on paper, and fails with a wrong clock.
 
-With the sliders, these settings work: a lease of 5 s, a renew deadline of 2.5 s, a retry interval of 0.8 s, release on shutdown, and fencing. The workshop explains the last two later, so let pairs find them by trying.
+With the sliders, these settings work: a lease of 5 s, a renew deadline of 2.5 s, a retry interval of 0.8 s, release on shutdown, and fencing. They haven’t met the last two yet, so let pairs find them by trying.
 
 What people often try first. *A short lease, to fail over fast*: a deadline of one second leaves time for only one renewal, so lost messages cost the lease again and again. *A deadline close to the lease*: passes everything but the slow clock. *A lease of ten seconds*: stable, but the crash takes too long. *No fencing, because there were never two leaders*: the stale write gets through every time.
 
@@ -119,6 +119,12 @@ export const implement: readonly Step<LeaderElectionPresetId>[] = [
 [Kubernetes](https://kubernetes.io/docs/concepts/cluster-administration/coordinated-leader-election/) does this by comparing the lease’s version number (\`resourceVersion\`).`,
     notes:
       'Ask what a plain read and then a write would do: all three read “free”, and each writes its own name. It is the race of Workshop 1. In their code, `lock.acquire` is the atomic step, and the losers get `null`. Form pairs now, with one laptop each.',
+    mentions: [
+      {
+        of: ['build'],
+        text: 'In their code, `lock.acquire` is the atomic step, and the losers get `null`. Form pairs now, with one laptop each.',
+      },
+    ],
   },
   {
     kind: 'program',

@@ -38,6 +38,9 @@ const tuneTimeout: Step<LeaderElectionPresetId> = {
   goal: tuneTheTimeout,
   replaces: [shortTimeout, longTimeout],
   notes: 'A lease is such a timeout too. Ask which of the two mistakes costs more in their own system.',
+  mentions: [
+    { of: ['cut-off'], text: 'We’re back to plain heartbeats,', otherwise: 'The leader sends plain heartbeats,' },
+  ],
   more: [
     {
       label: 'Can a smarter detector help?',
@@ -107,8 +110,11 @@ export const observe: readonly Step<LeaderElectionPresetId>[] = [
 
 You’re about to kill the leader, whose lease lasts {leaseDurationMs}. Watch the rings around the two standbys: each is a timer on that standby’s own clock.`,
     notes:
-      'Let the room call out the moment. Many bet on “less than a second”, because a standby is ready. Ask: “What would the standbys have to know to be faster?” They would have to tell *crashed* from *silent*, and they can’t. No job is lost, because every coordinator had them all on its list. After the verdict, switch on “Everyone may break it” for two minutes.',
+      'Let the room call out the moment. Many bet on “less than a second”, because a standby is ready. Ask: “What would the standbys have to know to be faster?” They would have to tell *crashed* from *silent*, and they can’t. No job is lost, because every coordinator had them all on its list. After the verdict, press *Tools* and *Keep playing*, and switch on “Everyone may break it” for two minutes.',
     ifRunningLate: 'Leave out “Everyone may break it”.',
+    mentions: [
+      { of: ['lease'], text: 'whose lease lasts', otherwise: 'whose [lease](leases), or right to lead, lasts' },
+    ],
     more: [{ label: 'Why wait, and for how long?', steps: [whyWait, tuneTimeout] }],
   },
   {
@@ -124,6 +130,7 @@ You’re about to kill the leader, whose lease lasts {leaseDurationMs}. Watch th
     notes:
       'All three, because nothing uses `lock`. The run stops at the first duplicate, so play on. Ask whose scheduled job would do the same if someone raised its replicas from one to three. Nobody types yet.',
     sections: [],
+    mentions: [{ of: ['build'], text: 'Nobody types yet.' }],
   },
   {
     kind: 'run',
@@ -137,6 +144,9 @@ You’re about to kill the leader, whose lease lasts {leaseDurationMs}. Watch th
 Compare the leader’s ring with the lease’s bar.`,
     notes:
       'The old leader must have stopped before the new one starts. Ask: “Your clock is a minute off. Does that matter here?” The drift is exaggerated, so that you can see it.',
+    mentions: [
+      { of: ['lease', 'kill'], text: 'The lease lasts', otherwise: 'A [lease](leases), the right to lead, lasts' },
+    ],
     more: [{ label: 'Choose a fix', steps: [longerLease] }],
   },
 ];

@@ -15,6 +15,13 @@ export const whyALeader: AskStep<LeaderElectionPresetId> = {
   answer:
     'Often a queue is enough: if workers take jobs themselves and repeating a job is harmless, nobody needs to be in charge. A leader helps when one process must see everything to decide. A separate lock service chooses the leader by granting the right to lead for a limited time.',
   notes: 'And who takes care of that lock service? Keep this question for the end of the day.',
+  mentions: [
+    {
+      of: ['break-it', 'recap'],
+      text: 'Keep this question for the end of the day.',
+      otherwise: 'Workshop 4 answers that.',
+    },
+  ],
 };
 
 export const whyWait: AskStep<LeaderElectionPresetId> = {
@@ -46,6 +53,7 @@ export const silence: AskStep<LeaderElectionPresetId> = {
     'Only that you heard nothing. The leader may be down, slow, frozen or cut off. Or you may be the one who’s slow or cut off. From where you stand, it all looks the same.',
   notes:
     'You can only choose which mistake you prefer. Recall the short timeout, which replaced healthy leaders, and the first run: two leaders, both healthy.',
+  mentions: [{ of: ['cut-off'], text: ', and the first run: two leaders, both healthy' }],
 };
 
 export const clocksDiffer: AskStep<LeaderElectionPresetId> = {

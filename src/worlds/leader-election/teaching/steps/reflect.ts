@@ -1,3 +1,4 @@
+import { formatChecklist } from '../../../../curriculum/checklist.ts';
 import type { Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
@@ -22,9 +23,29 @@ const thisWeek: Step<LeaderElectionPresetId> = {
   answer:
     'If the answer is “nothing”, that’s your most important finding today. Start with the write that would hurt most, and make its receiver check a fencing token or an [idempotency key](idempotency).',
   notes: 'Everyone writes, and three people read theirs aloud.',
+  mentions: [
+    {
+      of: ['your-zombie'],
+      text: 'Read your earlier answer about an old process',
+      otherwise: 'Think of an old process',
+    },
+  ],
 };
 
 const { getFix } = createFixLookup(fixTexts);
+
+const checklist = [
+  { of: ['cut-off', 'lease'], text: 'Heartbeats alone allow **split brain**, so use a **lease**.' },
+  {
+    of: ['kill', 'slow-clock', 'build'],
+    text: 'The lease’s length is a **timeout trade-off**. Leave a margin for **clock drift**.',
+  },
+  {
+    of: ['fencing', 'last-level'],
+    text: 'A **zombie leader** can write long after checking its lease (the **check-then-write race**), so check **fencing tokens** in storage.',
+  },
+  { of: ['deploy'], text: '**Release the lease** on shutdown.' },
+];
 
 export const reflect: readonly Step<LeaderElectionPresetId>[] = [
   {
@@ -54,6 +75,7 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
     notes:
       'Go back to the three processes on the board. Everyone writes before anyone talks, and three people read theirs aloud. “Nobody” is the finding of the day: they should start with the write that would hurt most, and make its receiver check a fencing token or an idempotency key.',
     ifRunningLate: 'Never leave this out.',
+    mentions: [{ of: ['one-in-charge'], text: 'Go back to the three processes on the board.' }],
     more: [{ label: 'What fencing needs', steps: [usefulToken] }, storageExercise],
   },
   {
@@ -67,16 +89,21 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
     hidesRun: true,
     part: 'takeaways',
     moreFixes: [
-      getFix('renew-in-time'),
-      getFix('step-down'),
-      getFix('longer-lease', { say: 'Lengthen the lease, but not the deadline.' }),
+      { ...getFix('lease'), of: ['cut-off', 'build'] },
+      { ...getFix('renew-in-time'), of: ['build'] },
+      { ...getFix('step-down'), of: ['lease', 'slow-clock', 'build-deadline'] },
+      { ...getFix('fencing-token'), of: ['last-level'] },
+      { ...getFix('longer-lease', { say: 'Lengthen the lease, but not the deadline.' }), of: ['slow-clock'] },
     ],
-    say: `- Heartbeats alone allow **split brain**, so use a **lease**.
-- The lease’s length is a **timeout trade-off**. Leave a margin for **clock drift**.
-- A **zombie leader** can write long after checking its lease (the **check-then-write race**), so check **fencing tokens** in storage.
-- **Release the lease** on shutdown.`,
+    say: formatChecklist(checklist),
     notes:
       'Ask one pair what their program still gets wrong. Everyone copies the link of a run that they want to keep: it replays exactly what they saw, including what they did. Press “Keep this workshop”.',
+    mentions: [
+      ...checklist,
+      { of: ['kill', 'build'], text: 'The lease’s length is a **timeout trade-off**.' },
+      { of: ['slow-clock'], text: 'Leave a margin for **clock drift**.' },
+      { of: ['build'], text: 'Ask one pair what their program still gets wrong.' },
+    ],
     more: [
       {
         label: 'What to check this week',

@@ -61,6 +61,19 @@ A freeze is like a long garbage collection pause.`,
     goal: landAStaleWrite,
     notes:
       'This step and the next matter most: the deadline that they have just written doesn’t prevent this. A moved virtual machine, a closed laptop or a throttled container has the same effect, and the process notices nothing. After the verdict, collect fixes from the room and write them all down: check first, shorter leases, better garbage collection. Ask for each: “When would the freeze have to come to defeat it?”',
+    mentions: [
+      {
+        of: ['lease', 'slow-clock', 'build-deadline'],
+        text: 'its deadline has passed',
+        otherwise: 'its [lease](leases) is running out',
+      },
+      { of: ['fencing'], text: 'This step and the next matter most', otherwise: 'This step matters most' },
+      {
+        of: ['build-deadline'],
+        text: 'the deadline that they have just written',
+        otherwise: 'stepping down at a deadline',
+      },
+    ],
   },
   {
     kind: 'fix',

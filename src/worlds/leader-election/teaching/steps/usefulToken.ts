@@ -16,6 +16,7 @@ export const usefulToken: Step<LeaderElectionPresetId> = {
   notes:
     'Ask for two more gaps. *A write that goes around the check*: one table checks tokens, another doesn’t. *A receiver that can’t check*: an email server, a payment provider, a printer.',
   removedFields: { 'useful-token': 'What must storage do to make a fencing token useful?' },
+  needs: ['fencing'],
   more: [
     {
       label: 'When storage restarts',

@@ -99,6 +99,7 @@ export const context: readonly Step<ReplicatedQueuePresetId>[] = [
     say: 'Workshop 1’s queue ran on one machine. Here, {servers} servers replicate it with Raft, the [consensus](consensus) algorithm behind etcd and Consul.\n\nThe crown marks the leader. Each follower’s ring counts down its election timeout, which the leader’s [heartbeats](heartbeats) keep resetting.',
     notes:
       'Show the QR code, and wait until everyone is in. The next step explains the term at each server. The runs are twenty times slower than real time.',
+    mentions: [{ of: ['kill-the-leader'], text: 'The next step explains the term at each server.' }],
     more: [
       {
         label: 'How was the first leader chosen?',
@@ -146,7 +147,7 @@ export const context: readonly Step<ReplicatedQueuePresetId>[] = [
     minutes: 1.5,
     say: 'Each row is one server’s **log**. The leader appends each job or other write, then copies it to the followers. Once a majority has the entry, it’s **committed** and the client gets an OK. A cell fills in when its server learns of the commit.',
     notes:
-      'Point at a filled entry and a dashed one. A cell is filled when its own server knows of the commit, so followers fill theirs a moment after the leader. A committed entry must never be lost, whatever crashes. With three minutes to spare, open “Are two servers enough?”.',
+      'Point at a filled entry and a dashed one. A cell is filled when its own server knows of the commit, so followers fill theirs a moment after the leader. A committed entry must never be lost, whatever crashes. With three minutes to spare, press *Tools* and open “Are two servers enough?”.',
     more: [
       {
         label: 'Why a log?',

@@ -32,8 +32,9 @@ export const implement: readonly Step<ReplicatedQueuePresetId>[] = [
     say: 'The leader has crashed, and you pick the candidate. It needs three votes, and each voter compares the candidate’s log with its own.',
     goal: electTheShortestLog,
     notes:
-      'Say that each cell shows the term in which its entry was written. Let everyone name a server before they press. Then let server 2 stand on the screen, and read each voter’s reason aloud: the longest log loses. Ask why that is safe: entry 3 of term 3 is on a majority, so it’s committed, and server 2 doesn’t have it ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)). With five minutes to spare, open “You are the servers”: the phones cast the votes.',
+      'Say that each cell shows the term in which its entry was written. Let everyone name a server before they press. Then let server 2 stand on the screen, and read each voter’s reason aloud: the longest log loses. Ask why that is safe: entry 3 of term 3 is on a majority, so it’s committed, and server 2 doesn’t have it ([Raft paper, section 5.4.1](https://raft.github.io/raft.pdf)). With five minutes to spare, press *Tools* and open “You are the servers: cast the votes”.',
     ifRunningLate: 'Play it only on the screen.',
+    needs: ['log'],
     more: [{ label: 'You are the servers: cast the votes', steps: [youAreTheServers] }],
   },
   {
@@ -55,7 +56,7 @@ export const implement: readonly Step<ReplicatedQueuePresetId>[] = [
 - **Old leader:** no read is stale.`,
     notes: `Work in pairs: one types, and before each change the other says which check will turn green. Swap after each green check. Read the first hint aloud after 5 minutes. The time is for the rule alone: the sliders and the stress test are for quick pairs.
 
-The rule has two halves: one vote per term, and no vote for a server that lacks what you have. If a pair is stuck on the second, ask why server 2 lost in the previous step. *The longer log wins* is the wrong answer that sounds right.
+The rule has two halves: one vote per term, and no vote for a server that lacks what you have. If a pair is stuck on the second, ask why server 2 lost in “Five different logs”. *The longer log wins* is the wrong answer that sounds right.
 
 With the sliders these settings work: an election timeout from 150 to 300 ms, as the paper recommends; a heartbeat every 50 ms; pre-vote on; exactly-once; ReadIndex.
 
@@ -65,6 +66,17 @@ Quick pairs run the stress test, write the second rule, or make the time without
 
 Over 100 seeds, *liveness* (a new leader soon) depends on luck. *Safety* (no acknowledged job lost) must hold in every run.`,
     ifRunningLate: 'Write the rule together on the screen.',
+    mentions: [
+      {
+        of: ['who-can-win'],
+        text: 'If a pair is stuck on the second, ask why server 2 lost in “Five different logs”.',
+      },
+      {
+        of: ['stale-read'],
+        text: '; the optional step “A lease on a slow clock” breaks them',
+        otherwise: ', but a slow clock breaks them',
+      },
+    ],
     more: [secondExercise, sliderTips],
     replaces: ['stress-test', 'stress-test-settings'],
     sections: ['rule', 'attack', 'stress-test-settings'],

@@ -51,6 +51,7 @@ export const observe: readonly Step<ReplicatedQueuePresetId>[] = [
       'Everyone tries it on their own phone. Then show a solution, and count the copies aloud as an entry fills: three of five. Without a quorum a leader still appends, but no client gets an OK. Ask whether they’d rather get no answer or a wrong one. Let the solution play on: one server returns, and the waiting entries commit. However the network splits, at most one side has a quorum. Then press *Tools* and *Keep playing*, and switch on “Everyone may break it” for two minutes.',
     ifRunningLate: 'Leave out “Everyone may break it”.',
     sections: ['two-copies', 'kill-two-kill-three'],
+    needs: ['log'],
     more: [
       {
         label: 'Six servers, and Service Fabric',
@@ -77,7 +78,15 @@ export const observe: readonly Step<ReplicatedQueuePresetId>[] = [
     say: 'All {servers} servers are up again. *Network partition* cuts some of them off from the rest, starting with the leader.\n\nWatch the crowns and the terms.',
     goal: electTwoLeaders,
     notes:
-      '“Two leaders!” is what people usually shout here, and the misconception is that Raft guarantees one leader at a time ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). Read the two terms aloud. Ask why a partition of three servers doesn’t work: the leader keeps its majority. Ask what the old leader can do with a write: append it, but never commit it. With time to spare, open “Minority writes and frozen servers”.',
+      '“Two leaders!” is what people usually shout here, and the misconception is that Raft guarantees one leader at a time ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). Read the two terms aloud. Ask why a partition of three servers doesn’t work: the leader keeps its majority. Ask what the old leader can do with a write: append it, but never commit it. With time to spare, press *Tools* and open “Minority writes and frozen servers”.',
+    mentions: [
+      { of: ['quorum'], text: 'are up again.', otherwise: 'are up.' },
+      {
+        of: ['kill-the-leader'],
+        text: 'Watch the crowns and the terms.',
+        otherwise: 'Watch the crowns and the **terms**, which number the elections.',
+      },
+    ],
     more: [{ label: 'Minority writes and frozen servers', steps: [minorityWrite, ...faultSweepSteps] }],
     sections: ['partition-3-2'],
   },
@@ -94,5 +103,6 @@ export const observe: readonly Step<ReplicatedQueuePresetId>[] = [
     notes:
       'Some jobs never reach the logs. A server that doesn’t lead refuses the job, and this code never looks at `response.ok`. All the cluster’s guarantees hold, but the app still loses jobs. Nobody types yet.',
     sections: [],
+    mentions: [{ of: ['build'], text: 'Nobody types yet.' }],
   },
 ];

@@ -1,3 +1,4 @@
+import { formatChecklist } from '../../../../curriculum/checklist.ts';
 import type { Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
@@ -33,6 +34,7 @@ const yourState: Step<ReplicatedQueuePresetId> = {
           question:
             'A call can succeed, fail, or have an unknown outcome. Which of those does your calling code handle?',
           sections: ['this-week'],
+          needs: ['after-a-timeout'],
         },
         {
           kind: 'ask',
@@ -65,6 +67,19 @@ const nextLog: Step<ReplicatedQueuePresetId> = {
 
 const { getFix } = createFixLookup(fixTexts);
 
+const checklist = [
+  { of: ['quorum', 'partition', 'three-continents'], text: '**Quorum:** can you still commit if you lose a zone?' },
+  {
+    of: ['kill-the-leader', 'partition', 'who-can-win', 'grant-vote'],
+    text: '**Elections and terms:** do you monitor leader changes?',
+  },
+  { of: ['build'], text: '**Exactly-once:** do retries carry an [idempotency key](idempotency)?' },
+  {
+    of: ['read-index', 'last-level'],
+    text: '**Linearizability, CAP:** which reads need ReadIndex in a network partition, and which may be stale?',
+  },
+];
+
 export const reflect: readonly Step<ReplicatedQueuePresetId>[] = [
   {
     kind: 'read',
@@ -76,15 +91,17 @@ export const reflect: readonly Step<ReplicatedQueuePresetId>[] = [
     hidesRun: true,
     part: 'takeaways',
     moreFixes: [
-      getFix('idempotency-key'),
-      getFix('read-index'),
+      { ...getFix('idempotency-key'), of: ['build'] },
+      { ...getFix('read-index'), of: ['last-level'] },
       {
         say: 'Allow stale reads where an old answer is harmless.',
         price: 'A client may not even see its own write until a network partition ends.',
+        of: ['read-index', 'break-it'],
       },
       {
         say: 'Spread three or five servers over three zones.',
         price: 'Every commit waits for a round trip to another zone.',
+        of: ['quorum', 'three-continents'],
       },
     ],
     lab: { title: 'Do it to a real etcd', address: '#/lab' },
@@ -93,13 +110,10 @@ export const reflect: readonly Step<ReplicatedQueuePresetId>[] = [
       title: 'If you run etcd',
       page: { id: 'replicated-queue/no-quorum', title: 'Quorum loss' },
     },
-    say: `- **Quorum:** can you still commit if you lose a zone?
-- **Elections and terms:** do you monitor leader changes?
-- **Exactly-once:** do retries carry an [idempotency key](idempotency)?
-- **Linearizability, CAP:** which reads need ReadIndex in a network partition, and which may be stale?
-- **Homework:** can you [write Raft yourself](#/build/raft)?`,
+    say: formatChecklist([...checklist, { text: '**Homework:** can you [write Raft yourself](#/build/raft)?' }]),
     notes:
-      'Ask one pair what their program still gets wrong. Everyone copies the link of a run that they want to keep: it replays exactly what they saw and did. Open one from a phone on the screen. Then press “Keep this workshop”. With five minutes to spare, open “Which of your state needs consensus?”.',
+      'Ask one pair what their program still gets wrong. Everyone copies the link of a run that they want to keep: it replays exactly what they saw and did. Open one from a phone on the screen. Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “Which of your state needs consensus?”.',
+    mentions: [...checklist, { of: ['build'], text: 'Ask one pair what their program still gets wrong.' }],
     more: [
       { label: 'Which of your state needs consensus?', steps: [yourState] },
       limits,

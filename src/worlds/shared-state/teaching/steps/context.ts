@@ -80,5 +80,16 @@ export const context: readonly Step<SharedStatePresetId>[] = [
     notes:
       'Ask: *the first run had that lock too, so why didn’t it help?* The read came before it. Prefer this for counters and stock. Use a version when your code or a person decides the new value, as in an edit form.',
     ifRunningLate: 'Take the bet by a show of hands.',
+    mentions: [
+      {
+        of: ['lose-a-like'],
+        text: 'the apps now let the database add the like',
+        otherwise: 'two apps each let the database add a like',
+      },
+      {
+        of: ['lose-a-like'],
+        text: 'Ask: *the first run had that lock too, so why didn’t it help?* The read came before it.',
+      },
+    ],
   },
 ];

@@ -8,7 +8,7 @@ export const discuss: readonly Step<SharedStatePresetId>[] = [
     id: 'slow-commit',
     title: 'A row and a job',
     preset: 'job-before-commit',
-    say: 'Now there are two systems. A **web app** saves each upload as a database row and sends a job to a **queue**, from inside its transaction. A **worker** then takes the job and reads that row.',
+    say: 'This run has two systems. A **web app** saves each upload as a database row and sends a job to a **queue**, from inside its transaction. A **worker** then takes the job and reads that row.',
     minutes: 4.5,
     sections: ['send-order'],
     goal: overtakeTheCommit,
@@ -45,5 +45,6 @@ export const discuss: readonly Step<SharedStatePresetId>[] = [
     minutes: 4,
     notes:
       'Two minutes in pairs. Put one example of each order on the screen, and ask: *who would notice if only one half happened?* Keep the outbox for the Test stage.',
+    mentions: [{ of: ['outbox'], text: 'Keep the outbox for the Test stage.' }],
   },
 ];

@@ -58,7 +58,7 @@ export const observe: readonly Step<SharedStatePresetId>[] = [
     id: 'two-claim-one',
     title: 'A table as a queue',
     preset: 'two-claim-one',
-    say: 'Each uploaded photo is now a **job**, stored as a row in a table. An app looks for a “new” row and **claims** it by marking it as “taken”. Then the app makes a thumbnail for the album.',
+    say: 'Here, each uploaded photo is a **job**, stored as a row in a table. An app looks for a “new” row and **claims** it by marking it as “taken”. Then the app makes a thumbnail for the album.',
     minutes: 4,
     sections: ['claim'],
     goal: claimOneJobTwice,
@@ -77,6 +77,8 @@ export const observe: readonly Step<SharedStatePresetId>[] = [
     notes:
       'This is also called compare-and-set: the status does what the version did. After the verdict, press *Tools* and *Keep playing*, and kill an app while it works. Its row stays taken.',
     ifRunningLate: 'Leave out the kill after the verdict.',
+    needs: ['two-claim-one'],
+    mentions: [{ of: ['version-check'], text: ': the status does what the version did' }],
     more: [{ label: 'What if an app crashes with a claim?', steps: [stuckClaim] }],
   },
   {
@@ -89,6 +91,7 @@ export const observe: readonly Step<SharedStatePresetId>[] = [
     sections: ['locks'],
     notes:
       'Every guarantee holds, so no test of correctness finds this. Ask: *what would you see in production?* More instances, the same throughput.',
+    mentions: [{ of: ['two-claim-one'], text: 'Unlike a “taken” mark, the lock', otherwise: 'The lock' }],
   },
   {
     kind: 'run',
@@ -101,6 +104,7 @@ export const observe: readonly Step<SharedStatePresetId>[] = [
     sections: ['locks'],
     notes:
       'Compare the time with the last run’s. Without a transaction, the lock ends with the statement, and two apps can get the same row again.',
+    needs: ['lock-convoy'],
     more: [
       {
         label: 'When does a crashed app’s lock end?',
@@ -132,5 +136,12 @@ export const observe: readonly Step<SharedStatePresetId>[] = [
     notes:
       'Before the vote, say that a cron job makes one collage for each time slot: an app looks for the slot’s row, and inserts it if it is missing. Ask: *where else do you check, then insert?* User names, orders, and every “get or create”.\n\nThe key is the planned slot, not the time at which an app starts. Ask: *what do the fixes so far have in common?* No other write can come between the check and the write.',
     ifRunningLate: 'Skip this step first if time is short.',
+    mentions: [
+      {
+        of: ['version-check', 'atomic-update', 'conditional-claim', 'skip-locked'],
+        text: 'what do the fixes so far have in common?',
+        otherwise: 'why does the unique key work?',
+      },
+    ],
   },
 ];

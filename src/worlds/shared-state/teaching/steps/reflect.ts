@@ -1,3 +1,4 @@
+import { formatChecklist } from '../../../../curriculum/checklist.ts';
 import type { Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
@@ -18,7 +19,17 @@ const yourCode: Step<SharedStatePresetId> = {
   hidesRun: true,
   notes:
     'Everyone names one place, and three read theirs aloud. To reproduce the race at work, open two SQL sessions on a test database, and step them as in the first run.',
+  mentions: [{ of: ['lose-a-like'], text: 'step them as in the first run', otherwise: 'run their statements in turn' }],
 };
+
+const checklist = [
+  { of: ['lose-a-like', 'atomic-update', 'save'], text: '**Lost update:** update atomically or check a version.' },
+  { of: ['version-check', 'conditional-claim', 'save'], text: '**Conditional write:** check the row count.' },
+  { of: ['lock-convoy'], text: '**Lock convoy:** use `SKIP LOCKED`.' },
+  { of: ['unique-key'], text: '**Check, then insert:** add a unique key.' },
+  { of: ['dual-write'], text: '**Dual write:** use an outbox.' },
+  { of: ['relay-crashes'], text: '**Duplicates:** add an inbox.' },
+];
 
 export const reflect: readonly Step<SharedStatePresetId>[] = [
   {
@@ -28,17 +39,15 @@ export const reflect: readonly Step<SharedStatePresetId>[] = [
     ...BOTH_COUNTED,
     hidesRun: true,
     part: 'takeaways',
-    // The prices of the conditional write and of SKIP LOCKED both point to it.
-    moreFixes: [createFixLookup(fixTexts).getFix('expiring-claim')],
-    say: `- **Lost update:** update atomically or check a version.
-- **Conditional write:** check the row count.
-- **Lock convoy:** use \`SKIP LOCKED\`.
-- **Check, then insert:** add a unique key.
-- **Dual write:** use an outbox.
-- **Duplicates:** add an inbox.`,
+    moreFixes: [
+      // The prices of the conditional write and of SKIP LOCKED both point to it.
+      { ...createFixLookup(fixTexts).getFix('expiring-claim'), of: ['conditional-claim', 'skip-locked'] },
+    ],
+    say: formatChecklist(checklist),
     minutes: 2,
     notes:
       'Ask: *which of these will you check first?* Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “Your own service”.',
+    mentions: checklist,
     more: [{ label: 'Your own service', steps: [yourCode] }],
   },
 ];

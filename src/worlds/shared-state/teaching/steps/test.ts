@@ -32,6 +32,14 @@ export const test: readonly Step<SharedStatePresetId>[] = [
     sections: ['outbox'],
     goal: forgetAJob,
     notes: 'Ask: *which alarm would ring?* The queue is empty, and no job has failed. Only the row’s age shows it.',
+    mentions: [
+      {
+        of: ['slow-commit'],
+        text: 'Back to the uploads. The web app now commits each photo’s row before sending its job, so the worker always finds the row.',
+        otherwise:
+          'A **web app** commits a row for each uploaded photo, then sends a job to a **queue** for a **worker**.',
+      },
+    ],
   },
   {
     kind: 'fix',
@@ -53,6 +61,7 @@ export const test: readonly Step<SharedStatePresetId>[] = [
     minutes: 3,
     sections: ['inbox'],
     notes: 'Ask: *why not delete first?* Then the same crash would lose the job.',
+    needs: ['outbox'],
   },
   {
     kind: 'run',
@@ -66,6 +75,7 @@ export const test: readonly Step<SharedStatePresetId>[] = [
     notes:
       'After the verdict, press *Tools* and *Keep playing*, and switch on “Everyone may break it”. Let the room crash and restart the web app, the relay and the worker. For a duplicate, the worker must crash between saving its thumbnail and its commit.',
     ifRunningLate: 'Go on right after the verdict.',
+    needs: ['relay-crashes'],
     more: [{ label: 'What if the work is a payment?', steps: [cardPayment] }],
   },
 ];

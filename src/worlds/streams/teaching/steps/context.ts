@@ -50,6 +50,7 @@ export const context: readonly Step<StreamsPresetId>[] = [
     sections: ['three-words'],
     notes:
       'The number on a photo is its id, not its offset: offsets count from 0 in each partition. To **commit** is to move the marker. The group remembers just one number for each partition. That is cheap, and it is all that a new owner knows. Say that this is Kafka’s classic protocol, and ask who writes C#: the Implement stage has a run for them.',
+    mentions: [{ of: ['dotnet'], text: ', and ask who writes C#: the Implement stage has a run for them' }],
     more: [
       {
         label: 'The same in Kinesis and Event Hubs',
@@ -64,6 +65,9 @@ export const context: readonly Step<StreamsPresetId>[] = [
             sections: ['which-kafka'],
             notes:
               'If someone asks about Kafka’s newer protocol (KIP-848): it changes how partitions move between consumers. Offsets, commits and the max poll interval stay as they are here. An optional step about it follows “A rolling deploy”, on the last page.',
+            mentions: [
+              { of: ['recap'], text: 'An optional step about it follows “A rolling deploy”, on the last page.' },
+            ],
           },
           {
             kind: 'read',

@@ -19,6 +19,7 @@ export const discuss: readonly Step<StreamsPresetId>[] = [
     hidesRun: true,
     notes:
       'Everyone writes **before** anyone talks or looks it up. Remind them to count timeouts and retries. The number matters in the Test stage.',
+    mentions: [{ of: ['smaller-batches'], text: 'The number matters in the Test stage.' }],
   },
   {
     kind: 'run',
@@ -31,6 +32,13 @@ export const discuss: readonly Step<StreamsPresetId>[] = [
     sections: ['poison-record'],
     notes:
       'First ask: *a record fails. What matters more to you: order, or progress?* Let one person argue for each. This run and the next show the cost of each answer.',
+    mentions: [
+      {
+        of: ['retry-topic'],
+        text: 'This run and the next show the cost of each answer.',
+        otherwise: 'This run shows the cost of keeping the order.',
+      },
+    ],
     more: [
       {
         label: 'A log or a queue?',

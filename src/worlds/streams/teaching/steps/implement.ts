@@ -27,6 +27,7 @@ The starter commits the last processed offset. So each new owner repeats a recor
 
 With the sliders these settings work: commit in one transaction, dead letters or a retry topic, static members, and a session timeout of 3 or 4 s. With 2 s a restart takes too long, and with 5 s the records wait too long after the crash.`,
     ifRunningLate: 'After 8 minutes of work, read the first hint aloud.',
+    needs: ['three-words'],
     more: [
       {
         label: 'Why crashes still leave duplicates',

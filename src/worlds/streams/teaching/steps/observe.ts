@@ -120,6 +120,19 @@ export const observe: readonly Step<StreamsPresetId>[] = [
     goal: loseARecord,
     notes:
       'Start a table on the board: commit mode, lost, duplicates. This run and the next step’s options each add a row.',
+    mentions: [
+      {
+        of: ['crash'],
+        text: 'The last crash caused duplicates, so these',
+        otherwise: 'To avoid duplicates after a crash, these',
+      },
+      { of: ['crash'], text: 'Uploads also arrive faster now,', otherwise: 'Uploads arrive quickly,' },
+      {
+        of: ['idempotent-consumer'],
+        text: 'This run and the next step’s options each add a row.',
+        otherwise: 'This run is its first row. Ask what committing after processing would add.',
+      },
+    ],
   },
   {
     kind: 'fix',
@@ -163,6 +176,7 @@ export const observe: readonly Step<StreamsPresetId>[] = [
     minutes: 3,
     sections: ['hot-key'],
     notes: 'Ask what the two idle consumers would have to give up to help: the order of Ada’s records.',
+    mentions: [{ of: ['crash', 'commit-first'], text: 'Nothing crashes this time.' }],
   },
   {
     kind: 'fix',

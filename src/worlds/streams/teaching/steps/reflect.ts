@@ -1,3 +1,4 @@
+import { formatChecklist } from '../../../../curriculum/checklist.ts';
 import type { Detour, Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
@@ -140,6 +141,15 @@ const rollingDeploy: Detour<StreamsPresetId> = {
   ],
 };
 
+const checklist = [
+  { of: ['crash', 'commit-first', 'which-offset', 'dotnet'], text: '**At-least-once:** commit after processing.' },
+  { of: ['idempotent-consumer'], text: '**Idempotent consumer:** make it safe to repeat a record.' },
+  { of: ['hot-key'], text: '**Hot partition:** monitor lag per partition.' },
+  { of: ['poison-message'], text: '**Poison message:** limit the attempts.' },
+  { of: ['zombie'], text: '**Fencing:** make your database reject stale writes.' },
+  { of: ['rebalance-loop'], text: '**Rebalance loop:** keep batches short.' },
+];
+
 export const reflect: readonly Step<StreamsPresetId>[] = [
   {
     kind: 'read',
@@ -150,19 +160,15 @@ export const reflect: readonly Step<StreamsPresetId>[] = [
     part: 'takeaways',
     moreFixes: [
       // A .NET consumer has no batch to shrink.
-      getFix('longer-poll-interval'),
+      { ...getFix('longer-poll-interval'), of: ['rebalance-loop'] },
       // The zombie's verdict names it, but only an optional step plays it.
-      getFix('offset-with-result'),
+      { ...getFix('offset-with-result'), of: ['zombie'] },
     ],
-    say: `- **At-least-once:** commit after processing.
-- **Idempotent consumer:** make it safe to repeat a record.
-- **Hot partition:** monitor lag per partition.
-- **Poison message:** limit the attempts.
-- **Fencing:** make your database reject stale writes.
-- **Rebalance loop:** keep batches short.`,
+    say: formatChecklist(checklist),
     minutes: 2.5,
     notes:
       'Ask: *which of these will you check first?* Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “A rolling deploy”.',
+    mentions: checklist,
     more: [rollingDeploy, retention, furtherReading],
   },
 ];

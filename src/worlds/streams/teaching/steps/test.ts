@@ -65,6 +65,7 @@ export const test: readonly Step<StreamsPresetId>[] = [
     goal: wakeAZombie,
     notes:
       'These consumers commit only processed records, as the exercise’s rule does. Point at the generation above them, and ask: *who checks that number?* Then say that the database needs a check of its own. To show that, press *Tools* and *Try the fix*.',
+    mentions: [{ of: ['which-offset'], text: ', as the exercise’s rule does' }],
     more: [{ label: 'Try the fix', steps: [storageChecksOffsets] }],
   },
   {
@@ -77,6 +78,7 @@ export const test: readonly Step<StreamsPresetId>[] = [
     minutes: 4,
     sections: ['rebalance-loop'],
     notes: 'At the verdict, press *Tools* and *Why?*. Don’t name a fix yet: the room chooses one in the next step.',
+    mentions: [{ of: ['smaller-batches'], text: 'Don’t name a fix yet: the room chooses one in the next step.' }],
     more: [
       {
         label: 'Which alarm would show this?',
@@ -123,6 +125,6 @@ export const test: readonly Step<StreamsPresetId>[] = [
       },
     ],
     notes:
-      'A longer max poll interval works too, but then a consumer that hangs keeps its partitions for longer. Let everyone put their slowest record into the verdict’s formula. Java’s defaults allow 5 minutes for 500 records: 0.6 seconds each.',
+      'A longer max poll interval works too, but then a consumer that hangs keeps its partitions for longer. Let everyone put the time of their own slowest record into the verdict’s formula. Java’s defaults allow 5 minutes for 500 records: 0.6 seconds each.',
   },
 ];

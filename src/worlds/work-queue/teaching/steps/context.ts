@@ -65,7 +65,7 @@ export const context: readonly Step<WorkQueuePresetId>[] = [
     minutes: 3.5,
     say: 'One server can’t resize millions of photos, so **workers** must coordinate. Each takes a **job**, deletes it from the [queue](message-queues), then saves a thumbnail in the **album**. Soon, {failureProbability} of attempts will fail.\n\nWatch job 1, `wedding-1.jpg`.',
     notes:
-      'Show the QR code and wait for everyone to join. Point at the queue, a worker and the album. Once everyone has bet, press “Show the bets”. Play the run before you explain it. Press *Tools* and then the lost job 1, and read the answer aloud: the job was deleted before it failed. Ask: *at work, who would have told you?* It’s nearly always a customer. Come back to this in Reflect.',
+      'Show the QR code and wait for everyone to join. Point at the queue, a worker and the album. Once everyone has bet, press “Show the bets”. Play the run before you explain it. Press *Tools* and then the lost job 1, and read the answer aloud: the job was deleted before it failed. Ask: *at work, who would have told you?* It’s nearly always a customer. Come back to this at the end.',
     sections: ['naive'],
     replaces: ['work-queue'],
     more: [
@@ -80,6 +80,13 @@ export const context: readonly Step<WorkQueuePresetId>[] = [
     preset: 'two-grab-one',
     minutes: 2,
     say: 'To avoid losing jobs, this queue has just one rule: it keeps each job until a worker has finished and deleted it.\n\nTwo workers are idle. Watch job 1.',
+    mentions: [
+      {
+        of: ['worker-dies', 'race'],
+        text: 'The next run gives the queue’s answer,',
+        otherwise: 'The queue’s answer is a timeout,',
+      },
+    ],
     more: [
       {
         label: 'Try the fix',
@@ -93,6 +100,9 @@ export const context: readonly Step<WorkQueuePresetId>[] = [
             notes:
               'Point at the ring around the job: it counts down the visibility timeout. The ring comes up throughout the workshop.',
             sections: ['two-grab-one', 'one-is-not-enough'],
+            mentions: [
+              { of: ['worker-dies', 'visibility-too-short'], text: 'The ring comes up throughout the workshop.' },
+            ],
             more: [
               {
                 label: 'Try a larger photo',
@@ -125,9 +135,9 @@ export const context: readonly Step<WorkQueuePresetId>[] = [
     title: 'A job is hidden',
     preset: 'worker-dies',
     minutes: 4.5,
-    say: 'After delivering a job, the queue now hides it from other workers for {visibilityTimeoutMs}. This is the [visibility timeout](visibility-timeouts), drawn as a ring. A worker needs {processingMs} to finish the job, then deletes it.',
+    say: 'After delivering a job, this queue hides it from other workers for {visibilityTimeoutMs}. This is the [visibility timeout](visibility-timeouts), drawn as a ring. A worker needs {processingMs} to finish the job, then deletes it.',
     notes:
-      'Ask who told the queue about the crash: nobody. Someone may know RabbitMQ, which requeues a job, usually at the front, when it notices that the connection has closed. If the machine loses power, that takes a timeout too. It also redelivers after `consumer_timeout`; from version 4.3, only in quorum queues. After the solution, switch on “Everyone may break it” and keep playing for two minutes.',
+      'Ask who told the queue about the crash: nobody. Someone may know RabbitMQ, which requeues a job, usually at the front, when it notices that the connection has closed. If the machine loses power, that takes a timeout too. It also redelivers after `consumer_timeout`; from version 4.3, only in quorum queues. After the solution’s verdict, press *Tools* and *Keep playing*, and switch on “Everyone may break it” for two minutes.',
     ifRunningLate: 'Leave out “Everyone may break it”.',
     sections: ['worker-dies'],
     goal: deliverAJobTwice,

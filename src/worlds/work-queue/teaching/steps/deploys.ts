@@ -12,7 +12,7 @@ export const deploys: Detour<WorkQueuePresetId> = {
       minutes: 3,
       say: 'Every deploy is a [planned stop](planned-stops). A worker gets SIGTERM and stops taking jobs. If it’s still running after a *grace period* of {gracePeriodMs}, it’s killed. Here a job takes {processingMs}.\n\nWatch worker 1.',
       notes:
-        'Use these runs in place of Discuss, or in a later meeting. Before the bet, ask: *how long is your longest job, and how long is your grace period?* Few people know both.',
+        'These runs also suit a later meeting. Before the bet, ask: *how long is your longest job, and how long is your grace period?* Few people know both.',
       sections: ['deploy-mid-job'],
     },
     {

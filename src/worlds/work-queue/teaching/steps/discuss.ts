@@ -18,6 +18,7 @@ const neverRetry: Step<WorkQueuePresetId> = {
   sections: ['discuss'],
   removedFields: { 'never-retry': 'Which failures should never be retried?' },
   hidesRun: true,
+  mentions: [{ of: ['visibility-too-short', 'last-level'], text: 'Come back to duplicates in the Test stage.' }],
   more: [
     {
       label: 'Why not retry forever?',
@@ -88,6 +89,12 @@ export const discuss: readonly Step<WorkQueuePresetId>[] = [
     notes:
       'Have everyone write before they talk, because a guess that isn’t written down soon turns into “I knew that”. Let them talk in pairs, then hear two or three answers without judging them. Ask: *and if the worker crashes?* If they disagree, go back to the first run and to the crash. If nobody makes the common mistake, move on.',
     sections: ['discuss'],
+    mentions: [
+      { of: ['recap'], text: 'You’ll see your answer again later.' },
+      { of: ['naive', 'worker-dies'], text: 'If they disagree, go back to the first run and to the crash.' },
+      { of: ['naive'], text: 'to the first run and ' },
+      { of: ['worker-dies'], text: ' and to the crash' },
+    ],
     more: [
       {
         label: 'How would you notice a loss?',
@@ -119,6 +126,10 @@ export const discuss: readonly Step<WorkQueuePresetId>[] = [
     say: 'Backoff helps with **transient** (temporary) failures. But job 3, `passport-3.jpg`, is corrupt and fails every time. This queue keeps jobs in order, so a failed job returns to the front.\n\nWatch jobs 3 and 4.',
     notes: 'Ask: *what would you do with passport-3.jpg?* They will write that fix themselves, in the level *Poison*.',
     sections: ['poison'],
+    mentions: [
+      { of: ['exponential', 'herd-with-jitter'], text: 'Backoff helps with', otherwise: 'Retries help with' },
+      { of: ['build'], text: 'They will write that fix themselves, in the level *Poison*.' },
+    ],
     more: [
       { label: 'Try the fix', steps: [deliveryLimit] },
       {
@@ -139,6 +150,7 @@ export const discuss: readonly Step<WorkQueuePresetId>[] = [
             notes:
               'The chart is drawn from the code that runs the worker. The `catch` that everyone writes in Implement decides what happens after that arrow.',
             sections: ['worker-states'],
+            mentions: [{ of: ['build'], text: 'that everyone writes in Implement', otherwise: 'in a worker’s code' }],
           },
         ],
       },

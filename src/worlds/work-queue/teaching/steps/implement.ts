@@ -129,6 +129,7 @@ export const implement: readonly Step<WorkQueuePresetId>[] = [
     notes:
       'Form pairs now, with one laptop each. Each point is one level, and the code carries over from level to level.',
     sections: [],
+    needs: ['build'],
   },
   {
     kind: 'program',

@@ -33,7 +33,7 @@ export const observe: readonly Step<WorkQueuePresetId>[] = [
     title: 'Try again immediately',
     preset: 'retry-at-once',
     minutes: 3.5,
-    say: 'Workers now fetch each photo from a service called the **photo store**. If that fails, they retry immediately, and give up after {maxAttempts} attempts.',
+    say: 'Here, workers fetch each photo from a service called the **photo store**. If that fails, they retry immediately, and give up after {maxAttempts} attempts.',
     notes:
       'This is nearly everyone’s first idea. Ask how long an outage it survives: less than two seconds. Collect better ideas: the next step tries some.',
     ifRunningLate: 'Don’t collect ideas.',
@@ -42,6 +42,13 @@ export const observe: readonly Step<WorkQueuePresetId>[] = [
     // The preset's verdict would name the fix, which the learner chooses in the next step.
     after:
       'A job is lost when it uses up all its attempts while the photo store is still down. Every retry also adds load to a service that’s already in trouble.',
+    mentions: [
+      {
+        of: ['exponential'],
+        text: 'Collect better ideas: the next step tries some.',
+        otherwise: 'Collect better ideas, such as waiting longer after each failure.',
+      },
+    ],
   },
   {
     kind: 'fix',
@@ -136,5 +143,6 @@ export const observe: readonly Step<WorkQueuePresetId>[] = [
     notes:
       'Read the loop aloud, and point at the marks beside it: they show where each worker waits. The answer is `queue.delete`: any failure between it and the save loses the job. Ask who has written such a loop. Nobody types yet.',
     sections: [],
+    mentions: [{ of: ['build'], text: 'Nobody types yet.' }],
   },
 ];

@@ -1,3 +1,4 @@
+import { formatChecklist } from '../../../../curriculum/checklist.ts';
 import type { Detour, Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
@@ -137,6 +138,7 @@ const thisWeek: Step<WorkQueuePresetId> = {
   hidesRun: true,
   notes: 'Everyone writes, and three people read theirs aloud.',
   sections: ['this-week'],
+  mentions: [{ of: ['where-is-the-job'], text: 'Do you still agree with your earlier answer?' }],
 };
 
 const deadLetters: Step<WorkQueuePresetId> = {
@@ -184,6 +186,17 @@ const deadLetters: Step<WorkQueuePresetId> = {
 
 const { getFix } = createFixLookup(fixTexts);
 
+const checklist = [
+  {
+    of: ['naive', 'worker-dies', 'starter', 'build'],
+    text: 'Delete a job after the work, so delivery is **at-least-once**, not **at-most-once**.',
+  },
+  { of: ['race', 'visibility-too-short'], text: 'Make the **visibility timeout** longer than the work.' },
+  { of: ['exponential', 'herd-with-jitter', 'build'], text: 'Retry with **backoff** and **jitter**.' },
+  { of: ['poison', 'build', 'dead-letters'], text: 'Send **poison messages** to a monitored **dead-letter queue**.' },
+  { of: ['idempotent', 'last-level'], text: 'Expect duplicates, and use **idempotency** to make them harmless.' },
+];
+
 export const reflect: readonly Step<WorkQueuePresetId>[] = [
   {
     kind: 'read',
@@ -195,6 +208,13 @@ export const reflect: readonly Step<WorkQueuePresetId>[] = [
     say: '**Retrying inside the worker**, as shown here, only suits short delays, because the worker stays busy, the visibility timeout keeps running, and a crash resets the attempt count.\n\n**Returning the job to the queue** frees the worker. Any worker can retry the job, and the queue counts its deliveries.',
     notes:
       'The picture shows retries inside the worker, without any wait. Ask who wrote a retry loop, and who called `queue.release`. A loop that outlasts the visibility timeout shares its job with a second worker, and the delivery limit never sees its attempts. A returned job starts from the beginning, and later jobs may overtake it. Polly and the SDKs retry inside the worker, so many systems do both, and the attempts multiply.',
+    mentions: [
+      {
+        of: ['build'],
+        text: 'Ask who wrote a retry loop, and who called `queue.release`.',
+        otherwise: 'Ask who has written such a retry loop.',
+      },
+    ],
     more: [{ label: 'On call: rescue the dead letters', steps: [deadLetters] }],
   },
   {
@@ -206,14 +226,22 @@ export const reflect: readonly Step<WorkQueuePresetId>[] = [
     minutes: 3,
     hidesRun: true,
     part: 'takeaways',
-    moreFixes: [getFix('dead-letter-queue'), getFix('retry-in-queue'), getFix('heartbeat')],
-    say: `- Delete a job after the work, so delivery is **at-least-once**, not **at-most-once**.
-- Make the **visibility timeout** longer than the work.
-- Retry with **backoff** and **jitter**.
-- Send **poison messages** to a monitored **dead-letter queue**.
-- Expect duplicates, and use **idempotency** to make them harmless.`,
+    moreFixes: [
+      { ...getFix('ack-after-work'), of: ['naive', 'starter', 'build'] },
+      { ...getFix('backoff'), of: ['build'] },
+      { ...getFix('dead-letter-queue'), of: ['poison', 'build', 'dead-letters'] },
+      { ...getFix('retry-in-queue'), of: ['build', 'where-to-retry'] },
+      { ...getFix('idempotent'), of: ['last-level'] },
+      { ...getFix('heartbeat'), of: ['visibility-too-short'] },
+    ],
+    say: formatChecklist(checklist),
     notes:
       'Ask one pair what their program still gets wrong. Then ask: *who counts the jobs in your system?* Everyone copies the link of the run that they want to keep. It replays exactly what they saw, including what they did. Press “Keep this workshop”. With ten minutes to spare, press *Tools* and open “All fixes compared, and your own queue”.',
+    mentions: [
+      ...checklist,
+      { of: ['herd-with-jitter', 'rule'], text: ' and **jitter**' },
+      { of: ['build'], text: 'Ask one pair what their program still gets wrong. Then ask:', otherwise: 'Ask:' },
+    ],
     more: [
       { label: 'All fixes compared, and your own queue', steps: [strategies, thisWeek] },
       stillBroken,

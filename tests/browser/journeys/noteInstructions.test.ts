@@ -1,0 +1,52 @@
+import { workshops } from '../../curriculum/support/workshops.ts';
+import { button, expect, PROJECTOR, panel, pressProcess, primaryButton } from '../../support/journey.ts';
+import { liveTest as test } from '../../support/liveSession.ts';
+
+const SWITCH = 'Everyone may break it';
+
+/** The steps whose notes ask for the switch, with the buttons that the same sentence says to press first. */
+const cases = workshops.flatMap(({ lesson, placed }) =>
+  placed.flatMap(({ step }) => {
+    const sentence = step.notes?.split('. ').find((one) => one.includes(SWITCH));
+    return sentence
+      ? {
+          lesson: lesson.id,
+          step: step.id,
+          presses: [...sentence.matchAll(/\*([^*]+)\*(?=,| and)/g)].map((match) => match[1]!),
+        }
+      : [];
+  }),
+);
+
+test.for(cases)(
+  'a phone can break the run as the notes of $step in $lesson say',
+  async ({ lesson, step, presses }, { room }) => {
+    const wall = await room.openPresenter(PROJECTOR);
+    const phone = await room.openParticipant();
+    const notes = await room.openNotes();
+    await wall.getByRole('dialog').getByText('1 here').waitFor();
+    await wall.keyboard.press('Escape');
+    await wall.evaluate((hash) => location.assign(hash), `#/learn/${lesson}?step=${step}`);
+    await button(wall, 'Facilitator').waitFor();
+    // Reads the label and clicks in one task, because the verdict can replace the button at any moment.
+    const leadOn = () =>
+      primaryButton(wall).evaluate((primary: HTMLElement) => {
+        const isOver = /^(Next|Choose a fix|Try the fix)$/.test(primary.textContent);
+        if (!isOver && primary.textContent !== 'Pause') primary.click();
+        return isOver;
+      });
+    await expect.poll(leadOn, { interval: 500 }).toBe(true);
+
+    for (const name of presses) await panel(wall).getByRole('button', { name, exact: true }).click();
+    await notes.getByRole('switch', { name: SWITCH }).click();
+    await phone.getByText('Break it!').waitFor();
+    const target = phone.locator(
+      ['worker', 'coordinator', 'server', 'consumer'].map((kind) => `[data-address^="${kind}"]`).join(),
+    );
+    await pressProcess(phone, (await target.last().getAttribute('data-address'))!, 'tap');
+    await wall
+      .getByText(/ (killed|restarted) .+\.$/)
+      .first()
+      .waitFor();
+  },
+);

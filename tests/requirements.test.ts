@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { engines } from '../package.json';
-import { preparationSteps } from '../src/curriculum/facilitating.ts';
+import { getPreparationSteps } from '../src/curriculum/facilitating.ts';
+import type { Step } from '../src/curriculum/step.ts';
 import { describeDotnetSdk, NODE_REQUIREMENT } from '../src/package/requirements.ts';
 
 const PROGRAMS = describeDotnetSdk('programs');
@@ -18,8 +19,13 @@ test('the Node versions are those of `engines`', () => {
   expect(listVersions(NODE_REQUIREMENT)).toEqual(listVersions(engines.node));
 });
 
-test('the run sheet asks for Node and both SDKs', () => {
-  expect(listRequirements(preparationSteps.join('\n'))).toEqual(new Set(ALL));
+test.each([
+  { steps: [{ kind: 'program', task: 'build' }], expected: [NODE_REQUIREMENT, PROGRAMS] },
+  { steps: [{ kind: 'program', task: 'build' }, { kind: 'code' }], expected: [NODE_REQUIREMENT, RULES] },
+  { steps: [{ kind: 'program', task: 'watch' }], expected: [] },
+])('the run sheet asks for what its steps need: $expected', ({ steps, expected }) => {
+  const text = getPreparationSteps(steps as Step[], { language: 'csharp' }).join('\n');
+  expect(listRequirements(text)).toEqual(new Set(expected));
 });
 
 test.each([

@@ -73,6 +73,7 @@ const JOURNEYS = [
   'untrustedCode',
   'wall',
   'watch',
+  'workshopPlan',
   'workshop',
 ].map((name) => `tests/browser/journeys/${name}.`);
 

@@ -1,27 +1,52 @@
 import { describeDotnetSdk, NODE_REQUIREMENT } from '../package/requirements.ts';
-import type { Contingency } from './lesson.ts';
+import { type Contingency, PLAYGROUND_STEP_ID } from './lesson.ts';
+import type { Plan } from './plan.ts';
+import { isExercise, type Step } from './step.ts';
 
-/** What the facilitator does before any workshop. */
-export const preparationSteps: readonly string[] = [
-  'Ask everyone to bring a phone, and each pair a laptop for the exercise: a phone only chooses among finished pieces of code. Bring paper, pens and a board.',
-  `TypeScript needs only a browser. For C#, people install ${NODE_REQUIREMENT} and the ${describeDotnetSdk('programs')} beforehand. Exercises with a single rule need the ${describeDotnetSdk('rules')}. The editor’s C# option has the package and the command.`,
-  'The day before, open the workshop on the laptop that projects. Play its first run, and write its code yourself. All minutes here are estimates, so note how long you take.',
-  'In the room, start live mode on that laptop. “For trainers”, on the page Workshops, has the two steps. Everyone scans the QR code. Choose the workshop below it, and press “Begin”.',
-  'The minutes above the step open a menu with your notes, in a second window. A QR code there brings them to your own phone.',
-  'One button leads the whole workshop. Page Down or a clicker presses it, too. “Tools” shows the other controls. “Everyone may break it” in your notes lets the phones inject faults.',
-  'At a goal, each phone tries by itself until you press “Show a solution”. At a choice, the phones vote, and the screen runs the options by their votes.',
-  'If phones can’t reach your laptop, open a hosted page, choose “Projector” in its menu, and show “QR code for the room”. There, the room bets with fingers.',
+/** The SDK that people need to do these steps in C#. Undefined if nobody writes code. */
+export function findDotnetSdk(steps: readonly Step[]): string | undefined {
+  if (steps.some(({ kind }) => kind === 'code')) return describeDotnetSdk('rules');
+  return steps.some(isExercise) ? describeDotnetSdk('programs') : undefined;
+}
+
+function listEquipment(steps: readonly Step[], { language }: Plan): readonly string[] {
+  const sdk = findDotnetSdk(steps);
+  if (sdk === undefined) return ['Ask everyone to bring a phone. Bring paper, pens and a board.'];
+  return [
+    'Ask everyone to bring a phone, and each pair a laptop for the exercise: a phone only chooses among finished pieces of code. Bring paper, pens and a board.',
+    language === 'csharp'
+      ? `For C#, people install ${NODE_REQUIREMENT} and the ${sdk}. The plan has no time for that, so send the message from this run sheet’s page a few days ahead. Anyone whose laptop isn’t ready can write TypeScript in the browser.`
+      : `TypeScript needs only a browser. For C#, people install ${NODE_REQUIREMENT} and the ${sdk} beforehand. Choose C# in your plan to get a message that you can send them.`,
+  ];
+}
+
+/** What the facilitator does before leading these steps. */
+export const getPreparationSteps = (steps: readonly Step[], plan: Plan): readonly string[] => [
+  ...listEquipment(steps, plan),
+  `The day before, open the workshop on the laptop that projects. Play its first run${steps.some(isExercise) ? ', and write its code yourself' : ''}. All minutes here are estimates, so note how long you take.`,
+  'With live mode, the phones follow your screen. “For trainers”, on the page Workshops, says how to start it. Everyone scans the QR code. Choose the workshop, length and language there, or paste your plan’s link, and press “Begin”.',
+  'With only a hosted page, press “Open on the screen” on this run sheet, and show “QR code for the room” from your menu. People then move on by themselves. Count their hands at each bet, and enter the numbers on the screen.',
+  'The minutes above the step open your menu. “Facilitator notes” opens a second window, and a QR code there brings the notes to your own phone.',
+  'One button leads the whole workshop. Page Down or a clicker presses it, too. “Tools” shows the other controls. In live mode, “Everyone may break it” in your notes lets the phones inject faults.',
+  'At a goal, each phone tries by itself until you press “Show a solution”. At a choice, the room votes, and the screen runs the options by their votes.',
 ];
+
+/** For the notes of a workshop's last step. */
+export const TAKE_HOME_NOTES = 'Before people leave, ask them to press *Download my work* on their own devices.';
 
 /** Opens the notes of a workshop's first step with the editor. */
 export const PAIRING_NOTES =
   'Work in pairs at a laptop. One types, the other predicts each run, and they swap after each level. A phone chooses among edits instead. *Use a solution* lets a slow pair catch up.';
 
 /** What to do when the network fails. */
-export const offlineTips: readonly string[] = [
+export const getOfflineTips = (steps: readonly Step[]): readonly string[] => [
   'The screen plays on: the page needs no network once it is loaded.',
   'The room bets with fingers: on three, everyone shows answer 1, 2 or 3. Then they call out what to break.',
-  'For Implement, several people share a laptop that had opened the page before. Otherwise write the code together, on the screen.',
+  ...(steps.some(isExercise)
+    ? [
+        'For the exercise, several people share a laptop that had opened the page before. Otherwise write the code together, on the screen.',
+      ]
+    : []),
 ];
 
 /** What to do when the trainer's computer fails. */
@@ -32,14 +57,22 @@ export const recoveryTips: readonly string[] = [
 ];
 
 /** Troubleshooting tips for every workshop; each run sheet adds its own. */
-export const commonContingencies: readonly Contingency[] = [
+export const getCommonContingencies = (steps: readonly Step[]): readonly Contingency[] => [
   { when: 'Nobody bets', then: '“There is no prize, and no name on your bet.” Then play the run immediately.' },
   { when: 'Everybody is right', then: '“Who can explain it to someone who isn’t?” Then skip the next question.' },
-  { when: 'A pair is stuck', then: '“Which check is the first red one? Watch only that run.”' },
+  ...(steps.some(isExercise)
+    ? [{ when: 'A pair is stuck', then: '“Which check is the first red one? Watch only that run.”' }]
+    : []),
   { when: 'Someone has broken everything', then: 'Put their link on the screen. This is the best moment of the day.' },
   { when: 'A phone shows something else', then: '“Press ‘With the screen’.” On a hosted page: “Open the link again.”' },
   {
     when: 'You are ten minutes late',
-    then: 'Leave the playground as homework, and follow “If you are late” at each step. Never skip the exercise or the recap.',
+    then: [
+      steps.some(({ id }) => id === PLAYGROUND_STEP_ID) && 'Leave the playground as homework.',
+      'Follow “Running late?” at each step, or choose “Skip this step” in the step menu.',
+      steps.some(isExercise) && 'Never skip the exercise.',
+    ]
+      .filter(Boolean)
+      .join(' '),
   },
 ];

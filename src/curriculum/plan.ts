@@ -15,8 +15,8 @@ export type PlanLength = (typeof PLAN_LENGTHS)[number];
 export type AboutSteps = { readonly of?: readonly string[] };
 
 /** More than any workshop has. A link's further ids are ignored. */
-export const MAX_PLAN_STEPS = 200;
-export const MAX_STEP_ID_LENGTH = 100;
+const MAX_PLAN_STEPS = 200;
+const MAX_STEP_ID_LENGTH = 100;
 
 /** The ids aren't validated here, because the workshop's steps load later. */
 export function parsePlan(query: URLSearchParams): Plan {

@@ -1,11 +1,27 @@
 import { describeValue } from '../simulation/scenarios/validation.ts';
 import { formatList } from '../utils/text.ts';
 import type { Addition, ResolvedPlan } from './resolvePlan.ts';
+import type { Step } from './step.ts';
 
 const MAX_NAMED_IDS = 3;
 
-export const describeAddition = ({ step, neededBy }: Addition): string =>
-  `“${step.title}” is included, because “${neededBy.title}” needs it.`;
+const listTitles = (steps: readonly Step[]): string => formatList(steps.map(({ title }) => `“${title}”`));
+
+/** Empty without any. */
+export function describeAdditions(additions: readonly Addition[]): string {
+  if (additions.length === 0) return '';
+  const added = additions.map(({ step }) => step);
+  const named = [...new Set(additions.map(({ neededBy }) => neededBy))].filter((step) => !added.includes(step));
+  const needs = named.length === 1 ? 'needs' : 'need';
+  return `${listTitles(named)} ${needs} ${listTitles(added)}, so the plan has ${added.length === 1 ? 'that' : 'those'} too.`;
+}
+
+/** Empty if no other step went with the removed one. */
+export function describeRemovals(removed: Step, dependants: readonly Step[]): string {
+  if (dependants.length === 0) return '';
+  const [needs, theyAre] = dependants.length === 1 ? ['needs', 'it’s'] : ['need', 'they’re'];
+  return `${listTitles(dependants)} ${needs} “${removed.title}”, so ${theyAre} left out too.`;
+}
 
 function describeUnknownIds(ids: readonly string[]): string {
   const named = ids.slice(0, MAX_NAMED_IDS).map((id) => describeValue(id));

@@ -1,6 +1,6 @@
 import { stageIds } from './lesson.ts';
 import { findStep, getLessonPath, type PlacedStep } from './lessonPath.ts';
-import type { AboutSteps, Plan, PlanLength } from './plan.ts';
+import { type AboutSteps, PLAN_LENGTHS, type Plan, type PlanLength } from './plan.ts';
 import type { Detour, Step } from './step.ts';
 import { getNeeds, listPlannableSteps } from './stepNeeds.ts';
 import type { WorkshopContent } from './workshop.ts';
@@ -40,6 +40,10 @@ export function resolvePlan(content: WorkshopContent, { steps: ids = [], languag
 /** The steps that fill a slot. Undefined for the whole main path. */
 export const getPlanSteps = ({ shortPlans }: WorkshopContent, length: PlanLength): Plan['steps'] =>
   length === 90 ? undefined : shortPlans?.[length];
+
+/** The slot whose steps a resolved plan has, if any. */
+export const findPlanLength = (content: WorkshopContent, { steps }: Plan): PlanLength | undefined =>
+  PLAN_LENGTHS.find((length) => getPlanSteps(content, length)?.join() === steps?.join());
 
 /** The page compares steps by identity, so a plan's content must outlast the link that named it. */
 const cache = new WeakMap<WorkshopContent, Map<string, WorkshopContent>>();

@@ -1,6 +1,6 @@
 import { sum } from '../utils/math.ts';
 import type { PlacedStep } from './lessonPath.ts';
-import type { Step } from './step.ts';
+import { isExercise } from './step.ts';
 
 export const BREAK_MINUTES = 5;
 /** A shorter lesson has no break. */
@@ -14,8 +14,6 @@ export type ScheduledStep = PlacedStep & {
 };
 
 const getMinutes = (steps: readonly PlacedStep[]): number => sum(steps.map(({ step }) => step.minutes));
-
-const isExercise = (step: Step): boolean => step.kind === 'code' || (step.kind === 'program' && step.task === 'build');
 
 /** The step after which the break is: the end of a stage or of an exercise, whichever is nearest to the middle. */
 function findStepBeforeBreak(steps: readonly PlacedStep[]): PlacedStep | undefined {

@@ -183,6 +183,10 @@ export type Step<Id extends string = string> =
 
 export const isPlayed = (step: Step): step is RunStep | FixStep => step.kind === 'run' || step.kind === 'fix';
 
+/** Whether people write code at this step. */
+export const isExercise = (step: Step): boolean =>
+  step.kind === 'code' || (step.kind === 'program' && step.task === 'build');
+
 /** Whether `next` is a choice of fixes for the problem that `step` shows. A choice may also bring a problem of its own. */
 export function isChoiceAfter(step: Step, next: Step | undefined): boolean {
   if (next === undefined || !isPlayed(next) || next.choice === undefined) return false;

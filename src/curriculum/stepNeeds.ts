@@ -51,3 +51,12 @@ export function getNeeds({ main, all }: LessonPath, { step, index, previous, det
   const implied = [followsPrevious ? (previous ?? detour?.from) : undefined, recalled?.step.id, earlierBuild?.step.id];
   return [...new Set([...implied.filter((id) => id !== undefined), ...(step.needs ?? [])])];
 }
+
+/** The steps that need this one, directly or through others. */
+export function listDependants(path: LessonPath, id: string): readonly Step[] {
+  const ids = new Set([id]);
+  // The loop also visits the ids that it adds.
+  for (const needed of ids)
+    for (const placed of path.all.values()) if (getNeeds(path, placed).includes(needed)) ids.add(placed.step.id);
+  return [...ids].slice(1).map((dependant) => path.all.get(dependant)!.step);
+}

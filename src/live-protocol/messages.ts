@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { MAX_PLAN_STEPS, MAX_STEP_ID_LENGTH } from '../curriculum/plan.ts';
 import { SIDES } from '../simulation/scenarios/compare.ts';
 import { STAGE_VIEWS } from '../simulation/scenarios/stageView.ts';
 import { LIVE_LIMITS } from './limits.ts';
@@ -59,10 +58,9 @@ export const pollSchema = v.strictObject({
 
 const name = v.pipe(v.string(), v.regex(/^[\w-]{0,40}$/));
 
-const stepId = v.pipe(v.string(), v.maxLength(MAX_STEP_ID_LENGTH), v.regex(/^[\w-]+$/));
-
+/** The steps and the language that the trainer has chosen. */
 const plan = v.strictObject({
-  steps: v.optional(v.pipe(v.array(stepId), v.maxLength(MAX_PLAN_STEPS), v.readonly())),
+  steps: v.optional(v.pipe(v.array(name), v.maxLength(200), v.readonly())),
   language: v.optional(v.literal('csharp')),
 });
 

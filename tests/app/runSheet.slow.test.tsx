@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import RunSheetPage from '../../src/app/pages/RunSheetPage.tsx';
+import RunSheetPage from '../../src/app/pages/run-sheet/RunSheetPage.tsx';
 import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
 import { getLessonSteps } from '../../src/features/lessons/lessonSteps.ts';
 import { lessons } from '../../src/worlds/registry/lessons.ts';
@@ -9,7 +9,7 @@ import { preset } from '../features/panels/testSession.tsx';
 
 async function openSheet(id: string) {
   const { main } = getLessonPath(await getLessonSteps(lessons.find((lesson) => lesson.id === id)!).load());
-  render(<RunSheetPage id={id} />);
+  render(<RunSheetPage id={id} query={new URLSearchParams()} />);
   await screen.findByText('Break.');
   const getRow = (step: string) => document.querySelector(`table a[href$="step=${step}"]`)!.closest('tr')!.textContent;
   return {

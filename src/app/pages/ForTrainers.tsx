@@ -21,8 +21,8 @@ export function ForTrainers() {
         For trainers
       </h2>
       <p className={page.paragraph}>
-        Each workshop above has a run sheet, which prints on at most four A4 pages. It says what to show, what to ask,
-        and what to leave out when time is short.
+        Each workshop above has a run sheet, where you choose its steps for 90, 45 or 20 minutes, and TypeScript or C#.
+        It says what to show and what to ask, and the main path prints on at most four A4 pages.
       </p>
       <h3 className={page.subheading}>In the room</h3>
       <p className={page.paragraph}>

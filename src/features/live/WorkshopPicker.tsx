@@ -1,36 +1,117 @@
 import { useState } from 'react';
+import type { Lesson } from '../../curriculum/lesson.ts';
+import { getPlanKeys, PLAN_LENGTHS, type Plan, parsePlan } from '../../curriculum/plan.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
+import { parseRoute, to } from '../../state/route.ts';
 import { Button, Select } from '../../ui/index.ts';
 import { lessons } from '../../worlds/registry/lessons.ts';
+import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
+import { LANGUAGE_OPTIONS, toPlanLanguage } from '../lessons/planOptions.ts';
+import { LaptopCheck } from '../package/LaptopCheck.tsx';
 import type { LiveNotes } from '../presenter/notesContext.ts';
-import styles from './Live.module.css';
+import styles from './WorkshopPicker.module.css';
 
 type WorkshopPickerProps = { readonly notes: LiveNotes; readonly onDone: () => void };
 
-/** A whole title, such as “Raft: a queue that survives crashes”, is too long for the field. */
-const getTopic = (title: string) => title.split(':')[0];
+type PlannedLesson = { readonly id: string; readonly plan: Plan };
 
-/** Opens a workshop, or one of the trainer's own lessons. The one that is already open stays at its step. */
+/** The option for steps that the trainer has ticked on a run sheet. */
+const OWN_STEPS = 'own';
+
+/** A whole title, such as “Raft: a queue that survives crashes”, is too long for the field. */
+const getLabel = ({ number, title }: Lesson) => `Workshop ${number}: ${title.split(':')[0]}`;
+
+function getSteps(lessonId: string, length: string): Plan['steps'] {
+  const shortPlans = workshops.find(({ lesson }) => lesson === lessonId)?.shortPlans;
+  return length === '45' || length === '20' ? shortPlans?.[length] : undefined;
+}
+
+const getLength = ({ id, plan }: PlannedLesson): string =>
+  PLAN_LENGTHS.map(String).find((length) => getSteps(id, length)?.join() === plan.steps?.join()) ?? OWN_STEPS;
+
+/** The plan in a link to a workshop or to its run sheet, from any site. */
+function findLinkedPlan(link: string): PlannedLesson | undefined {
+  const route = parseRoute(link.slice(link.indexOf('#') + 1).trim());
+  const id = route.page === 'lesson' || route.page === 'run-sheet' ? route.lesson : undefined;
+  const lesson = lessons.find((candidate) => candidate.id === id);
+  return lesson && { id: lesson.id, plan: parsePlan(route.query) };
+}
+
+/** Opens a workshop with its plan, or one of the trainer's own lessons. What is already open stays at its step. */
 export function WorkshopPicker({ notes, onDone }: WorkshopPickerProps) {
   const options = [
-    ...lessons.map(({ id, number, title }) => ({ value: id, label: `Workshop ${number}: ${getTopic(title)}` })),
+    ...lessons.map((lesson) => ({ value: lesson.id, label: getLabel(lesson) })),
     ...notes.getState().lessons.map(({ id, title }) => ({ value: id, label: title, group: 'Your own lessons' })),
   ];
-  const openId = usePositionStore(({ shown }) => shown?.lesson);
-  const [pickedId, setPickedId] = useState<string>();
-  const selected = options.find(({ value }) => value === (pickedId ?? openId)) ?? options[0]!;
-  const isOpen = selected.value === openId;
+  const shown = usePositionStore((state) => state.shown);
+  const open = options.some(({ value }) => value === shown?.lesson) ? shown : undefined;
+  const [picked, setPicked] = useState<PlannedLesson>();
+  const [link, setLink] = useState<string>();
+  const pick = picked ?? { id: open?.lesson ?? options[0]!.value, plan: open?.plan ?? {} };
+  const { id, plan } = pick;
+  const isWorkshop = lessons.some((lesson) => lesson.id === id);
+  const isOpen = id === open?.lesson && getPlanKeys(plan).join() === getPlanKeys(open.plan).join();
+  const length = link === undefined ? getLength(pick) : OWN_STEPS;
+  const isLinkInvalid = link !== undefined && findLinkedPlan(link) === undefined;
+
+  function choose(lessonId: string, minutes: string): void {
+    setLink(undefined);
+    setPicked({ id: lessonId, plan: { ...plan, steps: getSteps(lessonId, minutes) } });
+  }
+
+  function paste(text: string): void {
+    setLink(text);
+    setPicked(findLinkedPlan(text) ?? pick);
+  }
 
   function confirm(): void {
     onDone();
-    if (!isOpen) notes.execute({ do: 'goTo', lesson: selected.value });
+    if (!isOpen) notes.execute({ do: 'goTo', lesson: id, plan });
   }
   return (
-    <div className={styles.workshopPicker}>
-      <Select label="Workshop" hideLabel value={selected.value} options={options} onChange={setPickedId} />
-      <Button kind="primary" onClick={confirm}>
+    <div className={styles.picker}>
+      <Select label="Workshop" hideLabel value={id} options={options} onChange={(other) => choose(other, length)} />
+      {isWorkshop && (
+        <div className={styles.row}>
+          <Select
+            label="Length"
+            hideLabel
+            value={length}
+            options={[
+              ...PLAN_LENGTHS.map((minutes) => ({ value: String(minutes), label: `${minutes} minutes` })),
+              { value: OWN_STEPS, label: 'Your own steps' },
+            ]}
+            onChange={(minutes) => (minutes === OWN_STEPS ? setLink('') : choose(id, minutes))}
+          />
+          <Select
+            label="Language"
+            hideLabel
+            value={plan.language ?? 'typescript'}
+            options={LANGUAGE_OPTIONS}
+            onChange={(language) => setPicked({ id, plan: { ...plan, language: toPlanLanguage(language) } })}
+          />
+        </div>
+      )}
+      {link !== undefined && (
+        <div className={styles.link}>
+          <label>
+            Your plan’s link
+            <input type="text" value={link} onChange={(event) => paste(event.target.value)} />
+          </label>
+          <p role="status">
+            {link.trim() !== '' && isLinkInvalid && 'That link names no workshop. '}
+            Copy it from the{' '}
+            <a href={to.runSheet(id, plan)} target="_blank" rel="noopener">
+              run sheet
+            </a>
+            .
+          </p>
+        </div>
+      )}
+      <Button kind="primary" disabled={isLinkInvalid} onClick={confirm}>
         {isOpen ? 'Continue' : 'Begin'}
       </Button>
+      {isWorkshop && plan.language === 'csharp' && <LaptopCheck lessonId={id} />}
     </div>
   );
 }

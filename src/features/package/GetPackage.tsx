@@ -1,11 +1,18 @@
 import { useEffect } from 'react';
 import { packageFile } from '../../package/packageFile.prepared.ts';
-import { getOtherSiteUrl } from '../../state/absoluteUrl.ts';
+import { areLinksTemporary, getOtherSiteUrl } from '../../state/absoluteUrl.ts';
 import { to } from '../../state/route.ts';
 import { checkForNewVersion, UpdateButton, useNewVersion } from '../../ui/index.ts';
 
 /** `scripts/packaging/package.mjs` and the live server add this tag, because they put the package beside the page. */
 const isPackageBesidePage = (): boolean => document.querySelector('meta[name="package"]') !== null;
+
+/** The package's address for a message. Undefined if this page lacks it, or others may not reach it. */
+export function findPackageUrl(): string | undefined {
+  const isLocal = ['localhost', '127.0.0.1', '[::1]', ''].includes(location.hostname);
+  const isPublished = !isLocal && !areLinksTemporary() && getOtherSiteUrl() === undefined;
+  return isPublished && isPackageBesidePage() ? new URL(packageFile, document.baseURI).href : undefined;
+}
 
 /** A sentence that says how to get the package. It links to the file only if this site has it. */
 export function GetPackage() {

@@ -1,4 +1,5 @@
 import { useContext, useLayoutEffect, useRef, useState } from 'react';
+import { TAKE_HOME_NOTES } from '../../curriculum/facilitating.ts';
 import { type Lesson, PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
 import { findStep, getLessonPath, type PlacedStep } from '../../curriculum/lessonPath.ts';
 import { BREAK_MINUTES, getSchedule, type ScheduledStep } from '../../curriculum/schedule.ts';
@@ -22,6 +23,7 @@ import { RemoteNotesContext } from './notesContext.ts';
 import type { Interlude, NotesCommand, WallState } from './notesProtocol.ts';
 import { Remote } from './Remote.tsx';
 import { Scoreboard } from './Scoreboard.tsx';
+import { StepMarkup } from './StepMarkup.tsx';
 import { StepNotes } from './StepNotes.tsx';
 import { useNow } from './useNow.ts';
 
@@ -94,6 +96,7 @@ export function LessonNotes(props: LessonNotesProps) {
           <strong>{`After this step, take a break of ${BREAK_MINUTES} minutes.`}</strong>
         </p>
       )}
+      {placed === main.at(-1) && <StepMarkup step={step}>{TAKE_HOME_NOTES}</StepMarkup>}
       <nav className={styles.ways} aria-label="Other steps">
         {next && (
           <Button kind="plain" size="small" onClick={() => goTo(next.step.id)}>

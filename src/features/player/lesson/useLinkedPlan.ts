@@ -1,6 +1,6 @@
 import { useEffect, useMemo } from 'react';
 import { getPlanKeys, parsePlan } from '../../../curriculum/plan.ts';
-import { describeAddition, listPlanProblems } from '../../../curriculum/planNotices.ts';
+import { describeAdditions, listPlanProblems } from '../../../curriculum/planNotices.ts';
 import { type ResolvedPlan, resolvePlan } from '../../../curriculum/resolvePlan.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';
@@ -13,7 +13,7 @@ export function useLinkedPlan(whole: WorkshopContent, link: OpenLesson): Resolve
   const keys = getPlanKeys(link.plan).join('&');
   const resolved = useMemo(() => resolvePlan(whole, parsePlan(new URLSearchParams(keys))), [whole, keys]);
   const problems = listPlanProblems(resolved, link.unknownLanguage);
-  const notice = [...problems, ...resolved.additions.slice(0, 1).map(describeAddition)].join(' ');
+  const notice = [...problems, describeAdditions(resolved.additions)].join(' ').trim();
   const opened = useSession((state) => state.opened);
   // biome-ignore lint/correctness/useExhaustiveDependencies: opening the step's run clears the notice.
   useEffect(() => {

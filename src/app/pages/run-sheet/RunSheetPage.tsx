@@ -1,0 +1,232 @@
+import { Fragment, useState } from 'react';
+import {
+  findDotnetSdk,
+  getCommonContingencies,
+  getOfflineTips,
+  getPreparationSteps,
+  recoveryTips,
+  TAKE_HOME_NOTES,
+} from '../../../curriculum/facilitating.ts';
+import type { Lesson } from '../../../curriculum/lesson.ts';
+import { getLessonPath, type PlacedStep } from '../../../curriculum/lessonPath.ts';
+import { findUnknownLanguage, parsePlan } from '../../../curriculum/plan.ts';
+import { listPlanProblems } from '../../../curriculum/planNotices.ts';
+import { resolvePlan } from '../../../curriculum/resolvePlan.ts';
+import { BREAK_MINUTES, getSchedule, type ScheduledStep } from '../../../curriculum/schedule.ts';
+import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import { getLessonSteps } from '../../../features/lessons/lessonSteps.ts';
+import { InlineMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
+import { PlanContext, usePlan } from '../../../features/lessons/planContext.ts';
+import { useAnswerKey } from '../../../features/presenter/answerKey.tsx';
+import { StepMarkup } from '../../../features/presenter/StepMarkup.tsx';
+import { LessonQrDialog } from '../../../features/share/LessonQrDialog.tsx';
+import { getPermanentUrl, isServedLive } from '../../../state/absoluteUrl.ts';
+import { useLiveSession } from '../../../state/liveSession.ts';
+import { to, withPlan } from '../../../state/route.ts';
+import { CopyButton } from '../../../ui/CopyButton.tsx';
+import { Button, cx, Lazy, LinkButton, UpdateGate } from '../../../ui/index.ts';
+import { lessons } from '../../../worlds/registry/lessons.ts';
+import page from '../page.module.css';
+import { PlanEditor } from './PlanEditor.tsx';
+import styles from './RunSheetPage.module.css';
+import { SetupMessage } from './SetupMessage.tsx';
+
+type RunSheetPageProps = { readonly id: string | undefined; readonly query: URLSearchParams };
+type SheetProps = { readonly lesson: Lesson; readonly query: URLSearchParams };
+
+/** The facilitator's printable run sheet, generated from the steps of the plan that the URL names. */
+export default function RunSheetPage({ id, query }: RunSheetPageProps) {
+  const { language } = parsePlan(query);
+  const lesson = id === undefined ? lessons[0] : lessons.find((item) => item.id === id);
+  const sheet = (
+    <article className={cx(page.page, styles.paper)}>
+      <header>
+        <nav className={styles.workshops} aria-label="Workshops">
+          {lessons.map((item) => (
+            <a
+              key={item.id}
+              href={to.runSheet(item.id, { language })}
+              aria-current={item === lesson ? 'page' : undefined}
+            >
+              {`Workshop ${item.number}`}
+            </a>
+          ))}
+        </nav>
+        <h1 className={page.title}>
+          {lesson ? `Workshop ${lesson.number}. ${lesson.title}` : 'There is no such workshop'}
+        </h1>
+      </header>
+      {lesson ? (
+        <LazySheet key={lesson.id} lesson={lesson} query={query} />
+      ) : (
+        <p role="alert">{`The link names “${id}”.`}</p>
+      )}
+    </article>
+  );
+  return lesson ? sheet : <UpdateGate>{sheet}</UpdateGate>;
+}
+
+function LazySheet({ lesson, query }: SheetProps) {
+  return (
+    <Lazy name={`the run sheet of Workshop ${lesson.number}`} module={getLessonSteps(lesson)}>
+      {(content) => <Sheet lesson={lesson} query={query} whole={content} />}
+    </Lazy>
+  );
+}
+
+function Sheet({ lesson, query, whole }: SheetProps & { readonly whole: WorkshopContent }) {
+  const resolved = resolvePlan(whole, parsePlan(query));
+  const { content, plan } = resolved;
+  const { main } = getLessonPath(content);
+  const steps = main.map(({ step }) => step);
+  const dotnetSdk = plan.language === 'csharp' ? findDotnetSdk(steps) : undefined;
+  return (
+    <PlanContext value={plan}>
+      <PlanEditor
+        whole={whole}
+        resolved={resolved}
+        problems={listPlanProblems(resolved, findUnknownLanguage(query))}
+        onChange={(next) => location.replace(to.runSheet(lesson.id, next))}
+      />
+      <PlanActions lesson={lesson} />
+      {dotnetSdk && <SetupMessage lesson={lesson} dotnetSdk={dotnetSdk} />}
+      <section>
+        <h2 className={page.heading}>Before you begin</h2>
+        <List items={getPreparationSteps(steps, plan)} />
+      </section>
+      <ScheduleTable lesson={lesson} steps={main} />
+      <div className={styles.behind}>
+        <section>
+          <h2 className={page.heading}>When this happens</h2>
+          <dl className={styles.happenings}>
+            {[...content.contingencies, ...getCommonContingencies(steps)].map((item) => (
+              <div key={item.when}>
+                <dt>{item.when}</dt>
+                <dd>
+                  <InlineMarkup>{item.then}</InlineMarkup>
+                </dd>
+              </div>
+            ))}
+          </dl>
+        </section>
+        <section>
+          <h2 className={page.heading}>Without a network</h2>
+          <List items={getOfflineTips(steps)} />
+          <h2 className={page.heading}>If the laptop or the tab fails</h2>
+          <List items={recoveryTips} />
+        </section>
+      </div>
+    </PlanContext>
+  );
+}
+
+/** Outside a live session, the screen opens in one named window, so that the run sheet stays open. */
+function useWallLink(): { readonly target: string | undefined } | undefined {
+  const live = useLiveSession();
+  // A live server has one wall. Any other window would open as a participant, or take the wall's place.
+  if (live === undefined && isServedLive()) return undefined;
+  return { target: live ? undefined : 'lockstep-wall' };
+}
+
+function PlanActions({ lesson }: { readonly lesson: Lesson }) {
+  const plan = usePlan();
+  const live = useLiveSession();
+  const wallLink = useWallLink();
+  const [isQrOpen, setQrOpen] = useState(false);
+  return (
+    <div className={cx(page.row, styles.screenOnly)}>
+      {wallLink && (
+        <LinkButton kind="primary" href={withPlan(`${to.lesson(lesson.id)}?theme=projector`, plan)} {...wallLink}>
+          Open on the screen
+        </LinkButton>
+      )}
+      <CopyButton text={getPermanentUrl(to.lesson(lesson.id, '', '', plan), live)}>Copy the plan’s link</CopyButton>
+      <Button onClick={() => setQrOpen(true)}>QR code for the room</Button>
+      <Button onClick={() => window.print()}>Print</Button>
+      {isQrOpen && <LessonQrDialog lesson={lesson} onClose={() => setQrOpen(false)} />}
+    </div>
+  );
+}
+
+function List({ items }: { readonly items: readonly string[] }) {
+  return (
+    <ul className={styles.list}>
+      {items.map((item) => (
+        <li key={item}>{item}</li>
+      ))}
+    </ul>
+  );
+}
+
+function ScheduleTable({ lesson, steps }: { readonly lesson: Lesson; readonly steps: readonly PlacedStep[] }) {
+  return (
+    <table className={cx(page.table, styles.rows)}>
+      <thead>
+        <tr>
+          <th scope="col">Minutes</th>
+          <th scope="col">On the screen</th>
+          <th scope="col">Notes</th>
+        </tr>
+      </thead>
+      <tbody>
+        {getSchedule(steps).map((row) => (
+          <Fragment key={row.step.id}>
+            <StepRow lesson={lesson} row={row} />
+            {row.isBeforeBreak && (
+              <tr>
+                <th scope="row">{`${row.toMinute}–${row.toMinute + BREAK_MINUTES}`}</th>
+                <td colSpan={2}>
+                  <strong>Break.</strong> Leave the screen as it is. Phones that have been locked rejoin automatically.
+                </td>
+              </tr>
+            )}
+          </Fragment>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+function StepRow({ lesson, row }: { readonly lesson: Lesson; readonly row: ScheduledStep }) {
+  const { step, fromMinute, toMinute } = row;
+  const key = useAnswerKey(step);
+  const isLast = row.next === undefined;
+  return (
+    <tr>
+      <th scope="row">{`${fromMinute}–${toMinute}`}</th>
+      <td data-head="On the screen">
+        <StepLink lesson={lesson} placed={row} />
+      </td>
+      <td data-head={key || step.notes || step.ifRunningLate || isLast ? 'Notes' : undefined}>
+        {step.kind === 'run' && step.goal && <StepMarkup step={step}>{step.say}</StepMarkup>}
+        {key && (
+          <p>
+            <strong>{key.question}</strong>
+          </p>
+        )}
+        {key?.answer && (
+          <div className={styles.answer}>
+            <span className={styles.label}>{key.label}</span>
+            <div>{key.answer}</div>
+          </div>
+        )}
+        <StepMarkup step={step}>{step.notes}</StepMarkup>
+        <StepMarkup step={step}>{step.ifRunningLate && `**Running late?** ${step.ifRunningLate}`}</StepMarkup>
+        {isLast && <StepMarkup step={step}>{TAKE_HOME_NOTES}</StepMarkup>}
+      </td>
+    </tr>
+  );
+}
+
+function StepLink({ lesson, placed }: { readonly lesson: Lesson; readonly placed: PlacedStep }) {
+  const plan = usePlan();
+  const wallLink = useWallLink();
+  const { step, stage, index } = placed;
+  const label = `${index + 1}. ${step.title}`;
+  if (wallLink === undefined) return label;
+  return (
+    <a href={to.lesson(lesson.id, stage, step.id, plan)} {...wallLink}>
+      {label}
+    </a>
+  );
+}

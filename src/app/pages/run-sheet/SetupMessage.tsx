@@ -1,0 +1,40 @@
+import type { Lesson } from '../../../curriculum/lesson.ts';
+import { findPackageUrl, GetPackage } from '../../../features/package/GetPackage.tsx';
+import { getLaptopCheck } from '../../../features/package/LaptopCheck.tsx';
+import { packageFile } from '../../../package/packageFile.prepared.ts';
+import { NODE_REQUIREMENT } from '../../../package/requirements.ts';
+import { CopyButton } from '../../../ui/CopyButton.tsx';
+import page from '../page.module.css';
+import styles from './RunSheetPage.module.css';
+
+type SetupMessageProps = { readonly lesson: Lesson; readonly dotnetSdk: string };
+
+/** What a trainer sends to a room that writes C#, so that nobody installs anything during the workshop. */
+export function SetupMessage({ lesson, dotnetSdk }: SetupMessageProps) {
+  const packageUrl = findPackageUrl();
+  const message = [
+    'We’ll write C# in the workshop, and there’s no time for setup. Please prepare your laptop beforehand, and bring your phone too.',
+    '',
+    `1. Install ${NODE_REQUIREMENT} and the ${dotnetSdk}.`,
+    `2. ${packageUrl ? `Download ${packageUrl}` : `Save the attached ${packageFile}`} into a new folder.`,
+    '3. Run this command in that folder. If PowerShell blocks npx, type npx.cmd instead.',
+    '',
+    getLaptopCheck(lesson.id),
+    '',
+    'Your laptop is ready if the starter code runs and fails a check. You’ll fix that code in the workshop, so keep the folder. If you get an error instead, send it to me.',
+  ].join('\n');
+  return (
+    <section className={styles.screenOnly} aria-label="Send this beforehand">
+      <h2 className={page.heading}>Send this beforehand</h2>
+      {packageUrl === undefined && (
+        <p className={styles.hint}>
+          <GetPackage /> Attach it to the message.
+        </p>
+      )}
+      <blockquote className={styles.message}>{message}</blockquote>
+      <CopyButton size="small" text={message}>
+        Copy the message
+      </CopyButton>
+    </section>
+  );
+}

@@ -152,6 +152,8 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   files: ['features/share/openFile.ts'],
   work: ['features/work/workActions.tsx'],
   share: ['features/share/ShareDialog.tsx'],
+  // The steps, the notes and a program's page share these, and none of them should load the others.
+  'csharp-names': ['grader/programs/csharpNames.ts', 'features/lessons/planContext.ts'],
   authoring: ['features/authoring/authoringComponents.ts'],
   lessons: ['features/player/lessonComponents.ts', 'features/authoring/lessons/'],
   ...Object.fromEntries(WORLD_IDS.map((id) => [`lesson-${id}`, [`worlds/${id}/teaching/workshop.ts`]])),
@@ -172,6 +174,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   editor: ['features/exercises/editorComponents.ts'],
   'programs-shared': ['worlds/shared/programs/', 'simulation/programs/'],
   programs: ['features/programs/'],
+  'csharp-programs': ['features/presenter/csharpPrograms.ts'],
   'programs-recap': ['features/programs/recap/'],
   'project-zip': ['export/projectZip.ts'],
   // Raft's two programs share it, and neither should load the other.

@@ -81,6 +81,7 @@ const JOURNEYS = [
 const BASICS = [
   'tests/compatibility.',
   'tests/dotnet/command.',
+  'tests/dotnet/starterRecordings.',
   'tests/grader/sandbox.',
   'tests/playback/followPresenter.',
   'tests/playback/session.',

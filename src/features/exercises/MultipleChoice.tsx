@@ -12,6 +12,7 @@ import {
   withStopAtFailure,
 } from '../../worlds/shared/exercises/exercise.ts';
 import { useLessonHost } from '../lessons/lessonContext.ts';
+import { usePlan } from '../lessons/planContext.ts';
 import { RUN_CHECKS_LABEL, useStepTask } from '../lessons/stepTask.ts';
 import { ApiReference } from './ApiReference.tsx';
 import { gradeInWorker } from './gradeInWorker.ts';
@@ -64,6 +65,7 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
   const [selectedId, setSelectedId] = useState([...results.keys()].at(-1));
   const participant = useParticipant();
   const { onOpen } = useLessonHost();
+  const { language } = usePlan();
   const versions = exercise.multipleChoiceIds.map(
     (versionId) => getRuleVersions(exercise).find(({ id }) => id === versionId)!,
   );
@@ -129,7 +131,10 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
       <p>{renderInlineCode(exercise.task)}</p>
       <ApiReference api={usedApi} />
       <p className={styles.prompt}>
-        Which one of these four rules meets every guarantee? On a computer, you can write your own.
+        Which one of these four rules meets every guarantee?{' '}
+        {language === 'csharp'
+          ? 'They’re TypeScript, but on a computer you can write your own in C#.'
+          : 'On a computer, you can write your own.'}
       </p>
       <ol className={styles.cards}>
         {versions.map((version, index) => {

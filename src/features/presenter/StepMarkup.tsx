@@ -1,10 +1,12 @@
 import type { Step } from '../../curriculum/step.ts';
 import { LessonMarkup, UntrustedMarkup } from '../lessons/parts/LessonMarkup.tsx';
 import { useStepScenario } from '../lessons/stepRun.ts';
+import { useSpelledMarkup } from '../lessons/stepSpelling.ts';
 
-/** A step's markup, with the values of its run. */
+/** A step's markup, with the values of its run and the names of the plan's language. */
 export function StepMarkup({ step, children }: { readonly step: Step; readonly children: string | undefined }) {
   const scenario = useStepScenario(step);
+  const markup = useSpelledMarkup(step, children ?? '');
   const Markup = step.isUntrusted ? UntrustedMarkup : LessonMarkup;
-  return children ? <Markup run={scenario}>{children}</Markup> : null;
+  return markup ? <Markup run={scenario}>{markup}</Markup> : null;
 }

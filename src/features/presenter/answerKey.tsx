@@ -7,6 +7,7 @@ import { exercises } from '../../worlds/registry/exercises.ts';
 import { getFunctionBody } from '../../worlds/shared/exercises/exercise.ts';
 import { getOptionRuns } from '../lessons/choiceRuns.ts';
 import { OptionText } from '../lessons/parts/OptionText.tsx';
+import { usePlan } from '../lessons/planContext.ts';
 import { useStepScenario } from '../lessons/stepRun.ts';
 import styles from './answerKey.module.css';
 import { describeBet } from './describeBet.ts';
@@ -31,9 +32,10 @@ const PROGRAM_QUESTIONS = {
 /** Undefined if the step asks nothing. `wallBet` is the bet that the wall shows, which may not be the step's. */
 export function useAnswerKey(step: Step, wallBet?: NotesBet): AnswerKey | undefined {
   const scenario = useStepScenario(step);
+  const { language } = usePlan();
   const text = (markup: string | undefined) => markup && <StepMarkup step={step}>{markup}</StepMarkup>;
   if (step.kind === 'ask') return { question: step.question, label: 'Answer', answer: text(step.answer) };
-  if (step.kind === 'code') return getExerciseKey(step.exercise);
+  if (step.kind === 'code') return getExerciseKey(step.exercise, language === 'csharp');
   if (step.kind === 'program') return { ...PROGRAM_QUESTIONS[step.task], answer: <ProgramAnswer step={step} /> };
   if (!isPlayed(step)) return undefined;
   // A link to the preset of a goal or a choice opens it with its bet.
@@ -55,7 +57,7 @@ export function useAnswerKey(step: Step, wallBet?: NotesBet): AnswerKey | undefi
   return { question: bet.question, label: 'Answer', answer };
 }
 
-function getExerciseKey(id: string): AnswerKey | undefined {
+function getExerciseKey(id: string, isCSharpPlan: boolean): AnswerKey | undefined {
   const exercise = exercises.find((candidate) => candidate.id === id);
   if (exercise === undefined) return undefined;
   const letter = 'ABCD'[exercise.multipleChoiceIds.indexOf(exercise.solution.id)];
@@ -64,6 +66,11 @@ function getExerciseKey(id: string): AnswerKey | undefined {
       <p>
         <strong>{`Version ${letter} passes every check.`}</strong> {exercise.lesson}
       </p>
+      {isCSharpPlan && (
+        <p>
+          Laptops open the C# tab. This solution, live editing on the screen and the phones’ versions are TypeScript.
+        </p>
+      )}
       <pre className={styles.code} translate="no">
         {getFunctionBody(exercise.solution.code)}
       </pre>

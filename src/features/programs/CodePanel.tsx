@@ -34,7 +34,7 @@ type Sheet = 'calls' | 'rules' | 'checks';
 
 type Props = {
   readonly store: RunStore;
-  /** It stands above the task, and folds with the brief. */
+  /** It stands above the task, and folds with the brief. On a projector, it makes way for the brief instead. */
   readonly intro?: ReactNode;
   /** It takes the task's place. */
   readonly ending?: ReactNode;
@@ -64,8 +64,11 @@ export function CodePanel({ store, intro, ending, hasLevelHelp: wantsLevelHelp =
   const id = useId();
   const { codeRem } = useCodeWidth();
   const isBesidePicture = !useIsPageScrolling(store);
-  const briefFold = useBriefFold(level);
-  const fold = canEdit && isBesidePicture ? briefFold : undefined;
+  // A projector's large text leaves room for the code beside either the intro and the goal, or a brief or its question.
+  const briefFold = useBriefFold(level, isProjected && level.opening === undefined);
+  const canFold = canEdit && isBesidePicture && (hasLevelHelp || !isProjected);
+  const fold = canFold ? briefFold : undefined;
+  const hidesIntro = fold !== undefined && (isProjected ? !fold.isFolded : fold.isFolded);
   const showsEnding = Boolean(ending) && !showsExample(state);
   const hidesRules = areRulesHidden(state);
 
@@ -104,7 +107,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp: wantsLevelHelp =
       aria-label="Task and code"
     >
       {isBesidePicture && <Divider panelId={id} />}
-      <div hidden={fold?.isFolded}>{intro}</div>
+      <div hidden={hidesIntro}>{intro}</div>
       {showsEnding ? (
         ending
       ) : (

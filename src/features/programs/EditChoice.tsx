@@ -2,9 +2,11 @@ import type { CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { Dialog, PlayIcon } from '../../ui/index.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
+import { usePlan } from '../lessons/planContext.ts';
 import type { BrowserStore } from './browserStore.ts';
 import styles from './EditChoice.module.css';
 import { type Edit, findEdit, getDiff, getExcerpt, listEdits } from './edits.ts';
+import { PHONE_NOTE } from './languageNotes.tsx';
 import { Brief, PatternNote } from './Task.tsx';
 import { findPattern } from './verdict.ts';
 
@@ -40,6 +42,7 @@ function Diff({ program, edit, visibleLines = Infinity }: DiffProps) {
 export function EditChoice({ store, onClose }: { readonly store: BrowserStore; readonly onClose: () => void }) {
   const { level: shownLevel, ranCode } = useStore(store);
   const level = findEdit(store.program, shownLevel, ranCode)?.level ?? shownLevel;
+  const { language } = usePlan();
   function choose({ code }: Edit): void {
     if (level !== shownLevel) store.selectLevel(level);
     store.replaceCode(code);
@@ -49,6 +52,7 @@ export function EditChoice({ store, onClose }: { readonly store: BrowserStore; r
     <Dialog title={`Which edit passes “${level.title}”?`} onClose={onClose}>
       <div className={styles.choices}>
         <Brief program={store.program} level={level} />
+        {language === 'csharp' && <p role="note">{PHONE_NOTE}</p>}
         {level.rules && <p>You only see the places where the three edits differ.</p>}
         {listEdits(store.program, level).map((edit, index) => (
           <button key={edit.code} type="button" onClick={() => choose(edit)}>

@@ -1,13 +1,16 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
+import { findDecisiveCard, getEvidence } from '../../grader/programs/evidenceCards.ts';
+import type { ProgramRun } from '../../grader/programs/levels.ts';
 import { withFileNames } from '../../grader/programs/listing.ts';
 import { VisuallyHidden } from '../../ui/index.ts';
 import { Editor } from '../exercises/lazyEditor.ts';
 import type { LineMark } from '../exercises/lineMarks.ts';
+import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 import styles from './CodePanel.module.css';
 import { getLanguage } from './language.ts';
 import { getActiveFaults, getPositions } from './positions.ts';
-import type { ProgramStore } from './programStore.ts';
+import { getHarm, type ProgramStore } from './programStore.ts';
 import { useSelectedStep } from './selectedStep.ts';
 import { usePlayhead } from './usePlayhead.ts';
 
@@ -27,6 +30,14 @@ export const GLOBALS = [
 ];
 
 const isGlobal = (name: string): boolean => GLOBALS.some(({ signature }) => signature.startsWith(`${name}(`));
+
+/** The line of the call that the evidence marks as decisive. */
+function findFailingLine(run: ProgramRun | undefined): number | undefined {
+  const harm = getHarm(run);
+  if (run === undefined || harm === undefined) return undefined;
+  const { cards } = getEvidence(run.calls, harm, String, run.scenario.code);
+  return findDecisiveCard(cards, harm)?.rows[0]?.lines[0];
+}
 
 type Props = { readonly store: ProgramStore; readonly onChange: ((code: string) => void) | undefined };
 
@@ -48,8 +59,13 @@ export function ProgramEditor({ store, onChange }: Props) {
     return session?.subscribe((state, before) => state.frame !== before.frame && update());
   }, [store, session, current]);
   const stoppedLine = usePlayhead((state) => current && getActiveFaults(state, current.calls).at(-1)?.lines[0]);
-  // Code that the user is editing must not scroll away.
-  const waitingLine = usePlayhead(({ playing }) => (playing || onChange ? undefined : marks[0]?.line));
+  // Code that the user is editing must not scroll away, but a room can't scroll to the failure by itself.
+  const showsFailure = useIsProjected() || onChange === undefined;
+  const failingLine = useMemo(() => (showsFailure ? findFailingLine(current) : undefined), [showsFailure, current]);
+  const waitingLine = usePlayhead(({ playing, viewMicros }) => {
+    const isAtFailure = failingLine !== undefined && viewMicros === getHarm(current)?.atMicros;
+    return playing || onChange || isAtFailure ? undefined : marks[0]?.line;
+  });
   const step = useSelectedStep();
   const warnings = current?.warnings;
   const fileMistake = file && mistake;
@@ -65,7 +81,7 @@ export function ProgramEditor({ store, onChange }: Props) {
         selected={current && step}
         errorLine={mistake?.line}
         warnings={notes}
-        revealedLine={mistake?.line ?? stoppedLine ?? warnings?.[0]?.line ?? waitingLine}
+        revealedLine={mistake?.line ?? stoppedLine ?? warnings?.[0]?.line ?? waitingLine ?? failingLine}
         api={[...store.program.api.filter((entry) => !isGlobal(entry.signature)), ...GLOBALS]}
         onChange={onChange}
       />

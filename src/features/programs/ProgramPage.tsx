@@ -8,6 +8,7 @@ import { Lazy } from '../../ui/index.ts';
 import { reloadPage } from '../../ui/reloadPage.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import { PlayerLayout } from '../panels/layout/PlayerLayout.tsx';
+import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 import { useDroppedWork } from '../work/useDroppedWork.ts';
 import { createBrowserStore } from './browserStore.ts';
 import { isProgramServed, watchFile } from './buildClient.ts';
@@ -93,7 +94,8 @@ function BrowserProgram({ program, query, siteMenu }: OpenedProps) {
 function ProgramPlayer({ store, siteMenu }: { readonly store: PageStore; readonly siteMenu: ReactNode }) {
   const { title, levels } = store.program;
   const level = useStore(store, (state) => state.level);
-  const screen = useIsPageScrolling(store) ? 'phone' : 'laptop';
+  const wideScreen = useIsProjected() ? 'projector' : 'laptop';
+  const screen = useIsPageScrolling(store) ? 'phone' : wideScreen;
   useEffect(() => {
     document.title = `${level.title} · ${title} · Lockstep`;
   });

@@ -119,8 +119,14 @@ function ToolRow({ store }: Props) {
 
 function EmptyStage({ store }: Props) {
   const state = useStore(store);
-  const { file, ranCode } = state;
+  const { file, ranCode, linkProblem } = state;
   if (file) return <FileNotice store={store} file={file} />;
+  if (store.kind === 'starter' && linkProblem !== undefined)
+    return (
+      <p role="alert" className={styles.empty}>
+        {`${linkProblem} Press “Watch again” to retry.`}
+      </p>
+    );
   if (ranCode === undefined) return <LinkNotice store={store} />;
   return (
     <p role="status" className={styles.empty}>

@@ -38,7 +38,7 @@ export function ProgramTools({ store }: Props) {
   return (
     <div ref={row} className={styles.tools}>
       {!hasDock && <Tools store={store} isFolded={isPhone || isProjected || isNarrow} />}
-      {isRecording ? (
+      {isRecording && store.kind !== 'starter' ? (
         <p>{`You’re watching ${store.kind === 'submitted' ? 'the author’s' : 'the link’s'} recording. The code hasn’t run here, so the two may not match.`}</p>
       ) : (
         <Caption store={store} isPhone={isPhone} />

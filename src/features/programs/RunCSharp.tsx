@@ -56,11 +56,6 @@ const LANGUAGES = [
 /** For a workshop's participant who would rather write C#, or use their own editor. */
 export function WriteCSharp({ program, label = 'In C#' }: { readonly program: Program; readonly label?: string }) {
   const [isOpen, setOpen] = useState(false);
-  const presenter = usePresenter();
-  const [language, setLanguage] = useState<LanguageId>(() => readFileReport(program.id)?.language ?? 'csharp');
-  const name = language === 'csharp' ? `${capitalize(program.id)}.cs` : `${program.id}.ts`;
-  // A page that was opened from a file has no origin to post to.
-  const workshop = location.protocol === 'file:' ? undefined : location.origin;
   return (
     <>
       <Button
@@ -72,28 +67,37 @@ export function WriteCSharp({ program, label = 'In C#' }: { readonly program: Pr
       >
         {label}
       </Button>
-      {isOpen && (
-        <Dialog title={`Write your ${getNoun(program)} in your own editor`} onClose={() => setOpen(false)}>
-          {presenter && <p>Press “In C#” on your own laptop, because your command may have another address.</p>}
-          <ol className={styles.steps}>
-            <li>
-              <p>
-                Make a new folder. The command below writes the starter <span translate="no">{name}</span> into it.
-              </p>
-              <Select label="Language" hideLabel value={language} options={LANGUAGES} onChange={setLanguage} />
-            </li>
-            <CommandSteps program={program} fileName={name} workshop={workshop} />
-            <li>
-              {workshop ? (
-                <Connect programId={program.id} />
-              ) : (
-                `Edit and save ${name}. This copy of the page can’t see its results.`
-              )}
-            </li>
-          </ol>
-        </Dialog>
-      )}
+      {isOpen && <WriteCSharpDialog program={program} onClose={() => setOpen(false)} />}
     </>
+  );
+}
+
+export function WriteCSharpDialog({ program, onClose }: { readonly program: Program; readonly onClose: () => void }) {
+  const presenter = usePresenter();
+  const [language, setLanguage] = useState<LanguageId>(() => readFileReport(program.id)?.language ?? 'csharp');
+  const name = language === 'csharp' ? `${capitalize(program.id)}.cs` : `${program.id}.ts`;
+  // A page that was opened from a file has no origin to post to.
+  const workshop = location.protocol === 'file:' ? undefined : location.origin;
+  return (
+    <Dialog title={`Write your ${getNoun(program)} in your own editor`} onClose={onClose}>
+      {presenter && <p>Press “In C#” on your own laptop, because your command may have another address.</p>}
+      <ol className={styles.steps}>
+        <li>
+          <p>
+            Make a new folder. The command below writes the starter <span translate="no">{name}</span> into it.
+          </p>
+          <Select label="Language" hideLabel value={language} options={LANGUAGES} onChange={setLanguage} />
+        </li>
+        <CommandSteps program={program} fileName={name} workshop={workshop} />
+        <li>
+          {workshop ? (
+            <Connect programId={program.id} />
+          ) : (
+            `Edit and save ${name}. This copy of the page can’t see its results.`
+          )}
+        </li>
+      </ol>
+    </Dialog>
   );
 }
 

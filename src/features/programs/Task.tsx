@@ -49,9 +49,9 @@ function QuestionOrBrief({ store }: { readonly store: ProgramStore }) {
 type Fold = { readonly isFolded: boolean; readonly toggle: () => void };
 
 /** Each level folds by itself, so that nobody misses a brief they haven't read. */
-export function useBriefFold({ id }: Level): Fold {
+export function useBriefFold({ id }: Level, startsFolded: boolean): Fold {
   const [foldedLevels, setFoldedLevels] = useState<{ readonly [id: string]: boolean }>({});
-  const isFolded = foldedLevels[id] ?? false;
+  const isFolded = foldedLevels[id] ?? startsFolded;
   return { isFolded, toggle: () => setFoldedLevels({ ...foldedLevels, [id]: !isFolded }) };
 }
 

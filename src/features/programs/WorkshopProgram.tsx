@@ -19,21 +19,24 @@ import {
 } from '../../ui/index.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import type { PanelAction } from '../lessons/panelStore.ts';
+import { usePlan } from '../lessons/planContext.ts';
 import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 import { createBrowserStore } from './browserStore.ts';
 import { CatchUp } from './CatchUp.tsx';
 import { CodePanel } from './CodePanel.tsx';
 import { createConnectedStore, useConnectedFileKey } from './connectedStore.ts';
 import { LevelTabs } from './LevelTabs.tsx';
+import { StarterSwitch, TypeScriptNote } from './languageNotes.tsx';
 import { ActionButton, type ProgramAction, useNextAction } from './nextAction.tsx';
 import { Portal } from './Portal.tsx';
 import { ProgramRun } from './ProgramRun.tsx';
 import type { PageStore } from './pageStore.ts';
 import { programModules } from './programModules.ts';
 import { findLevel } from './programStore.ts';
-import { WriteCSharp } from './RunCSharp.tsx';
+import { WriteCSharp, WriteCSharpDialog } from './RunCSharp.tsx';
 import { ShareButton } from './ShareButton.tsx';
 import { StarterNote } from './StarterNote.tsx';
+import { type StarterRecording, starterRecordings } from './starterRecordings.ts';
 import { createStarterStore, type StarterStore } from './starterStore.ts';
 import { getStepLevels } from './stepLevels.ts';
 import { useCanType } from './useCanType.ts';
@@ -43,6 +46,8 @@ import styles from './WorkshopProgram.module.css';
 export type WorkshopProgramProps = {
   readonly step: ProgramStep;
   readonly text: ReactNode;
+  /** The workshop's plan has a step in which this program is built. */
+  readonly hasBuildStep: boolean;
   /** Undefined for a participant who follows the wall. */
   readonly next: PanelAction | undefined;
   readonly back: PanelAction | undefined;
@@ -65,10 +70,27 @@ export default function WorkshopProgram(props: WorkshopProgramProps) {
 
 const scrollToCode = () => document.querySelector('[data-language]')?.scrollIntoView({ block: 'nearest' });
 
+/** A C# plan plays a recording, until the user asks for the starter that can take faults. */
 function StarterStep(props: StepProps) {
+  const { language } = usePlan();
+  const [isRecording, setRecording] = useState(true);
+  if (language !== 'csharp') return <Starter {...props} />;
+  const notice = <StarterSwitch isRecording={isRecording} onSwitch={() => setRecording(!isRecording)} />;
+  if (!isRecording) return <Starter {...props} notice={notice} />;
+  return (
+    <Lazy name="the recording" module={starterRecordings.get(props.program.id)!}>
+      {(recording) => <Starter {...props} recording={recording} notice={notice} />}
+    </Lazy>
+  );
+}
+
+function Starter({
+  recording,
+  ...props
+}: StepProps & { readonly recording?: StarterRecording; readonly notice?: ReactNode }) {
   const isPhone = useIsPhone();
-  const { program, step, next } = props;
-  const [store] = useState(() => createStarterStore(program, getStepLevels(program, step).own[0]!));
+  const { program, step, next, hasBuildStep } = props;
+  const [store] = useState(() => createStarterStore(program, getStepLevels(program, step).own[0]!, recording));
   return (
     <StepLayout
       {...props}
@@ -76,12 +98,12 @@ function StarterStep(props: StepProps) {
       text={
         <>
           {props.text}
-          <StarterNote program={program} />
+          <StarterNote program={program} hasBuildStep={hasBuildStep} />
         </>
       }
     >
       {isPhone && <ActionButton action={{ label: 'Code', perform: scrollToCode }} kind="quiet" />}
-      <ActionButton action={{ label: 'Watch again', perform: () => store.showLevel(true) }} kind="quiet" />
+      <ActionButton action={{ label: 'Watch again', perform: store.watch }} kind="quiet" />
       {next && <ActionButton action={toAction(next)} />}
     </StepLayout>
   );
@@ -126,9 +148,15 @@ function EditorStep(props: StepProps) {
   const unconnectedFile = useStored(() => (isProjected || fileTab ? undefined : readFileReport(program.id)));
   const reachedLevel = reached.at(-1)!.id;
   useEffect(() => fileTabStore.setState({ reachedLevel }), [reachedLevel]);
-  const action = milestone?.action ?? levelAction;
   const canPlay = !isDisconnected && fileTab?.relaysRuns !== false;
   const isBuilding = step.task === 'build';
+  const canType = useCanType();
+  const differsFromPlan = usePlan().language === 'csharp' && store.kind === 'browser';
+  // Whoever edits the TypeScript has chosen it.
+  const leadsToCSharp = differsFromPlan && isBuilding && canType && !isProjected && code === program.starter;
+  const [showsCSharpSetup, setShowsCSharpSetup] = useState(false);
+  const writeCSharp: ProgramAction = { label: 'In C#', perform: () => setShowsCSharpSetup(true) };
+  const action = leadsToCSharp ? writeCSharp : (milestone?.action ?? levelAction);
   const start =
     waitsForStart && canPlay ? { label: 'Start', icon: <PlayIcon />, perform: session?.getState().play } : undefined;
   const task = isBuilding || code !== ranCode || mistake !== undefined ? action : start;
@@ -162,6 +190,7 @@ function EditorStep(props: StepProps) {
         </>
       }
       ending={milestone?.banner}
+      offersCSharp={canType && !leadsToCSharp}
       notice={
         <>
           {presenter && <presenter.LevelCounts programId={program.id} reachedCount={reached.length} />}
@@ -170,13 +199,15 @@ function EditorStep(props: StepProps) {
               {`${unconnectedFile.name} isn’t connected, so this step runs the code below. To use your file, press “In C#”.`}
             </p>
           )}
-          {store.kind === 'browser' && <CatchUp store={store} earlier={earlier} />}
+          {differsFromPlan && !unconnectedFile && <TypeScriptNote />}
+          {store.kind === 'browser' && !leadsToCSharp && <CatchUp store={store} earlier={earlier} />}
         </>
       }
     >
       {isStartFirst ? primaryButton : secondaryButton}
       {isStartFirst ? secondaryButton : primaryButton}
       {dialog}
+      {showsCSharpSetup && <WriteCSharpDialog program={program} onClose={() => setShowsCSharpSetup(false)} />}
     </StepLayout>
   );
 }
@@ -186,13 +217,24 @@ type StepLayoutProps = WorkshopProgramProps & {
   readonly bar?: ReactNode;
   readonly notice?: ReactNode;
   readonly ending?: ReactNode;
+  readonly offersCSharp?: boolean;
   /** The buttons at the panel's foot. */
   readonly children: ReactNode;
 };
 
-function StepLayout({ store, step, text, back, detours, bar, notice, ending, children }: StepLayoutProps) {
+function StepLayout({
+  store,
+  step,
+  text,
+  back,
+  detours,
+  bar,
+  notice,
+  ending,
+  offersCSharp,
+  children,
+}: StepLayoutProps) {
   const isBuilding = step.task === 'build';
-  const offersCSharp = useCanType() && step.task !== 'watch';
   // A phone's panel is below the fold. While building, the level's brief stands with the picture instead.
   const isIntroAtPicture = useIsPhone() && !isBuilding;
   const intro = (

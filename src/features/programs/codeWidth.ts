@@ -2,6 +2,7 @@ import { useSyncExternalStore } from 'react';
 import { readStored, useStored, writeStored } from '../../state/storage.ts';
 import { clamp } from '../../utils/math.ts';
 import { useFontScale } from '../panels/layout/useFontScale.ts';
+import { useIsProjected } from '../panels/layout/useIsProjected.ts';
 
 /* How the picture and the code share the window. Widths are in rem, which grows on a projector. */
 
@@ -17,9 +18,13 @@ const PREFERRED_PICTURE_REM = 41;
 const MIN_PICTURE_REM = 32;
 /** The code's share of a window that is too narrow for these widths. */
 const NARROW_CODE_SHARE = 0.46;
+/** A projector's larger code needs this share for the same columns. */
+const PROJECTED_CODE_SHARE = 0.54;
 
-export function getCodeWidth(windowRem: number, chosenRem: number | undefined) {
-  const compactRem = Math.min(COMPACT_CODE_REM, windowRem * NARROW_CODE_SHARE);
+export function getCodeWidth(windowRem: number, chosenRem: number | undefined, isProjected = false) {
+  const compactRem = isProjected
+    ? Math.min(PREFERRED_CODE_REM, windowRem * PROJECTED_CODE_SHARE)
+    : Math.min(COMPACT_CODE_REM, windowRem * NARROW_CODE_SHARE);
   const defaultRem = clamp(windowRem - PREFERRED_PICTURE_REM, compactRem, PREFERRED_CODE_REM);
   const minRem = Math.min(MIN_CODE_REM, compactRem);
   const maxRem = Math.max(windowRem - MIN_PICTURE_REM, compactRem);
@@ -37,7 +42,8 @@ export function useCodeWidth() {
   const pxPerRem = ROOT_FONT_PX * useFontScale();
   const windowRem = useSyncExternalStore(subscribeToResize, () => window.innerWidth) / pxPerRem;
   const chosenRem = useStored(() => readStored(STORAGE_KEY, isNumber));
-  return { ...getCodeWidth(windowRem, chosenRem), windowRem, pxPerRem };
+  const isProjected = useIsProjected();
+  return { ...getCodeWidth(windowRem, chosenRem, isProjected), windowRem, pxPerRem };
 }
 
 /** `undefined` restores the default. */

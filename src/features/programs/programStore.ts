@@ -83,7 +83,7 @@ export type ProgramState = {
   readonly isDisconnected?: boolean;
   /** Set in a workshop's tab, which reaches that command through the command's own tab. */
   readonly fileTab?: { readonly status: FileTabStatus; readonly relaysRuns: boolean };
-  /** Set for a participant's code on the wall. */
+  /** Set for a participant's code on the wall, and for a recorded starter. */
   readonly language?: LanguageId;
   readonly link?: OpenedProgramLink;
   /** Why a link's recording was refused. */

@@ -1,4 +1,4 @@
-import type { ProgramGuide, ServedFile } from '../../grader/programs/servedFile.ts';
+import { type ServedFile, withGuide } from '../../grader/programs/servedFile.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { getProgramKey, readRevealedLevels } from '../../state/programProgress.ts';
 import { isString } from '../../state/storage.ts';
@@ -10,16 +10,6 @@ import { createProgramStore, findLevel, getShownSeed, type Recorder } from './pr
 import { readReloadedRun } from './reloadedRun.ts';
 
 export type ServedStore = ReturnType<typeof createServedStore>;
-
-/** The program's `api` stays, because it defines the calls that a tape may have. */
-function withGuide(program: Program, { starter, limitations, levels }: ProgramGuide): Program {
-  return {
-    ...program,
-    starter,
-    limitations,
-    levels: program.levels.map((level) => ({ ...level, ...levels[level.id] })),
-  };
-}
 
 /** Shows the file that `lockstep build --watch` runs. It stores which questions are done, and for this tab, the open level. */
 export function createServedStore(original: Program, levelId: string | null, first: ServedFile, requestRun = fetchRun) {

@@ -27,6 +27,16 @@ export type ProgramGuide = Pick<Program, 'starter' | 'api' | 'limitations'> & {
   readonly levels: { readonly [level: string]: LevelGuide };
 };
 
+/** The program's `api` stays, because it defines the calls that a tape may have. */
+export function withGuide(program: Program, { starter, limitations, levels }: ProgramGuide): Program {
+  return {
+    ...program,
+    starter,
+    limitations,
+    levels: program.levels.map((level) => ({ ...level, ...levels[level.id] })),
+  };
+}
+
 /** By level, its first failing seed. A level without an entry is not graded yet. */
 export type LevelResults = { readonly [level: string]: number | 'passed' };
 

@@ -10,11 +10,12 @@ afterEach(() => {
 
 test.each([
   { solved: 'worker', theme: 'light', announcesRepair: true },
+  { solved: 'worker', theme: 'light', hasBuildStep: false, announcesRepair: false },
   { solved: 'coordinator', theme: 'light', announcesRepair: false },
   { solved: 'coordinator', theme: 'projector', announcesRepair: true },
-])('the coordinator’s starter announces its repair: %o', ({ solved, theme, announcesRepair }) => {
+])('the coordinator’s starter announces its repair: %o', ({ solved, theme, hasBuildStep = true, announcesRepair }) => {
   addPassedLevels(solved, ['first']);
   document.documentElement.dataset.theme = theme;
-  const { container } = render(<StarterNote program={{ id: 'coordinator' }} />);
+  const { container } = render(<StarterNote program={{ id: 'coordinator' }} hasBuildStep={hasBuildStep} />);
   expect(container.textContent.includes('repair')).toBe(announcesRepair);
 });

@@ -105,7 +105,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   function getContent(): ReactNode {
     if (interlude === 'program') return <ProgramInterlude step={step} />;
     if (interlude) return <InterludeRun interlude={interlude} onLeave={moves.restart.onPress} onPhase={onPhase} />;
-    if (step.kind === 'program') return <ProgramStepHost key={step.id} {...shared} step={step} />;
+    if (step.kind === 'program') return <ProgramStepHost key={step.id} {...shared} step={step} path={path} />;
     if (!isPlayed(step))
       return (
         <StillStep

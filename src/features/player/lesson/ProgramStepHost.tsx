@@ -1,4 +1,5 @@
 import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
+import type { LessonPath } from '../../../curriculum/lessonPath.ts';
 import type { ProgramStep } from '../../../curriculum/step.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { lazyComponent } from '../../../ui/index.ts';
@@ -8,8 +9,10 @@ import { type StepProps, StepText } from './stepParts.tsx';
 
 const WorkshopProgram = lazyComponent('this program', () => import('../../programs/WorkshopProgram.tsx'));
 
+type Props = StepProps<ProgramStep> & { readonly path: LessonPath };
+
 /** Gives the player's layout to the step's program. A clicker and the notes move between steps, and never run code. */
-export function ProgramStepHost({ step, placed, scenario, moves, onPhase }: StepProps<ProgramStep>) {
+export function ProgramStepHost({ step, placed, scenario, moves, onPhase, path }: Props) {
   const { isFollowing } = useFollowing();
   const reportPhase = useEffectEvent(onPhase);
   useEffect(() => reportPhase('read'), []);
@@ -21,10 +24,14 @@ export function ProgramStepHost({ step, placed, scenario, moves, onPhase }: Step
   }, [tool]);
   usePanelControls({ layout: 'program', primary: next, back });
   const detours = placed.links.map(({ label, step: id }) => ({ id, label, onSelect: () => moves.goTo(id) }));
+  const hasBuildStep = path.main.some(
+    ({ step: other }) => other.kind === 'program' && other.program === step.program && other.task === 'build',
+  );
   return (
     <WorkshopProgram
       step={step}
       text={step.say && <StepText step={step} scenario={scenario} text={step.say} />}
+      hasBuildStep={hasBuildStep}
       next={next}
       back={back}
       detours={isFollowing ? [] : detours}

@@ -5,6 +5,7 @@ import { useFollowing } from '../../../state/liveSession.ts';
 import { cx } from '../../../ui/index.ts';
 import { Byline } from '../../authoring/Byline.tsx';
 import { LessonMarkup, UntrustedMarkup } from '../../lessons/parts/LessonMarkup.tsx';
+import { useSpelledMarkup } from '../../lessons/stepSpelling.ts';
 import { PanelLink } from '../guide/PanelLink.tsx';
 import styles from '../guide/text.module.css';
 import type { StepMoves } from './useStepMoves.tsx';
@@ -23,7 +24,8 @@ export function StepText({
   scenario,
   text,
 }: Pick<StepProps<Step>, 'step' | 'scenario'> & { readonly text: string }) {
-  if (!step.isUntrusted) return <LessonMarkup run={scenario}>{text}</LessonMarkup>;
+  const markup = useSpelledMarkup(step, text);
+  if (!step.isUntrusted) return <LessonMarkup run={scenario}>{markup}</LessonMarkup>;
   return (
     <div className={cx(styles.prose, styles.authored)}>
       <UntrustedMarkup run={scenario}>{text}</UntrustedMarkup>

@@ -1,5 +1,5 @@
-import { spellRaftInCSharp } from '../../grader/programs/raftSpelling.ts';
-import type { LevelGuide } from '../../grader/programs/servedFile.ts';
+import { spellRaftInCSharp } from './raftSpelling.ts';
+import type { LevelGuide } from './servedFile.ts';
 
 export type ApiEntry = { readonly signature: string; readonly sentence: string };
 
@@ -8,6 +8,8 @@ export type CSharpTexts = {
   /** By the TypeScript entry's name: its signature in C#, or the whole entry. */
   readonly api: { readonly [name: string]: string | ApiEntry };
   readonly levels: { readonly [level: string]: Partial<Omit<LevelGuide, 'solution'>> };
+  /** Other code in backticks, such as a function of the starter that a workshop's notes name. */
+  readonly names?: { readonly [name: string]: string };
   /** A rule for the names that have no override. */
   readonly respell?: (text: string) => string;
 };
@@ -34,6 +36,7 @@ export const COMMON_API: { readonly [name: string]: ApiEntry } = {
 const describeErrors = (sentence: string): ApiEntry => ({ signature: 'ServiceException.Code', sentence });
 
 const worker: CSharpTexts = {
+  names: { 'retryAfter(2000)': 'Decision.RetryAfter(TimeSpan.FromSeconds(2))', 'retryNow()': 'Decision.RetryNow' },
   api: {
     'queue.receive': 'queue.ReceiveAsync()',
     'queue.delete': 'queue.DeleteAsync(job)',
@@ -55,6 +58,7 @@ const worker: CSharpTexts = {
 };
 
 const coordinator: CSharpTexts = {
+  names: { lock: 'locks', setInterval: 'PeriodicTimer' },
   api: {
     'lock.acquire': 'locks.TryAcquireAsync(ttl)',
     'lock.renew': {
@@ -86,6 +90,7 @@ const coordinator: CSharpTexts = {
 };
 
 const balancer: CSharpTexts = {
+  names: { forward: 'HandleAsync' },
   api: {
     'requests.next': 'requests.NextAsync()',
     'requests.reject': 'requests.RejectAsync(request)',

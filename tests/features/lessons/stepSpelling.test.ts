@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { spellStepInCSharp } from '../../../src/features/lessons/stepSpelling.ts';
+import { toCSharpProgram } from '../../../src/features/presenter/csharpPrograms.ts';
+import { programs } from '../../../src/worlds/registry/programs.ts';
+import type { Program } from '../../../src/worlds/shared/programs/program.ts';
+import { getStepTexts, workshops } from '../../curriculum/support/workshops.ts';
+
+const listNames = (text: string): readonly string[] => text.match(/\w+(?:\.\w+)*/g) ?? [];
+
+const getNamesInCode = ({ starter, levels }: Program) =>
+  new Set(listNames([starter, ...levels.map(({ solution }) => solution)].join('\n').replace(/\/\/.*|'.*?'/g, '')));
+
+test.each(programs)('in C#, no step of the workshop of $id quotes a name that only its TypeScript has', (program) => {
+  const typescript = getNamesInCode(program);
+  const csharp = getNamesInCode(toCSharpProgram(program));
+  const { steps } = workshops.find(({ lesson }) => lesson.world === program.world)!;
+  const quoted = steps.flatMap((step) => {
+    const markup = [...getStepTexts(step), step.notes, step.ifRunningLate].join('\n');
+    return spellStepInCSharp(step, markup).match(/`[^`]+`/g) ?? [];
+  });
+  expect(quoted.flatMap(listNames).filter((name) => typescript.has(name) && !csharp.has(name))).toEqual([]);
+});

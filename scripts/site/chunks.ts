@@ -161,6 +161,8 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   'failure-names': ['config-check/failures.ts'],
   failures: ['app/pages/troubleshoot/TroubleshootPage.tsx'],
   search: ['app/pages/troubleshoot/SearchResults.tsx'],
+  // A live room's phones need these, and must not load the wall for them.
+  'room-record': ['features/room/recordedRuns.ts', 'live-protocol/messages.ts'],
   wall: ['features/presenter/wallComponents.ts'],
   // A program's page needs these, and must not load the exercises and their worlds for them.
   'run-code': [

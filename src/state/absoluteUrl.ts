@@ -30,3 +30,6 @@ export const areLinksTemporary = (): boolean => getPublicSiteUrl() === '';
 
 /** Whether a live server serves this page, even if this tab takes no part in its session. */
 export const isServedLive = (): boolean => document.documentElement.dataset.live !== undefined;
+
+/** Added to the links of a saved summary, so that they replay their run instead of following the presenter's. */
+export const REPLAY_QUERY = '?replay';

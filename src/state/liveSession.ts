@@ -39,6 +39,8 @@ export type PresenterSession = LiveSessionBase & {
 export type ParticipantSession = LiveSessionBase & {
   readonly role: 'participant';
   readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
+  /** Records that the room was asked this run's question. */
+  readonly recordQuestion: (opened: Scenario) => void;
   /** Votes for an option, or reports a goal as met. It counts only while the presenter has that poll open. */
   readonly answerPoll: (poll: Poll, answerIndex: number) => void;
   /** Stops following until the presenter goes to another step. */
@@ -98,18 +100,6 @@ export const NOT_FOLLOWING: FollowingStatus = { isFollowing: false, canAct: true
 export const FollowingContext = createContext(NOT_FOLLOWING);
 
 export const useFollowing = (): FollowingStatus => useContext(FollowingContext);
-
-export type RoomVotes = {
-  /** The number of votes for each option of the step's choice. */
-  readonly counts: readonly number[];
-  /** The presenter has revealed them before running an option. */
-  readonly areRevealed: boolean;
-};
-
-/** Provided only on the wall of a live session. */
-export const RoomVotesContext = createContext<RoomVotes | undefined>(undefined);
-
-export const useRoomVotes = (): RoomVotes | undefined => useContext(RoomVotesContext);
 
 /** The section of *For trainers* about phones that can't join. */
 export const JOIN_HELP_SECTION = 'joining';

@@ -10,6 +10,8 @@ export type DialogProps = {
   readonly children: ReactNode;
   /** Buttons at the bottom. */
   readonly actions?: ReactNode;
+  /** A square picture. In a wide window, it takes the whole height, and everything else stands beside it. */
+  readonly figure?: ReactNode;
   readonly size?: 'small' | 'normal' | 'wide' | 'full';
 };
 
@@ -17,7 +19,7 @@ export type DialogProps = {
  * A native modal `<dialog>`, open while mounted. Closes on Esc, the close button or a backdrop click, and restores the
  * focus.
  */
-export function Dialog({ title, onClose, children, actions, size = 'normal' }: DialogProps) {
+export function Dialog({ title, onClose, children, actions, figure, size = 'normal' }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const headingId = useId();
   const [opener] = useState(() => document.activeElement);
@@ -42,7 +44,7 @@ export function Dialog({ title, onClose, children, actions, size = 'normal' }: D
     // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard's equivalent of a backdrop click is Esc, which fires `cancel`
     <dialog
       ref={dialog}
-      className={cx(styles.dialog, styles[size])}
+      className={cx(styles.dialog, styles[size], Boolean(figure) && styles.withFigure)}
       aria-labelledby={headingId}
       onCancel={(event) => {
         event.preventDefault();
@@ -59,6 +61,7 @@ export function Dialog({ title, onClose, children, actions, size = 'normal' }: D
           </h2>
           <IconButton label="Close" icon={<CloseIcon />} onClick={onClose} />
         </header>
+        {figure && <div className={styles.figure}>{figure}</div>}
         <div className={styles.body}>{children}</div>
         {actions && <footer className={styles.actions}>{actions}</footer>}
       </div>

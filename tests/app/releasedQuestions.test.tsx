@@ -3,7 +3,7 @@ import { readPins } from '../../scripts/pins/store.ts';
 import { getOptions } from '../../src/curriculum/choice.ts';
 import { isPlayed } from '../../src/curriculum/step.ts';
 import { getChoicePoll, getGoalPoll } from '../../src/features/lessons/polls.ts';
-import { getQuestionKey } from '../../src/features/live/questionKey.ts';
+import { getQuestionKey } from '../../src/features/room/questionKey.ts';
 import { getAnswerKey } from '../../src/state/answerKeys.ts';
 import { isUnanswered, readBet, saveBet } from '../../src/state/bets.ts';
 import { getLoadedPreset, loadCatalogue } from '../../src/state/catalogues.ts';

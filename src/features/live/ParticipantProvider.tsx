@@ -10,6 +10,7 @@ import {
 } from '../../state/liveSession.ts';
 import { toSubmittedProgram } from '../../state/programSubmission.ts';
 import { applyTheme, readThemeChoice, resolveTheme, useMediaQuery } from '../../ui/index.ts';
+import { getQuestionKey } from '../room/questionKey.ts';
 import type { ParticipantClient } from './participantClient.ts';
 import {
   FollowButton,
@@ -21,7 +22,6 @@ import {
   Vote,
   WaitingScreen,
 } from './participantComponents.tsx';
-import { getQuestionKey } from './questionKey.ts';
 
 type ParticipantProviderProps = { readonly client: ParticipantClient; readonly children: ReactNode };
 
@@ -70,6 +70,7 @@ function createParticipantSession(client: ParticipantClient): ParticipantSession
     attach: client.attach,
     getBaseUrl: client.getBaseUrl,
     placeBet: client.placeBet,
+    recordQuestion: client.sessionLog.recordQuestion,
     answerPoll: client.answerPoll,
     stepAside: client.stepAside,
     reportChecks(exercise, testCases) {

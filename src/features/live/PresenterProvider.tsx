@@ -1,7 +1,9 @@
 import { type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
-import { LiveSessionContext, type PresenterSession, RoomVotesContext } from '../../state/liveSession.ts';
+import { LiveSessionContext, type PresenterSession } from '../../state/liveSession.ts';
+import { type Room, useProvidedRoom } from '../lessons/roomStore.ts';
 import { LiveNotesContext } from '../presenter/notesContext.ts';
+import { RoomResult } from '../room/answerComponents.tsx';
 import { LevelCounts } from './LevelCounts.tsx';
 import { DareCount, GoalCount, VoteCount } from './pollComponents.tsx';
 import type { PresenterClient } from './presenterClient.ts';
@@ -39,13 +41,21 @@ export function PresenterProvider({ client, children }: PresenterProviderProps) 
   );
   const counts = useStore(client.store, (state) => state.bets);
   const areRevealed = useStore(client.store, (state) => state.revealedQuestion === state.question);
-  const votes = useMemo(() => ({ counts, areRevealed }), [counts, areRevealed]);
+  const room = useMemo(
+    (): Room => ({
+      counts,
+      areRevealed,
+      recordQuestion: client.recordQuestion,
+      keep: () => client.notes.execute({ do: 'keep' }),
+      Result: RoomResult,
+    }),
+    [client, counts, areRevealed],
+  );
+  useProvidedRoom(room);
   return (
     <PresenterClientContext value={client}>
       <LiveSessionContext value={live}>
-        <LiveNotesContext value={client.notes}>
-          <RoomVotesContext value={votes}>{children}</RoomVotesContext>
-        </LiveNotesContext>
+        <LiveNotesContext value={client.notes}>{children}</LiveNotesContext>
       </LiveSessionContext>
     </PresenterClientContext>
   );

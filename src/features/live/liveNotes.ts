@@ -20,9 +20,9 @@ import { openCard } from '../authoring/lessons/customCards.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
 import type { ProgramInNotes } from '../presenter/notesProtocol.ts';
 import { showProgram } from '../presenter/shownProgram.ts';
+import { getAskedKey } from '../room/questionKey.ts';
 import type { PresenterState } from './presenterState.ts';
 import { savePresenterSummary } from './presenterSummary.ts';
-import { getAskedKey } from './questionKey.ts';
 import type { Recorder } from './recorder.ts';
 
 /** What the speaker notes show of a live session, and the commands that the presenter gives from there. */

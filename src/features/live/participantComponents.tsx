@@ -10,11 +10,11 @@ import { usePositionStore } from '../../state/positionStore.ts';
 import { Button, cx, useIsPhone, useNewVersion } from '../../ui/index.ts';
 import { useStepTask } from '../lessons/stepTask.ts';
 import { useIsInSlowMotion, useSession } from '../panels/useSession.ts';
+import { getQuestionKey } from '../room/questionKey.ts';
 import { readTabText, writeTabText } from './browserStorage.ts';
 import styles from './Live.module.css';
 import { findAssignedServer, ParticipantVote } from './ParticipantVote.tsx';
 import type { ParticipantClient } from './participantClient.ts';
-import { getQuestionKey } from './questionKey.ts';
 
 const NO_CONNECTION = 'No connection to the screen. Trying again …';
 const OUTDATED = 'The screen is on a different version. Reload this page.';
@@ -103,7 +103,13 @@ export function FollowButton() {
   const isWallAtPlayground = useStore(store, (state) => state.isWallAtPlayground);
   const isAtPlayground = usePositionStore(({ shown }) => shown?.step === PLAYGROUND_STEP_ID);
   const isWithWall = isFollowing || (isWallAtPlayground && isAtPlayground);
-  return !isWithWall && <Button onClick={startFollowing}>With the screen</Button>;
+  return (
+    !isWithWall && (
+      <Button data-follow="" onClick={startFollowing}>
+        With the screen
+      </Button>
+    )
+  );
 }
 
 export function FollowingBar({ children }: { readonly children?: ReactNode }) {

@@ -7,13 +7,13 @@ import { programList } from '../../worlds/registry/workshops/programList.prepare
 import { textFields } from '../../worlds/registry/workshops/textFields.prepared.ts';
 import { readSavedRule } from '../exercises/savedRule.ts';
 import { readGuess } from '../lessons/parts/Guess.tsx';
-import type { ParticipantClient } from './participantClient.ts';
 import {
   getSummaryFileName,
   groupAnswersByQuestion,
   renderSessionSummary,
   type SessionSummary,
-} from './sessionSummary.ts';
+} from '../room/sessionSummary.ts';
+import type { ParticipantClient } from './participantClient.ts';
 
 const listOwnPrograms = ({ store }: ParticipantClient): SessionSummary['programs'] =>
   programList.flatMap(({ id, title, levels }) => {

@@ -20,11 +20,10 @@ import { formatCardSubject } from '../../simulation/scenarios/cardSubject.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getCardKeys, useCardStore } from '../../state/cardStore.ts';
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
-import { createLink } from '../../state/links.ts';
 import { openLink } from '../../state/openLink.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { type LessonPlace, usePositionStore } from '../../state/positionStore.ts';
-import { getSideKeys, getTwinKeys } from '../../state/viewLink.ts';
+import { getSideKeys } from '../../state/viewLink.ts';
 import { reloadPage } from '../../ui/reloadPage.ts';
 import { sleep } from '../../ui/sleep.ts';
 import { isProgramShown } from '../lessons/panelStore.ts';
@@ -32,6 +31,8 @@ import { executeNotesCommand, getNotesUpdate, subscribeToWall } from '../present
 import type { LiveNotes } from '../presenter/notesContext.ts';
 import type { NotesCommand, NotesUpdate as ToldNotes } from '../presenter/notesProtocol.ts';
 import { getLessonClock, getProjectedLesson, subscribeToProjector } from '../presenter/projectorStore.ts';
+import { getAskedKey } from '../room/questionKey.ts';
+import { getRunLinks } from '../room/recordedRuns.ts';
 import { createActionArbiter } from './actionArbiter.ts';
 import { packActors, unpackActors } from './actors.ts';
 import { packArmed } from './armedButtons.ts';
@@ -40,7 +41,6 @@ import { getServerId, openLiveConnection } from './connection.ts';
 import { createLiveNotes } from './liveNotes.ts';
 import { acceptsParticipantActions } from './participantActions.ts';
 import type { PresenterState } from './presenterState.ts';
-import { getAskedKey } from './questionKey.ts';
 import { createRecorder } from './recorder.ts';
 import { exposeRunDigest } from './runDigest.ts';
 import { createVoteCoordinator } from './voteCoordinator.ts';
@@ -52,6 +52,7 @@ export type PresenterClient = {
   readonly attach: (session: Session) => () => void;
   readonly getBaseUrl: () => string;
   readonly getVoters: (server: string) => readonly string[];
+  readonly recordQuestion: (opened: Scenario) => void;
   /** Makes this window the presenter again after another one has replaced it. */
   readonly takeOver: () => void;
   /** Leaves this session for a new one. Returns false if the server doesn't answer. */
@@ -420,6 +421,9 @@ export function createPresenterClient(
     notes: liveNotes,
     getBaseUrl,
     getVoters: votes.getVoters,
+    recordQuestion(opened) {
+      if (!store.getState().isReplaced) recorder.recordQuestion(opened);
+    },
     attach(next) {
       session = next;
       next.setState({ otherActors: inheritedActors });
@@ -465,15 +469,6 @@ const omitLongFields = (notes: ToldNotes): ToldNotes =>
   notes.do === 'follow' && notes.room
     ? { ...notes, room: { ...notes.room, sentences: {}, board: [], programBoard: [] } }
     : notes;
-
-/** Links to the run as it was opened and, if it has changed, as it is now. */
-function getRunLinks(state: SessionState): PresenterRun | undefined {
-  const { opened, scenario, isPlayground } = state;
-  const first = createLink(opened);
-  const now = createLink(scenario, getTwinKeys(state));
-  if (first === undefined || now === undefined) return undefined;
-  return { opened: first, ...(first !== now && { now }), ...(isPlayground && { hasDesk: true }) };
-}
 
 function getClock(session: Session): PresenterClock {
   const state = session.getState();

@@ -1,13 +1,4 @@
-import {
-  type CSSProperties,
-  createContext,
-  Fragment,
-  useCallback,
-  useContext,
-  useEffect,
-  useState,
-  useSyncExternalStore,
-} from 'react';
+import { createContext, useCallback, useContext, useEffect, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
 import { createAddress } from '../../simulation/kernel/addresses.ts';
 import { invariant } from '../../simulation/kernel/invariant.ts';
@@ -15,15 +6,15 @@ import { getNumberParameter } from '../../simulation/scenarios/parameters.ts';
 import type { AnswerOption } from '../../simulation/scenarios/types.ts';
 import { JOIN_HELP_HREF } from '../../state/liveSession.ts';
 import { hasBegun } from '../../state/runProgress.ts';
-import { copyText } from '../../ui/clipboard.ts';
-import { Button, Dialog, LinkIcon, StatusLine, Switch } from '../../ui/index.ts';
-import { QrCode } from '../../ui/QrCode.tsx';
+import { Button, Switch } from '../../ui/index.ts';
 import { useSession, useSessionStore } from '../panels/useSession.ts';
 import { countBets } from '../presenter/scores.ts';
+import { AnswerBars } from '../room/answerComponents.tsx';
+import { getQuestionKey } from '../room/questionKey.ts';
+import { RoomQrDialog } from '../share/RoomQrDialog.tsx';
 import styles from './Live.module.css';
 import { canPerformNow, isBreakableRun } from './participantActions.ts';
 import type { PresenterClient } from './presenterClient.ts';
-import { getQuestionKey } from './questionKey.ts';
 import { RecordControls } from './recordComponents.tsx';
 import { formatVoters } from './voteCoordinator.ts';
 import { WorkshopPicker } from './WorkshopPicker.tsx';
@@ -81,7 +72,7 @@ function JoinDialog({ onClose }: { readonly onClose: () => void }) {
     return () => clearTimeout(timer);
   }, []);
   return (
-    <Dialog title={`Join with your phone: ${participantCount} here`} size="small" onClose={onClose}>
+    <RoomQrDialog title={`Join with your phone: ${participantCount} here`} url={url} onClose={onClose}>
       {participantCount === 0 && hasWaited && (
         <p className={styles.troubleshooting} role="status">
           No phone has joined yet. {/* In a new tab, so that the wall stays as it is. */}
@@ -91,55 +82,18 @@ function JoinDialog({ onClose }: { readonly onClose: () => void }) {
           .
         </p>
       )}
-      {url === undefined ? (
+      {url === undefined && (
         <p>This computer isn’t on a network, so phones can’t join. Connect to Wi-Fi and run the command again.</p>
-      ) : (
-        <>
-          <div className={styles.code}>
-            <QrCode text={url} label={`QR code of ${url}`} />
-          </div>
-          <p className={styles.address}>
-            {/* Wrap only after slashes, so that the workshop's name stays on one line. */}
-            {url.match(/.+?\w\/|.+$/g)?.map((part) => (
-              <Fragment key={part}>
-                {part}
-                <wbr />
-              </Fragment>
-            ))}
-          </p>
-          {otherUrls.length > 0 && <p className={styles.others}>If it doesn’t open: {otherUrls.join(' or ')}</p>}
-          <CopyLink url={url} />
-        </>
       )}
+      {otherUrls.length > 0 && <p className={styles.others}>If it doesn’t open: {otherUrls.join(' or ')}</p>}
       <WorkshopPicker notes={notes} onDone={onClose} />
       <Switch
         label="Everyone may break it"
         checked={areActionsAllowed}
         onChange={(isOpen) => notes.execute({ do: 'letAct', isOpen })}
       />
-      <Button
-        title="Saves a page with all runs, bets, votes, sentences and programs, without names."
-        onClick={() => notes.execute({ do: 'keep' })}
-      >
-        Keep this workshop
-      </Button>
       <RecordControls client={client} />
-    </Dialog>
-  );
-}
-
-/** For a video call's chat. */
-function CopyLink({ url }: { readonly url: string }) {
-  const [status, setStatus] = useState('');
-  const copy = async () =>
-    setStatus((await copyText(url)) ? 'Link copied.' : 'Your browser blocked copying. Select the address instead.');
-  return (
-    <div className={styles.copy}>
-      <Button icon={<LinkIcon />} onClick={copy}>
-        Copy link
-      </Button>
-      <StatusLine>{status}</StatusLine>
-    </div>
+    </RoomQrDialog>
   );
 }
 
@@ -152,19 +106,7 @@ export function Bets({ answers }: { readonly answers: readonly AnswerOption[] })
   const isRevealed = useSession(hasBegun) || revealedQuestion === question;
   return (
     <>
-      <ol className={styles.answers}>
-        {answers.map(({ text }, index) => {
-          const count = bets[index] ?? 0;
-          const share = isRevealed && total > 0 ? count / total : 0;
-          return (
-            <li key={text} className={styles.answer} style={{ '--share': `${share * 100}%` } as CSSProperties}>
-              <span className={styles.answerNumber}>{index + 1}</span>
-              {text}
-              {isRevealed && <strong className={styles.bets}>{count}</strong>}
-            </li>
-          );
-        })}
-      </ol>
+      <AnswerBars answers={answers} counts={isRevealed ? bets : undefined} />
       <div className={styles.betting}>
         <p role="status">
           {total} of {Math.max(total, totalCount)} have bet

@@ -13,7 +13,7 @@ import {
   groupAnswersByQuestion,
   renderSessionSummary,
   type SessionSummary,
-} from './sessionSummary.ts';
+} from '../room/sessionSummary.ts';
 import { getRecordedPolls, getRecordedRuns, type WorkshopRecord } from './workshopRecord.ts';
 
 export const getLessonTitle = (id: string): string =>

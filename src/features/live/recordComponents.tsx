@@ -12,7 +12,7 @@ import { getRecordKey, listRecords } from './workshopRecord.ts';
 const formatTime = (atMs: number): string =>
   new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'short' }).format(atMs);
 
-/** For the join dialog: the state of the record, a fresh start, and the records of earlier sessions. */
+/** For the join dialog: the record and its state, a fresh start, and the records of earlier sessions. */
 export function RecordControls({ client }: { readonly client: PresenterClient }) {
   const isRecordSaved = useStore(client.store, (state) => state.isRecordSaved);
   const [step, setStep] = useState<'idle' | 'asking' | 'failed'>('idle');
@@ -26,11 +26,21 @@ export function RecordControls({ client }: { readonly client: PresenterClient })
           This browser’s storage is full or switched off. Press “Keep this workshop” before you close this tab.
         </p>
       )}
-      {step === 'idle' ? (
-        <Button kind="plain" size="small" onClick={() => setStep('asking')}>
-          Start a new workshop …
+      <div className={styles.row}>
+        <Button
+          size="small"
+          title="Saves a page with all runs, bets, votes, sentences and programs, without names."
+          onClick={() => client.notes.execute({ do: 'keep' })}
+        >
+          Keep this workshop
         </Button>
-      ) : (
+        {step === 'idle' && (
+          <Button kind="plain" size="small" onClick={() => setStep('asking')}>
+            Start a new workshop …
+          </Button>
+        )}
+      </div>
+      {step !== 'idle' && (
         <>
           <p role="status">
             {step === 'failed'

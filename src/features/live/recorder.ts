@@ -2,18 +2,19 @@ import * as v from 'valibot';
 import type { Poll, PresenterRun, SessionUpdate } from '../../live-protocol/messages.ts';
 import { EMPTY_SUBMISSION, mergeSubmissions, splitIntoBatches } from '../../live-protocol/submissions.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { addPoll, addQuestion, createRunTracker, runSchema } from '../room/recordedRuns.ts';
 import type { DeviceStorage } from './browserStorage.ts';
 import { getServerId, type LiveConnection, postUntilAnswered } from './connection.ts';
-import { isSameRunLink } from './isSameRunLink.ts';
-import { getQuestionKey } from './questionKey.ts';
-import { addPoll, createRunEntry, openSessionLog } from './sessionLog.ts';
-import { EMPTY_RECORD, getRecordKey, readRecord, runSchema, type WorkshopRecord } from './workshopRecord.ts';
+import { openSessionLog } from './sessionLog.ts';
+import { EMPTY_RECORD, getRecordKey, readRecord, type WorkshopRecord } from './workshopRecord.ts';
 
 export type Recorder = {
   readonly read: () => WorkshopRecord;
   readonly update: (change: Partial<WorkshopRecord>) => void;
   /** Records a run that is on the presenter's page, or updates its entry. */
   readonly recordRun: (opened: Scenario, links: PresenterRun, isPlaying: boolean) => void;
+  /** Records that the room was asked a run's question. */
+  readonly recordQuestion: (opened: Scenario) => void;
   readonly recordPoll: (poll: Poll) => void;
   /** Records the submissions in an update, and hands the record to a server that has restarted. */
   readonly onUpdate: (update: SessionUpdate) => void;
@@ -36,8 +37,7 @@ export function createRecorder({ workshop, storage, post, onWrite }: RecorderOpt
   // An earlier release kept the runs in the tab's own log.
   const initial = { ...EMPTY_RECORD, runs: v.parse(v.array(runSchema), openSessionLog(workshop).runs()) };
   const read = () => readRecord(workshop, storage) ?? initial;
-  /** After a reload, a changed run opens under its changed link. Maps that link to the one that was recorded. */
-  const originalLinks = new Map<string, string>();
+  const trackRun = createRunTracker();
   let serverId: string | undefined;
 
   function update(change: Partial<WorkshopRecord>): void {
@@ -54,28 +54,8 @@ export function createRecorder({ workshop, storage, post, onWrite }: RecorderOpt
   return {
     read,
     update,
-    recordRun(opened, links, isPlaying) {
-      const { runs } = read();
-      const original = originalLinks.get(links.opened) ?? links.opened;
-      // An earlier release may have asked another question about this run. That entry keeps its bets.
-      const ask = getQuestionKey(opened);
-      const candidates = runs.filter((run) => ask === '' || run.ask === '' || run.ask === ask);
-      const existing =
-        candidates.findLast((run) => isSameRunLink(run.opened, original)) ??
-        candidates.find((run) => isSameRunLink(run.now, links.opened));
-      if (existing === undefined) {
-        const run = createRunEntry(opened, links);
-        if (isPlaying || run.ask !== '') update({ runs: [...runs, { ...run, isUnplayed: !isPlaying }] });
-        return;
-      }
-      originalLinks.set(links.opened, existing.opened);
-      const current = links.now ?? links.opened;
-      // Opening a run again doesn't erase what was done to it.
-      const now = isSameRunLink(existing.opened, current) ? existing.now : current;
-      const isUnplayed = existing.isUnplayed && !isPlaying;
-      if (now !== existing.now || isUnplayed !== existing.isUnplayed)
-        update({ runs: runs.map((run) => (run === existing ? { ...run, now, isUnplayed } : run)) });
-    },
+    recordRun: (opened, links, isPlaying) => update({ runs: trackRun(read().runs, opened, links, isPlaying) }),
+    recordQuestion: (opened) => update({ asked: addQuestion(read().asked ?? [], opened) }),
     recordPoll: (poll) => update({ polls: addPoll(read().polls, poll) }),
     onUpdate(message) {
       if (message.submissions !== undefined) {

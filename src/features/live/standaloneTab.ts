@@ -1,7 +1,5 @@
+import { REPLAY_QUERY } from '../../state/absoluteUrl.ts';
 import { readTabText, writeTabText } from './browserStorage.ts';
-
-/** Added to the links of a saved summary, so that they replay their run instead of following the presenter's. */
-export const REPLAY_QUERY = '?replay';
 
 /** The `sessionStorage` key that holds the name of the session in which this tab has a role. */
 const JOINED_KEY = 'lockstep.joined';

@@ -1,23 +1,16 @@
 import * as v from 'valibot';
 import { pollSchema, submissionsSchema } from '../../live-protocol/messages.ts';
 import { countBets } from '../../live-protocol/submissions.ts';
+import {
+  type AnsweredPoll,
+  listAnsweredPolls,
+  listPlayedRuns,
+  type PlayedRun,
+  runSchema,
+} from '../room/recordedRuns.ts';
 import { browserStorage, type DeviceStorage } from './browserStorage.ts';
-import type { AnsweredPoll, PlayedRun } from './sessionLog.ts';
 
 /* The record of a live session, as the presenter's browser stores it. It holds no participant's name. */
-
-export const runSchema = v.object({
-  title: v.string(),
-  opened: v.string(),
-  now: v.optional(v.string()),
-  ask: v.string(),
-  question: v.optional(v.string()),
-  answers: v.pipe(v.array(v.object({ text: v.string(), right: v.optional(v.literal(true)) })), v.readonly()),
-  /** The run was only shown. It is part of the summary if somebody has bet on it. */
-  isUnplayed: v.optional(v.boolean()),
-  /** Bet counts from a release that kept no submissions. */
-  bets: v.optional(v.array(v.number())),
-});
 
 const recordSchema = v.object({
   version: v.literal(1),
@@ -25,6 +18,8 @@ const recordSchema = v.object({
   /** The id of the lesson that was projected last. */
   lesson: v.string(),
   runs: v.array(runSchema),
+  /** The keys of the questions that the wall has asked. Earlier releases have none. */
+  asked: v.optional(v.pipe(v.array(v.string()), v.readonly())),
   /** The goals and choices that were shown. Releases up to 1.3.0 have none. */
   polls: v.optional(v.pipe(v.array(pollSchema), v.readonly()), []),
   submissions: submissionsSchema,
@@ -63,19 +58,11 @@ export function readRecord(workshop: string, storage: DeviceStorage): WorkshopRe
   return parsed.get(stored);
 }
 
-/** The runs that were played or bet on, in the order in which they were opened. */
-export function getRecordedRuns({ runs, submissions }: WorkshopRecord): PlayedRun[] {
-  return runs.flatMap(({ isUnplayed, bets: earlierBets = [], ...run }) => {
-    const bets = countBets(Object.values(submissions), run.ask);
-    return isUnplayed && bets.length === 0 ? [] : [{ ...run, bets: bets.length > 0 ? bets : earlierBets }];
-  });
-}
+export const getRecordedRuns = ({ runs, asked = [], submissions }: WorkshopRecord): PlayedRun[] =>
+  listPlayedRuns(runs, asked, (key) => countBets(Object.values(submissions), key));
 
-/** The goals and choices that somebody has met or voted on, in the order in which they were shown. */
 export const getRecordedPolls = ({ polls, submissions }: WorkshopRecord): AnsweredPoll[] =>
-  polls
-    .map((poll) => ({ ...poll, counts: countBets(Object.values(submissions), poll.key) }))
-    .filter(({ counts }) => counts.length > 0);
+  listAnsweredPolls(polls, (key) => countBets(Object.values(submissions), key));
 
 const isEmptyRecord = (record: WorkshopRecord): boolean =>
   Object.keys(record.submissions).length === 0 && getRecordedRuns(record).length === 0;

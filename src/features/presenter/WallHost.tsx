@@ -1,7 +1,9 @@
 import { useContext, useEffect, useEffectEvent, useLayoutEffect } from 'react';
+import { useLiveSession } from '../../state/liveSession.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { useSessionStore } from '../panels/useSession.ts';
-import { moveClock, startClock } from './lessonClock.ts';
+import { RoomByHand } from '../room/RoomByHand.tsx';
+import { moveClock, restartClock, startClock } from './lessonClock.ts';
 import { hostNotes } from './notesChannel.ts';
 import { LiveNotesContext } from './notesContext.ts';
 import { getLessonClock, type ProjectedLesson, setLessonClock, setProjectedLesson } from './projectorStore.ts';
@@ -21,10 +23,17 @@ export function WallHost() {
   return null;
 }
 
+type WallLessonProps = ProjectedLesson & { readonly firstStep: string };
+
 /** Hands the lesson to the notes. It must mount with the step, because the notes send commands once they know the step. */
-export function WallLesson({ lesson, interlude, goTo }: ProjectedLesson) {
+export function WallLesson({ lesson, interlude, goTo, firstStep }: WallLessonProps) {
+  const live = useLiveSession();
   const openStep = useEffectEvent(goTo);
   useLayoutEffect(() => setProjectedLesson({ lesson, interlude, goTo: (step) => openStep(step) }), [lesson, interlude]);
   useLayoutEffect(() => () => setProjectedLesson(undefined), []);
-  return null;
+  function startNewWorkshop(): void {
+    setLessonClock(restartClock(getLessonClock(), Date.now()));
+    goTo(firstStep);
+  }
+  return live === undefined && <RoomByHand key={lesson.id} lesson={lesson} onNewWorkshop={startNewWorkshop} />;
 }

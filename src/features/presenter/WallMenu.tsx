@@ -3,6 +3,7 @@ import type { Lesson } from '../../curriculum/lesson.ts';
 import type { PlacedStep } from '../../curriculum/lessonPath.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import type { MenuItem } from '../../ui/index.ts';
+import { useRoom } from '../lessons/roomStore.ts';
 import { LessonQrDialog } from '../share/LessonQrDialog.tsx';
 import { FacilitatorMenu } from './FacilitatorMenu.tsx';
 import { INTERLUDE_TITLES } from './interludes.ts';
@@ -15,6 +16,7 @@ export function WallMenu({ lesson, placed, className }: WallMenuProps) {
   const liveNotes = useContext(LiveNotesContext);
   // In a live session, a phone follows the wall to its step by itself.
   const linkedStep = useLiveSession() === undefined ? placed : undefined;
+  const room = useRoom();
   const [isCodeShown, setCodeShown] = useState(false);
 
   const qr: MenuItem = {
@@ -31,9 +33,22 @@ export function WallMenu({ lesson, placed, className }: WallMenuProps) {
       sentence: 'People vote in a leader election from their phones.',
       onSelect: () => liveNotes.execute({ do: 'vote' }),
     };
+  const keep: MenuItem | undefined = room && {
+    id: 'keep',
+    label: 'Keep this workshop',
+    sentence: 'Saves a page with the runs and the room’s answers.',
+    onSelect: room.keep,
+  };
+  const startNew: MenuItem | undefined = room?.byHand && {
+    id: 'new',
+    label: 'Start a new workshop …',
+    sentence: 'Clears the runs and answers for the next group.',
+    onSelect: room.byHand.offerNewWorkshop,
+  };
+  const laterItems = [vote, keep, startNew].flatMap((item) => item || []);
   return (
     <>
-      <FacilitatorMenu className={className} firstItems={[qr]} laterItems={vote ? [vote] : []} />
+      <FacilitatorMenu className={className} firstItems={[qr]} laterItems={laterItems} />
       {isCodeShown && <LessonQrDialog lesson={lesson} placed={linkedStep} onClose={() => setCodeShown(false)} />}
     </>
   );

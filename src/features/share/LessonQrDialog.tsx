@@ -1,14 +1,12 @@
 import type { Lesson } from '../../curriculum/lesson.ts';
 import type { PlacedStep } from '../../curriculum/lessonPath.ts';
 import type { Plan } from '../../curriculum/plan.ts';
-import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
 import { getLiveUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { to } from '../../state/route.ts';
-import { Dialog } from '../../ui/index.ts';
 import { usePlan } from '../lessons/planContext.ts';
-import styles from './LessonQrDialog.module.css';
-import { LinkQrCode } from './LinkQrCode.tsx';
+import { LaptopCheck } from '../package/LaptopCheck.tsx';
+import { RoomQrDialog } from './RoomQrDialog.tsx';
 
 type LessonQrDialogProps = {
   readonly lesson: Lesson;
@@ -24,12 +22,17 @@ function getLessonLink({ id, own }: Lesson, placed: PlacedStep | undefined, plan
 
 /** Dialog with a large QR code of the lesson's URL. */
 export function LessonQrDialog({ lesson, placed, onClose }: LessonQrDialogProps) {
-  const { number, title, own } = lesson;
-  const url = getLiveUrl(getLessonLink(lesson, placed, usePlan()), useLiveSession());
+  const { id, number, title, own } = lesson;
+  const plan = usePlan();
+  const url = getLiveUrl(getLessonLink(lesson, placed, plan), useLiveSession());
   return (
-    <Dialog title={own === undefined ? `Workshop ${number}` : title} size="small" onClose={onClose}>
-      <LinkQrCode url={url} kind={linkClass(url.length)} label={`QR code of ${url}`} />
-      {own === undefined && <p className={styles.address}>{url}</p>}
-    </Dialog>
+    <RoomQrDialog
+      title={own === undefined ? `Workshop ${number}` : title}
+      url={url}
+      hidesAddress={own !== undefined}
+      onClose={onClose}
+    >
+      {own === undefined && plan.language === 'csharp' && <LaptopCheck lessonId={id} />}
+    </RoomQrDialog>
   );
 }

@@ -4,21 +4,26 @@ import { Button, DownloadIcon, OpenIcon, StatusLine } from '../../ui/index.ts';
 import { openWorkFile, WORK_LOAD_FAILED, workActions } from './lazyWork.ts';
 import styles from './Work.module.css';
 
-/** *Download my work*, and *Open my work* if `canOpen` is set. */
-export function WorkButtons({ canOpen = false }: { readonly canOpen?: boolean }) {
-  const input = useRef<HTMLInputElement>(null);
-  const [status, setStatus] = useState<string>();
+/** Returns the function that downloads the work, and resolves to a sentence about the result. */
+export function useWorkDownload(): () => Promise<string> {
   useEffect(() => {
     // Preload, because a room's server may be gone by the time of the click. The click reports a failure.
     if (isServedLive()) workActions.load().catch(() => {});
   }, []);
-  async function download(): Promise<void> {
+  return async () => {
     const actions = await workActions.load().catch(() => undefined);
-    setStatus(actions?.downloadWork() ?? WORK_LOAD_FAILED);
-  }
+    return actions?.downloadWork() ?? WORK_LOAD_FAILED;
+  };
+}
+
+/** *Download my work*, and *Open my work* if `canOpen` is set. */
+export function WorkButtons({ canOpen = false }: { readonly canOpen?: boolean }) {
+  const input = useRef<HTMLInputElement>(null);
+  const [status, setStatus] = useState<string>();
+  const download = useWorkDownload();
   return (
     <div className={styles.buttons}>
-      <Button icon={<DownloadIcon />} onClick={download}>
+      <Button icon={<DownloadIcon />} onClick={() => void download().then(setStatus)}>
         Download my work
       </Button>
       {canOpen && (
@@ -45,7 +50,7 @@ export function WorkButtons({ canOpen = false }: { readonly canOpen?: boolean })
 }
 
 /** For the end of a workshop. */
-export default function WorkOffer() {
+export function WorkOffer() {
   const site = getOtherSiteUrl();
   return (
     <div className={styles.offer}>

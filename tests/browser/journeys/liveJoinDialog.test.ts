@@ -1,12 +1,13 @@
 import { INSECURE_HOST } from '../../../scripts/browser.mjs';
-import { button, expect, expectAbsent } from '../../support/journey.ts';
+import { button, expect, expectAbsent, PROJECTOR } from '../../support/journey.ts';
 import { liveTest } from '../../support/liveSession.ts';
+import { expectLargeQrCode } from '../../support/qrDialog.ts';
 
 const JOIN_URL = `http://${INSECURE_HOST}:4321`;
 const test = liveTest.extend('serverOptions', { addresses: [JOIN_URL] });
 
 test('the join dialog copies its link over plain HTTP, and leads to help after a minute', async ({ room }) => {
-  const wall = await room.openPresenter();
+  const wall = await room.openPresenter(PROJECTOR);
   await wall.getByText(JOIN_URL).waitFor();
   await wall.evaluate(() =>
     document.addEventListener('copy', ({ target }) => {
@@ -24,6 +25,8 @@ test('the join dialog copies its link over plain HTTP, and leads to help after a
   await button(wall, 'Copy link').waitFor();
   await expectAbsent(link);
   await wall.clock.fastForward(60_000);
+  await link.waitFor();
+  await expectLargeQrCode(wall);
   const [help] = await Promise.all([wall.context().waitForEvent('page'), link.click()]);
   const heading = help.getByRole('heading', { name: 'If phones can’t join' });
   await expect.poll(() => heading.evaluate((one) => one.getBoundingClientRect().top < innerHeight / 2)).toBe(true);

@@ -7,6 +7,7 @@ import {
   expectAbsent,
   expectInView,
   goTo,
+  menuItem,
   PROJECTOR,
   panel,
   pressPageDown,
@@ -52,6 +53,7 @@ test('one key leads the wall, and the phones are touched only to answer', async 
   await click('Run it');
   await speedUpPlayback(wall);
   for (const phone of phones) await phone.getByText(/^(Right|Wrong)$/).waitFor();
+  await expectInView(panel(wall).getByText(/^[01] of 2 (was|were) right$/));
   for (const phone of phones) {
     await expectInView(phone.locator('[data-short-verdict] > :last-child'));
     await expectInView(button(phone, 'More$'));
@@ -165,6 +167,7 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
   await expectOnWall('2 of 2 have voted');
   await click('Run the most popular');
   await click('Skip to the result');
+  await expectOnWall('2 of 2 voted for it');
   await showTools(wall);
   await expectOnWall('2 votes');
   // The votes show during the run too, but only its verdict is something to lose.
@@ -190,6 +193,13 @@ test('each phone tries a goal, and the wall runs a choice’s options by their v
         expect.not.stringMatching(/fails|works/),
       ]);
   await expectSameRun(wall, phones);
+
+  // The goal's solution has a question of its own, which nobody was asked.
+  await button(wall, 'Facilitator').click();
+  const [download] = await Promise.all([wall.waitForEvent('download'), menuItem(wall, /^Keep this workshop/).click()]);
+  const kept = readFileSync(await download.path(), 'utf8');
+  expect(kept).toContain('2 voted for it');
+  expect(kept).not.toContain('This was right');
 });
 
 test('each phone plays the game itself, and follows again at the next step', async ({ room }) => {

@@ -2,6 +2,7 @@ import type { Page } from 'playwright';
 import { linkToLesson } from '../../../src/simulation/scenarios/customLesson.ts';
 import released from '../../simulation/scenarios/links/lessons/1.5.0.json' with { type: 'json' };
 import { button, expect, menuItem, PHONE, PROJECTOR, test } from '../../support/journey.ts';
+import { expectLargeQrCode } from '../../support/qrDialog.ts';
 
 /** The step's place in its lesson, such as “3 of 17”. */
 const getPlace = async (page: Page) =>
@@ -25,6 +26,9 @@ test('on a static site, the QR code opens the workshop’s step that the wall sh
   const { page: wall } = await open('#/learn/01-work-queues?theme=projector', PROJECTOR);
   await skipTo(wall, 6);
   const { page: phone } = await open(await scanQrCode(wall), PHONE);
+  await expectLargeQrCode(wall);
+  await button(wall, 'Copy link').click();
+  await wall.getByText('Link copied.').waitFor();
   await expect.poll(() => getPlace(phone)).toBe('6 of 18');
 });
 

@@ -91,6 +91,12 @@ const readPrimaryLabel = async (page: Page) => (await primaryButton(page).textCo
 const answers = (page: Page) => panel(page).locator('[data-answers] button');
 const verdictTitle = (page: Page) => panel(page).locator('[data-verdict]').first();
 
+/** The room's numbers take space beside the answers, and a row of the verdict. */
+async function showHands(page: Page): Promise<void> {
+  for (const answer of [1, 2]) await page.getByLabel(`People for answer ${answer}`).fill('12');
+  await expectToFit(page, 'the show of hands');
+}
+
 const playToVerdict = (page: Page): Promise<void> =>
   fastForwardUntil(page, async () => {
     const label = await readPrimaryLabel(page);
@@ -145,6 +151,7 @@ describe.each([
         const wrongIndex = getPreset(step.preset).answers!.findIndex(({ right }) => !right);
         await answers(page).nth(wrongIndex).dispatchEvent('click');
         await expectToFit(page, 'the bet');
+        if (device === PROJECTOR) await showHands(page);
       }
       await playToVerdict(page);
       await expectToFit(page, 'the verdict');
@@ -184,10 +191,12 @@ describe.each([
       await openAsNewVisitor(page, link);
       await answers(page).first().waitFor();
       await expectToFit(page, 'the choice');
+      if (device === PROJECTOR) await showHands(page);
     }
     const wrongFixes = choiceSteps.flatMap(({ link, choice }) => choice!.wrong.map((fix) => ({ link, fix })));
     for (const { link, fix } of selectLongest(wrongFixes, ({ fix }) => [fix.because, fix.rightWhen])) {
       await openAsNewVisitor(page, link);
+      if (device === PROJECTOR) await showHands(page);
       await answers(page).getByText(fix.say, { exact: true }).click();
       await playToVerdict(page);
       await expectToFit(page, `“${fix.say}”`);

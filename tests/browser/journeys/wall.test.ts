@@ -59,8 +59,8 @@ liveTest.for(Object.keys(CORE_IDEAS))('no step or verdict of %s scrolls on the w
     else await expect.poll(() => readScreen(wall), { message: `“${label}” in ${step}` }).not.toEqual(screen);
   }
   await wall.evaluate((hash) => location.assign(hash), `#/learn/${lesson}?step=recap`);
-  await panel(wall).getByRole('region', { name: 'The fixes' }).waitFor();
-  expect((await readScreen(wall)).overflowPx, 'the fixes').toBe(0);
+  await button(wall, 'Keep this workshop').waitFor();
+  expect((await readScreen(wall)).overflowPx, 'the recap').toBe(0);
   expect([...overflows]).toEqual([]);
 });
 

@@ -1,11 +1,11 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import { browserStorage } from '../../../src/features/live/browserStorage.ts';
-import { getQuestionKey } from '../../../src/features/live/questionKey.ts';
 import { createRecorder } from '../../../src/features/live/recorder.ts';
 import { NOTES_TAB_KEY, readTabKey, saveTabKey } from '../../../src/features/live/savedKeys.ts';
 import { openSessionLog } from '../../../src/features/live/sessionLog.ts';
 import { isStandaloneTab } from '../../../src/features/live/standaloneTab.ts';
 import { createSubmitter } from '../../../src/features/live/submitter.ts';
+import { getQuestionKey } from '../../../src/features/room/questionKey.ts';
 import { EMPTY_SUBMISSION } from '../../../src/live-protocol/submissions.ts';
 import { encodeBlob } from '../../../src/simulation/scenarios/blob.ts';
 import { preset } from '../panels/testSession.tsx';

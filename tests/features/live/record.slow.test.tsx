@@ -4,11 +4,11 @@ import { getChoicePoll, getGoalPoll } from '../../../src/features/lessons/polls.
 import type { DeviceStorage } from '../../../src/features/live/browserStorage.ts';
 import { getServerId, type LiveConnection } from '../../../src/features/live/connection.ts';
 import { summarizeRecord } from '../../../src/features/live/presenterSummary.ts';
-import { getQuestionKey } from '../../../src/features/live/questionKey.ts';
 import { createRecorder } from '../../../src/features/live/recorder.ts';
-import { renderSessionSummary } from '../../../src/features/live/sessionSummary.ts';
 import { createSubmitter } from '../../../src/features/live/submitter.ts';
 import { getRecordedRuns, getRecordKey } from '../../../src/features/live/workshopRecord.ts';
+import { getQuestionKey } from '../../../src/features/room/questionKey.ts';
+import { renderSessionSummary } from '../../../src/features/room/sessionSummary.ts';
 import { LiveSession } from '../../../src/live-protocol/liveSession.ts';
 import {
   type ParticipantUpdate,

@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, expect, test } from 'vitest';
-import { getQuestionKey } from '../../../src/features/live/questionKey.ts';
 import { openSessionLog } from '../../../src/features/live/sessionLog.ts';
+import { getQuestionKey } from '../../../src/features/room/questionKey.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { preset } from '../panels/testSession.tsx';
 

@@ -44,3 +44,13 @@ test('neither the code nor an error that quotes it becomes markup', () => {
   expect(markdown).not.toMatch(/<b>|<i>|^# a/m);
   expect(markdown).toContain('- Failures: passes\n- Poison: fails\n- Outage: not graded');
 });
+
+test.each<[string, DraftGrade, string]>([
+  ['under way', UNGRADED, 'grading'],
+  ['waiting for the user', { ...UNGRADED, isHeld: true }, 'open'],
+  ['stopped by a mistake', { ...UNGRADED, mistake: { sentence: 'a typo.' } }, 'open'],
+  ['interrupted', { ...UNGRADED, isInterrupted: true }, 'open'],
+])('while grading is %s, shows the results so far and marks the other levels', (_, grade, status) => {
+  const report = createReport(program, [], 'code', { ...grade, passed: levels.slice(0, 1), failures: [failure] });
+  expect(report.levels.map((level) => level.status)).toEqual(['passed', 'failed', status, status, status]);
+});

@@ -5,7 +5,8 @@ import { findEntryKind } from '../../../src/features/work/entries.ts';
 /* A new storage key belongs in `ENTRY_KINDS`, or below. Here, `x` stands for a key's variable part. */
 
 const LEFT_OUT = {
-  'a room’s keys and records': 'lead lead.x notes phone joined detached nameDraft played said position.x record.x',
+  'a room’s keys and records':
+    'lead lead.x notes phone joined detached nameDraft played said position.x record.x hands.x',
   'this device’s settings': 'theme singleKeys codeWidth stack author',
   'one tab’s state':
     'tabId fileTab fileTab.program steps unload entry.x setup tab.x dare.x ownActions goal projected build.wall',

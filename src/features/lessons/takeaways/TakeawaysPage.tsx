@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { Children, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
@@ -26,7 +26,7 @@ export type TakeawaysPageProps = TakeawaysSource & {
   readonly programPart?: ProgramPart;
   /** False on the wall, which must not show the trainer's own bets and notes. */
   readonly isPrivate: boolean;
-  /** Saves a live session's record. Only its presenter has one. */
+  /** Saves the room's record. Only a wall has one. */
   readonly onKeep?: (() => void) | undefined;
 };
 
@@ -37,6 +37,7 @@ export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...sourc
   const isPlainWall = useIsPlainWall();
   const takeaways = collectTakeaways(source, isPrivate);
   const { title, checklist, lab, sections } = takeaways;
+  const hasCode = sections.some(({ code }) => code !== undefined);
   const labLink = lab && <LinkLine label={LAB_LABEL} link={lab} />;
   const keepButton = onKeep && (
     <Button size={isPlainWall ? undefined : 'small'} icon={<DownloadIcon />} onClick={onKeep}>
@@ -48,11 +49,13 @@ export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...sourc
     <article className={styles.printout}>
       <h1>{title}</h1>
       <Section heading={HEADINGS.checklist}>
-        <ul>
-          {checklist.map((line) => (
-            <li key={line}>{line}</li>
-          ))}
-        </ul>
+        {checklist.length > 0 && (
+          <ul>
+            {checklist.map((line) => (
+              <li key={line}>{line}</li>
+            ))}
+          </ul>
+        )}
       </Section>
       {lab && <LinkLine label={LAB_LABEL} link={lab} siteUrl={siteUrl} />}
       {programPart?.printout}
@@ -66,22 +69,15 @@ export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...sourc
       <PersonalSections {...takeaways} />
     </article>
   );
+  // The checklist names the fixes already, and their costs would not fit the wall.
   if (isPlainWall)
     return (
       <>
-        <div className={styles.summary} data-second-column="">
-          <Section heading={HEADINGS.fixes}>
-            <ul>
-              {sections
-                .flatMap(({ fixes }) => fixes)
-                .map(({ say }) => (
-                  <li key={say}>{say}</li>
-                ))}
-            </ul>
-          </Section>
+        <div className={styles.pointers}>
+          {sections.length > 0 && <p>You’ll find the fixes there too, with what each one costs.</p>}
+          {programPart?.view}
           {labLink}
         </div>
-        {programPart?.view}
         <div>{keepButton}</div>
         {createPortal(printout, document.body)}
       </>
@@ -91,7 +87,7 @@ export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...sourc
       {labLink}
       {programPart?.view}
       <div className={styles.tools}>
-        <StackSwitch stack={stack} />
+        {hasCode && <StackSwitch stack={stack} />}
         <div className={styles.buttons}>
           <Button size="small" icon={<DownloadIcon />} onClick={() => window.print()}>
             Save or print
@@ -101,7 +97,7 @@ export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...sourc
           </CopyButton>
           {keepButton}
         </div>
-        {stack === undefined && (
+        {hasCode && stack === undefined && (
           <p className={styles.muted}>Choose a stack first, or your copy won’t include code for the fixes.</p>
         )}
         {programPart?.isGrading && (
@@ -128,7 +124,9 @@ export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...sourc
   );
 }
 
+/** A plan may leave a section without content. */
 function Section({ heading, children }: { readonly heading: string; readonly children: ReactNode }) {
+  if (Children.toArray(children).length === 0) return null;
   return (
     <section className={styles.section} aria-label={heading}>
       <h3>{heading}</h3>

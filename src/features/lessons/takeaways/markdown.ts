@@ -69,7 +69,7 @@ export function toMarkdown(takeaways: Takeaways, options: MarkdownOptions): stri
   const { title, checklist, lab, sections, cloud, rules, mistakes, notes } = takeaways;
   const paragraphs = [
     `# ${escapeMarkdown(title)}`,
-    ...toSection(HEADINGS.checklist, [toList(checklist)]),
+    ...toSection(HEADINGS.checklist, checklist.length === 0 ? [] : [toList(checklist)]),
     ...(lab ? [`${LAB_LABEL} ${formatLink(lab, options.siteUrl)}.`] : []),
     ...(options.program ? [options.program] : []),
     ...toSection(

@@ -1,8 +1,11 @@
-import type { Scenario } from '../../../simulation/scenarios/types.ts';
-import { usePresenter } from '../../../state/liveSession.ts';
+import { useEffect } from 'react';
+import type { AnswerOption, Scenario } from '../../../simulation/scenarios/types.ts';
+import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
 import { AnswerButtons } from '../../../ui/AnswerButtons.tsx';
 import { useIsPhone } from '../../../ui/index.ts';
 import { ScenarioByline } from '../../authoring/ScenarioByline.tsx';
+import { useRoom } from '../../lessons/roomStore.ts';
+import { useSessionStore } from '../../panels/useSession.ts';
 import styles from './text.module.css';
 
 type BetProps = {
@@ -13,21 +16,46 @@ type BetProps = {
   readonly needsRoom: boolean;
 };
 
-/** The scenario's question with its answers. The wall of a live session shows the participants' bets instead. */
-export function Bet({ scenario: { question, answers = [] }, bet, onBet, needsRoom }: BetProps) {
+/** The scenario's question with its answers. A wall shows the room's bets instead, and takes a show of hands if it has no live session. */
+export function Bet({ scenario, bet, onBet, needsRoom }: BetProps) {
+  const { question, answers = [] } = scenario;
   const presenter = usePresenter();
+  const room = useRoom();
   const isPhone = useIsPhone();
+  useQuestionRecord(scenario);
   return (
     <>
       <h2 className={styles.question} data-needs-room={needsRoom || undefined}>
         {question}
       </h2>
-      {presenter ? (
-        <presenter.Bets answers={answers} />
+      {presenter || room?.counts.length ? (
+        <RoomBets answers={answers} />
       ) : (
         <AnswerButtons answers={answers} chosen={bet} onChoose={onBet} hasShortcuts />
       )}
+      {room?.byHand && <room.byHand.Fields answerCount={answers.length} />}
       {isPhone && <ScenarioByline />}
     </>
   );
+}
+
+/** The room's bets on a wall, from the phones or from a show of hands. */
+export function RoomBets({ answers }: { readonly answers: readonly AnswerOption[] }) {
+  const presenter = usePresenter();
+  const room = useRoom();
+  if (presenter) return <presenter.Bets answers={answers} />;
+  return room?.byHand && room.counts.length > 0 && <room.byHand.Bars answers={answers} counts={room.counts} />;
+}
+
+/** A workshop's record lists only the questions that were asked. */
+function useQuestionRecord(opened: Scenario): void {
+  const session = useSessionStore();
+  const participant = useParticipant();
+  const { isFollowing } = useFollowing();
+  const room = useRoom();
+  const recordQuestion = (isFollowing ? participant : room)?.recordQuestion;
+  useEffect(() => {
+    // Later, because a link to a step opens another run first, and replaces it in an effect.
+    queueMicrotask(() => session.getState().opened === opened && recordQuestion?.(opened));
+  }, [session, opened, recordQuestion]);
 }

@@ -13,13 +13,15 @@ type PlainVerdictProps = {
   /** The user has changed the run. */
   readonly isChanged: boolean;
   readonly bet: AnswerOption | undefined;
+  /** On a wall: how the room has bet. */
+  readonly roomResult?: ReactNode;
   /** A lesson's text for after the run. */
   readonly after: ReactNode;
   readonly links: ReactNode;
 };
 
 /** For a run without a written verdict: the answer to its question, or else its violated guarantees. */
-export function PlainVerdict({ answered, isChanged, bet, after, links }: PlainVerdictProps) {
+export function PlainVerdict({ answered, isChanged, bet, roomResult, after, links }: PlainVerdictProps) {
   const changedTitle = useIsSharedRun() ? 'The changed run' : 'Your changed run';
   const right = answered?.answers?.find((answer) => answer.right);
   const titles = [...new Set(useViolations().map(({ title }) => title))];
@@ -34,6 +36,7 @@ export function PlainVerdict({ answered, isChanged, bet, after, links }: PlainVe
         <>
           <h2 className={styles.title}>The result</h2>
           <BetResult scenario={answered} bet={bet} />
+          {roomResult}
           {right.because && <p className={styles.prose}>{right.because}</p>}
         </>
       ) : (

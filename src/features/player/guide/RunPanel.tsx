@@ -11,18 +11,19 @@ import { hasBegun } from '../../../state/runProgress.ts';
 import { cx, PlayIcon, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { Label } from '../../../ui/Label.tsx';
 import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';
+import { useRoom } from '../../lessons/roomStore.ts';
 import { useIsPlainWall } from '../../lessons/wallContext.ts';
 import { LogFindings } from '../../log-import/lazyLogImport.ts';
 import { useStepStore } from '../../panels/Cards/stepStore.ts';
+import { useFitsPanel } from '../../panels/layout/useFitsPanel.ts';
 import { useIsProjected } from '../../panels/layout/useIsProjected.ts';
 import { useIsVoteRun } from '../../panels/useIsVoteRun.ts';
 import { useIsSharedRun, useSession } from '../../panels/useSession.ts';
 import { useNavigationContext } from '../navigationContext.ts';
-import { Bet } from './Bet.tsx';
+import { Bet, RoomBets } from './Bet.tsx';
 import { PanelLink } from './PanelLink.tsx';
 import { PlainVerdict } from './PlainVerdict.tsx';
 import styles from './text.module.css';
-import { useFitsPanel } from './useFitsPanel.ts';
 import { usePlaybackAction } from './usePlaybackAction.tsx';
 import { useRunPhase } from './useRunPhase.ts';
 import { useVerdictStage } from './useVerdictStage.ts';
@@ -65,6 +66,7 @@ export type RunPanelProps = {
 export function RunPanel(props: RunPanelProps) {
   const { title, reading, betting, after, links, getExits, getBack, leave, opensAtVerdict, onPhase } = props;
   const live = useLiveSession();
+  const room = useRoom();
   const { isFollowing, getRoomBet } = useFollowing();
   const { resumeGame, isGameShown } = useNavigationContext();
   const isPhone = useIsPhone();
@@ -98,10 +100,11 @@ export function RunPanel(props: RunPanelProps) {
   const reportPhase = useEffectEvent(onPhase);
   useEffect(() => reportPhase(phase), [phase]);
 
-  const [ownBet, setBet] = useState(() => readBet(opened, live));
+  // On a lesson's wall, a stored bet would be from a rehearsal or an earlier group.
+  const [ownBet, setBet] = useState(() => (isProjected && betting === 'required' ? undefined : readBet(opened, live)));
   // A participant who follows sees only a bet that the room has counted, and never one from an earlier visit.
   const bet = betting === 'none' ? undefined : isFollowing ? getRoomBet?.(opened) : (ownBet ?? getRoomBet?.(opened));
-  const chosen = bet === undefined ? undefined : opened.answers?.[bet];
+  const chosen = bet === undefined || room?.counts.length ? undefined : opened.answers?.[bet];
   const isBetUnanswered = isBeforeRun && isBetValid && chosen === undefined && !isProjected;
   useEffect(() => {
     useStepStore.setState({ isBetUnanswered });
@@ -152,6 +155,7 @@ export function RunPanel(props: RunPanelProps) {
   const judgedBet = wasAsked ? chosen : undefined;
   const verdictProps = {
     after,
+    roomResult: wasAsked && room && <room.Result answers={opened.answers ?? []} counts={room.counts} />,
     links: (
       <>
         {isGame && !isFollowing && <PanelLink onPress={resumeGame}>Back to the score</PanelLink>}
@@ -208,7 +212,7 @@ export function RunPanel(props: RunPanelProps) {
         return (
           <>
             {heading && <h2 className={styles.question}>{heading}</h2>}
-            {isBetValid && live?.role === 'presenter' && <live.Bets answers={opened.answers ?? []} />}
+            {isBetValid && <RoomBets answers={opened.answers ?? []} />}
             {/* During a bet, the status line has the hint. */}
             {(isPlainWall || (hasStarted && !hasBet(opened, scenario))) && hasPicture && !isGame && scenario.watch && (
               <p className={styles.prose}>{scenario.watch}</p>

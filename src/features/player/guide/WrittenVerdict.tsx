@@ -40,6 +40,8 @@ type WrittenVerdictProps = {
   readonly badge?: ReactNode;
   /** Set if the run was a bet. */
   readonly bet?: BetResultProps | undefined;
+  /** On a wall: how the room has bet or voted. */
+  readonly roomResult?: ReactNode;
   /** A lesson's text, which replaces the verdict's. */
   readonly after?: ReactNode;
   /** A link below the text. In a short verdict, it takes the place of the line about a real system. */
@@ -91,6 +93,7 @@ function Essentials(props: WrittenVerdictProps) {
           </p>
         </div>
       )}
+      {props.roomResult}
       <Explanation {...props} />
       {isFixNext && verdict.fix ? (
         <FixLine fix={verdict.fix} values={values} />
@@ -130,6 +133,7 @@ function FullVerdict(props: WrittenVerdictProps) {
       )}
       <VerdictTitle badge={badge}>{concept}</VerdictTitle>
       {bet && <BetResult {...bet} />}
+      {props.roomResult}
       <Explanation {...props} />
       {/* A lesson's verdict fills the panel, so code at its end would be out of view. */}
       {fixCode && showsRecipe && isInLesson && <RecipePreview source={fixCode} />}

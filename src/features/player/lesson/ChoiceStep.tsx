@@ -7,7 +7,7 @@ import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { saveChoice } from '../../../state/choices.ts';
 import { updateStepState, useStepState } from '../../../state/lessonPosition.ts';
-import { useFollowing, useParticipant, usePresenter, useRoomVotes } from '../../../state/liveSession.ts';
+import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
 import { useShownPoll } from '../../../state/pollStore.ts';
 import { PlayIcon, VisuallyHidden } from '../../../ui/index.ts';
 import { getOptionRuns, isSameRun, type OptionRun } from '../../lessons/choiceRuns.ts';
@@ -15,6 +15,7 @@ import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts'
 import { InlineMarkup } from '../../lessons/parts/LessonMarkup.tsx';
 import { OptionText } from '../../lessons/parts/OptionText.tsx';
 import { findMostPopular, getChoicePoll } from '../../lessons/polls.ts';
+import { useRoom } from '../../lessons/roomStore.ts';
 import { useStepEvidence } from '../../panels/evidenceStore.ts';
 import { useIsProjected } from '../../panels/layout/useIsProjected.ts';
 import { useSession } from '../../panels/useSession.ts';
@@ -78,7 +79,7 @@ type PartProps = ChoiceStepProps & {
 function useOptionPicker({ step, choice, options, poll, tried, moves }: PartProps, open?: number) {
   const { isFollowing, openPollKey, getPollAnswer } = useFollowing();
   const participant = useParticipant();
-  const roomVotes = useRoomVotes();
+  const room = useRoom();
   const isProjected = useIsProjected();
   const verdicts = useVerdicts(options[0]!.scenario.world, true)?.verdicts;
   const [picked, setPicked] = useState<number>();
@@ -94,10 +95,10 @@ function useOptionPicker({ step, choice, options, poll, tried, moves }: PartProp
     moves.show(getRunAtVerdict(scenario, evidence !== undefined, rule), { tried, isAtVerdict: true });
   }
   // A clicker can't pick, so it tries the options by their votes.
-  const counts = roomVotes?.counts ?? [];
+  const counts = room?.counts ?? [];
   const untried = indexes.filter((index) => !revealed.includes(index));
   const next = picked ?? (isProjected ? findMostPopular(untried, counts) : undefined);
-  const showsVotes = counts.length > 0 && (roomVotes?.areRevealed || open !== undefined || tried.length > 0);
+  const showsVotes = counts.length > 0 && (room?.areRevealed || open !== undefined || tried.length > 0);
   const ownVote = getPollAnswer?.(poll);
   function getRunLabel(): string {
     if (picked !== undefined || next === undefined) return 'Run it';
@@ -131,6 +132,7 @@ function Problem(props: PartProps) {
   const { step, choice, scenario, moves, onPhase } = props;
   const { isFollowing } = useFollowing();
   const presenter = usePresenter();
+  const room = useRoom();
   const { list, primary } = useOptionPicker(props);
   const reportPhase = useEffectEvent(onPhase);
   useEffect(() => reportPhase('bet'), []);
@@ -147,6 +149,7 @@ function Problem(props: PartProps) {
       </h2>
       {list}
       {presenter && props.tried.length === 0 && <presenter.VoteCount />}
+      {room?.byHand && props.tried.length === 0 && <room.byHand.Fields answerCount={props.options.length} />}
     </>
   );
 }
@@ -160,6 +163,7 @@ function Option(props: PartProps & { readonly open: number }) {
   const { isFollowing, getPollAnswer } = useFollowing();
   const ownVote = getPollAnswer?.(props.poll);
   const presenter = usePresenter();
+  const room = useRoom();
   const { isReturn, isAtVerdict } = useStepState() ?? {};
   const isShort = useIsVerdictShort();
   const run = useRunPhase('bet', rule);
@@ -214,15 +218,19 @@ function Option(props: PartProps & { readonly open: number }) {
         <div data-optional={showsTimeline || undefined} className={showsTimeline ? styles.overTimeline : styles.step}>
           {!showsTimeline && <p className={styles.muted}>{choice.question}</p>}
           <h2 className={styles.question}>{`Trying: ${option.say}`}</h2>
-          {presenter && picker.list}
+          {(presenter || Boolean(room?.counts.length)) && picker.list}
         </div>
       );
+    const roomResult = room && (
+      <room.Result answers={props.poll.options} counts={room.counts} wrongOption={wrong && open} />
+    );
     if (wrong) {
       const explanation = (
         <>
           <VerdictTitle badge={<Badge tone="bad">{wrong.rightWhen ? 'Not enough here' : 'Doesn’t fix it'}</Badge>}>
             {wrong.concept ?? wrong.say}
           </VerdictTitle>
+          {roomResult}
           <p className={styles.prose}>
             <span>
               <OptionText
@@ -247,6 +255,7 @@ function Option(props: PartProps & { readonly open: number }) {
       <loaded.WrittenVerdict
         verdict={verdict}
         moment={moment}
+        roomResult={roomResult}
         verdicts={loaded.verdicts}
         scenario={run.finished?.scenario ?? scenario}
         after={step.after && <StepText step={step} scenario={scenario} text={step.after} />}

@@ -10,14 +10,19 @@ import type { OpenLesson } from '../../../state/lessonQuery.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { setShownPlace } from '../../../state/positionStore.ts';
 import { hasBegun } from '../../../state/runProgress.ts';
+import { useIsPhone } from '../../../ui/index.ts';
+import { findBuiltProgram } from '../../lessons/builtProgram.ts';
 import { type LessonHost, LessonHostContext } from '../../lessons/lessonContext.ts';
 import type { PanelAction } from '../../lessons/panelStore.ts';
 import { usePlan } from '../../lessons/planContext.ts';
 import { useStepScenario } from '../../lessons/stepRun.ts';
+import { useIsPlainWall } from '../../lessons/wallContext.ts';
 import { ProgramSlot } from '../../panels/layout/ProgramSlot.tsx';
+import { useIsProjected } from '../../panels/layout/useIsProjected.ts';
 import { setStepPicture } from '../../panels/stepPictureStore.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
 import { useInterlude } from '../../presenter/interludes.ts';
+import { WorkOffer } from '../../work/WorkButtons.tsx';
 import { useNavigationContext } from '../navigationContext.ts';
 import type { StepOwner } from '../useNavigation.ts';
 import { ChoiceStep } from './ChoiceStep.tsx';
@@ -32,6 +37,7 @@ import { StepMenu } from './StepMenu.tsx';
 import { StepPreview } from './StepPreview.tsx';
 import { StillStep } from './StillStep.tsx';
 import { getFirstRun, withStepSide } from './stepOpening.ts';
+import { DownloadReminder, DownloadWorkButton } from './TakeWorkHome.tsx';
 import { forgetOtherGoal } from './useGoalProgress.ts';
 import { useStepMoves } from './useStepMoves.tsx';
 
@@ -51,6 +57,9 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   const session = useSessionStore();
   const { openScenario, deferGame } = useNavigationContext();
   const { isFollowing } = useFollowing();
+  const isProjected = useIsProjected();
+  const isPlainWall = useIsPlainWall();
+  const isPhone = useIsPhone();
   const isPlayground = useSession((state) => state.isPlayground);
   const openPreset = useSession((state) => state.opened.preset);
   const path = getLessonPath(content);
@@ -99,7 +108,18 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   const onPhase = (phase: Phase) => setShownPlace({ lesson: lesson.id, stage, step: step.id, phase, plan });
   const host = useMemo<LessonHost>(() => ({ onOpen: openScenario }), [openScenario]);
 
-  const menu = { lesson, path, placed, moves, interlude };
+  const isLast = placed.next === undefined && placed.detour === undefined;
+  // A program's levels fill a phone's top bar, but its page scrolls.
+  const offersWorkBelow = isLast && step.kind === 'program' && isPhone && !isProjected;
+  /** A still step offers the download in its text, and the recap has its own reminder. */
+  function getEnding(): ReactNode {
+    if (!isLast || offersWorkBelow) return undefined;
+    if (!isProjected) return (isPlayground || isPlayed(step) || step.kind === 'program') && <DownloadWorkButton />;
+    const isRecap = step.kind === 'read' && step.part === 'takeaways';
+    return !isRecap && (isPlainWall || step.kind === 'program') && <DownloadReminder />;
+  }
+
+  const menu = { lesson, path, placed, moves, interlude, ending: getEnding() };
   if (isPlayground) return <StepMenu {...menu} next={<PlaygroundStep next={moves.next} onPhase={onPhase} />} />;
   const shared = { placed, scenario, moves, onPhase };
   function getContent(): ReactNode {
@@ -114,6 +134,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
           step={step}
           content={content.origins?.get(step.id) ?? content}
           lessonTitle={lesson.title}
+          programId={findBuiltProgram(path)}
         />
       );
     // The runs that a choice replaces are its problem and its options.
@@ -129,6 +150,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
     <LessonHostContext value={host}>
       <StepMenu {...menu} next={(interlude ?? step.kind) === 'program' ? <ProgramSlot name="bar" /> : undefined} />
       {getContent()}
+      {offersWorkBelow && <WorkOffer />}
       {scenario && step.preview && !interlude && (
         <StepPreview key={`preview-${step.id}`} step={step} scenario={scenario} preview={step.preview} />
       )}

@@ -23,10 +23,12 @@ type StepMenuProps = {
   readonly interlude: Interlude | undefined;
   /** For a step without a guide: the way on, or a program's levels. The menu then stands beside it in the top bar. */
   readonly next?: ReactNode;
+  /** For the top bar of the last step: *Download my work*, or the wall's reminder of it. */
+  readonly ending?: ReactNode;
 };
 
 /** Puts the lesson's title into the top bar, says where in the lesson the step is, and lists the others. */
-export function StepMenu({ lesson, path, placed, moves, interlude, next }: StepMenuProps) {
+export function StepMenu({ lesson, path, placed, moves, interlude, next, ending }: StepMenuProps) {
   const slot = useTitleSlot();
   const isInBar = useIsPhone() || next !== undefined;
   const { isFollowing } = useFollowing();
@@ -87,12 +89,15 @@ export function StepMenu({ lesson, path, placed, moves, interlude, next }: StepM
     <>
       {title}
       {isInBar && steps}
+      {ending}
       {next}
     </>
   );
   return (
     <>
-      {isProjected && <WallLesson lesson={lesson} interlude={interlude} goTo={moves.goTo} />}
+      {isProjected && (
+        <WallLesson lesson={lesson} interlude={interlude} goTo={moves.goTo} firstStep={main[0]!.step.id} />
+      )}
       {slot && createPortal(bar, slot)}
       {!isInBar && steps}
     </>

@@ -1,4 +1,4 @@
-import { type ComponentProps, useContext, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { type ComponentProps, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import { PLAYGROUND_STEP_ID } from '../../../curriculum/lesson.ts';
 import type { AskStep, CodeStep, ReadStep } from '../../../curriculum/step.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
@@ -7,37 +7,41 @@ import { setPastStepText, updateStepState, useStepState } from '../../../state/l
 import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { Button, lazyComponent, useIsPhone } from '../../../ui/index.ts';
-import { listProgramIds } from '../../../worlds/registry/programIds.ts';
+import type { ProgramId } from '../../../worlds/registry/programIds.ts';
 import { Exercise } from '../../exercises/lazyExercises.ts';
 import { LessonHostContext, useLessonHost } from '../../lessons/lessonContext.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';
 import { Guess, RecalledGuess } from '../../lessons/parts/Guess.tsx';
+import { useRoom } from '../../lessons/roomStore.ts';
 import { RUN_CHECKS_LABEL, type StepTask, StepTaskContext } from '../../lessons/stepTask.ts';
 import { useDiffersFromStep } from '../../lessons/stepVersion.ts';
 import { useIsProjected } from '../../panels/layout/useIsProjected.ts';
 import { useSession, useSessionStore } from '../../panels/useSession.ts';
-import { LiveNotesContext } from '../../presenter/notesContext.ts';
+import { WorkOffer } from '../../work/WorkButtons.tsx';
 import { PanelRecipe } from '../guide/PanelRecipe.tsx';
 import styles from '../guide/text.module.css';
 import { useRunKey } from '../guide/useRunKey.ts';
 import { OtherRun } from './OtherRun.tsx';
 import { StepFigure } from './StepFigure.tsx';
 import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
+import { DownloadReminder } from './TakeWorkHome.tsx';
 import { BACK_TO_STEP } from './useStepMoves.tsx';
 import { WallDares } from './WallDares.tsx';
 
 const TakeawaysPage = lazyComponent('the fixes', () => import('../../lessons/takeaways/TakeawaysPage.tsx'));
-const WorkOffer = lazyComponent('the download of your work', () => import('../../work/WorkButtons.tsx'));
 const ProgramTakeaways = lazyComponent('your program', () => import('../../programs/recap/ProgramTakeaways.tsx'));
 
-function Takeaways({ world, ...page }: ComponentProps<typeof TakeawaysPage> & { readonly world: string }) {
-  const [programId] = listProgramIds(world);
+type TakeawaysProps = ComponentProps<typeof TakeawaysPage> & { readonly programId: ProgramId | undefined };
+
+function Takeaways({ programId, ...page }: TakeawaysProps) {
   return programId ? <ProgramTakeaways {...page} id={programId} /> : <TakeawaysPage {...page} />;
 }
 
 type StillStepProps = StepProps<ReadStep | AskStep | CodeStep> & {
   readonly content: WorkshopContent;
   readonly lessonTitle: string;
+  /** The program that the lesson's main path builds, for the recap. */
+  readonly programId: ProgramId | undefined;
 };
 
 /** The task of an exercise whose code is still loading. */
@@ -61,11 +65,11 @@ export function StillStep(props: StillStepProps) {
 const needsScreen = (step: StillStepProps['step']): boolean =>
   step.kind === 'code' || (step.kind === 'read' && step.part !== undefined);
 
-function StillStepContent({ step, placed, scenario, moves, onPhase, content, lessonTitle }: StillStepProps) {
+function StillStepContent({ step, placed, scenario, moves, onPhase, content, lessonTitle, programId }: StillStepProps) {
   const session = useSessionStore();
   const isPhone = useIsPhone();
   const isProjected = useIsProjected();
-  const liveNotes = useContext(LiveNotesContext);
+  const room = useRoom();
   const { isFollowing } = useFollowing();
   const participant = useParticipant();
   const isPresenter = usePresenter() !== undefined;
@@ -166,14 +170,15 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
               </Exercise>
             )}
             {(isRecap || isLast) && !isProjected && <WorkOffer />}
+            {isRecap && isProjected && <DownloadReminder />}
             {isRecap && scenario && (
               <Takeaways
-                world={scenario.world}
+                programId={programId}
                 step={step}
                 content={content}
                 title={lessonTitle}
                 isPrivate={!isProjected}
-                onKeep={liveNotes && (() => liveNotes.execute({ do: 'keep' }))}
+                onKeep={room?.keep}
               />
             )}
           </div>

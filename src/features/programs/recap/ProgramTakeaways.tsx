@@ -17,7 +17,7 @@ import { programModules } from '../programModules.ts';
 import { type DraftGrade, gradeDraft, UNGRADED } from './gradeDraft.ts';
 import styles from './Report.module.css';
 import { ReportView } from './ReportView.tsx';
-import { createFileReport, createReport, getExtraLevels } from './report.ts';
+import { createFileReport, createReport, getExtraLevels, isGrading } from './report.ts';
 import { formatReport } from './reportMarkdown.ts';
 
 type PageProps = TakeawaysPageProps & { readonly program: Program };
@@ -36,7 +36,7 @@ export default function ProgramTakeaways({ id, ...page }: TakeawaysPageProps & {
 function WallPage({ program, ...page }: PageProps) {
   const extra = getExtraLevels(program, page.content).map(({ title }) => `“${title}”`);
   const view = (
-    <p className={styles.wall}>
+    <p>
       Open this step on your own device to see your {program.id} and what it still gets wrong.
       {extra.length > 0 && ` Try ${extra.join(', ')} next.`}
     </p>
@@ -68,7 +68,7 @@ function LearnerPage({ program, ...page }: PageProps) {
   const { grade, retry } = useDraftGrade(program, isHeld ? undefined : code);
   const extraLevels = getExtraLevels(program, page.content);
   const report = createReport(program, extraLevels, code, { ...grade, isHeld });
-  const fileReport = file && createFileReport(program, extraLevels, file);
+  const fileReport = file && createFileReport(program, extraLevels, file, isConnected);
   const showsDraft = code !== undefined || file === undefined;
   const reports = [fileReport, showsDraft ? report : undefined].filter((shown) => shown !== undefined);
   const errorLine = grade.mistake?.line;
@@ -125,7 +125,11 @@ function LearnerPage({ program, ...page }: PageProps) {
       <p>Keep building: {siteUrl + to.build(id)}</p>
     </ReportView>
   ));
-  const isGrading = code !== undefined && !isHeld && !grade.isOver;
   const markdown = reports.map((shown) => formatReport(shown, siteUrl)).join('\n\n');
-  return <TakeawaysPage {...page} programPart={{ view, printout, markdown, isGrading }} />;
+  return (
+    <TakeawaysPage
+      {...page}
+      programPart={{ view, printout, markdown, isGrading: code !== undefined && isGrading({ ...grade, isHeld }) }}
+    />
+  );
 }

@@ -32,7 +32,11 @@ export function ReportView({ report, siteUrl = '', children }: ReportViewProps) 
           {levels.map(({ title, address, status }, index) => (
             <a key={title} href={siteUrl + address} aria-label={`${title}: ${STATUS_TEXTS[status]}`}>
               <i data-status={status}>
-                {{ passed: <CheckIcon size={12} />, failed: <CrossIcon size={12} />, open: index + 1 }[status]}
+                {
+                  { passed: <CheckIcon size={12} />, failed: <CrossIcon size={12} />, grading: '…', open: index + 1 }[
+                    status
+                  ]
+                }
               </i>
               {title}
             </a>

@@ -30,6 +30,8 @@ export type DraftGrade = {
   readonly isOver: boolean;
   /** Grading waits until the user asks to run the code. */
   readonly isHeld?: boolean;
+  /** No further results will come, because the file's command is no longer connected. */
+  readonly isInterrupted?: boolean;
 };
 
 export const UNGRADED: DraftGrade = { passed: [], failures: [], isOver: false };

@@ -7,6 +7,7 @@ import type { FileReport } from '../../../state/fileReports.ts';
 import { to } from '../../../state/route.ts';
 import { capitalize, joinLabel } from '../../../utils/text.ts';
 import { countRuns, type Level, type Program } from '../../../worlds/shared/programs/program.ts';
+import { listBuildSteps } from '../../lessons/builtProgram.ts';
 import type { DraftGrade, Failure } from './gradeDraft.ts';
 
 export const HEADINGS = {
@@ -17,7 +18,7 @@ export const HEADINGS = {
 
 const OWN_FAULTS_CAVEAT = 'We don’t know whether any code could survive these faults.';
 
-export const STATUS_TEXTS = { passed: 'passes', failed: 'fails', open: 'not graded' };
+export const STATUS_TEXTS = { passed: 'passes', failed: 'fails', grading: 'being graded', open: 'not graded' };
 
 /** Both addresses are fragments. */
 export type ReportItem = {
@@ -44,10 +45,9 @@ export type ProgramReport = {
 };
 
 /** The levels that no step of the main path builds. */
-export function getExtraLevels({ levels }: Program, content: WorkshopContent): readonly Level[] {
-  const built = getLessonPath(content).main.flatMap(({ step }) =>
-    step.kind === 'program' && step.task === 'build' ? step.levels : [],
-  );
+export function getExtraLevels({ id: programId, levels }: Program, content: WorkshopContent): readonly Level[] {
+  const steps = listBuildSteps(getLessonPath(content)).filter(({ program }) => program === programId);
+  const built = steps.flatMap((step) => step.levels);
   return levels.filter(({ id }) => !built.includes(id));
 }
 
@@ -64,13 +64,14 @@ function describeOrigin({ starter, levels }: Program, code: string): string | un
 const describeMistake = ({ line, sentence }: CodeError, code: string): string =>
   line === undefined ? capitalize(sentence) : joinLabel(withFileNames(`Line ${line}`, code), sentence);
 
-function describeGrade(
-  { levels }: Program,
-  { passed, failures, mistake, isOver, isHeld, warnings = [] }: DraftGrade,
-  code: string,
-): string {
+export const isGrading = ({ isOver, isHeld, isInterrupted, mistake }: DraftGrade): boolean =>
+  !isOver && !isHeld && !isInterrupted && mistake === undefined;
+
+function describeGrade({ levels }: Program, grade: DraftGrade, code: string): string {
+  const { passed, failures, mistake, isOver, isHeld, warnings = [] } = grade;
   if (isHeld) return 'This code comes from a work file, so it isn’t graded until you run it.';
   if (mistake !== undefined) return `Grading has stopped. ${describeMistake(mistake, code)}`;
+  if (isGrading(grade)) return 'Grading is under way, so these results are incomplete.';
   if (!isOver) return 'Grading hasn’t finished, so these results are incomplete.';
   if (passed.length < levels.length) return `It passes ${passed.length} of ${levels.length} levels.`;
   const all = `It passes all ${levels.length} levels, in ${countRuns(levels)} runs`;
@@ -106,7 +107,8 @@ export function createReport(
 
   function getStatus(level: Level): LevelStatus['status'] {
     if (grade.passed.includes(level)) return 'passed';
-    return grade.failures.some((failure) => failure.level === level) ? 'failed' : 'open';
+    if (grade.failures.some((failure) => failure.level === level)) return 'failed';
+    return isGrading(grade) ? 'grading' : 'open';
   }
 
   if (code === undefined)
@@ -130,8 +132,13 @@ export function createReport(
   };
 }
 
-/** The grade that the learner's own computer gave a file. */
-export function createFileReport(program: Program, extraLevels: readonly Level[], file: FileReport): ProgramReport {
+/** The grade that the learner's own computer gave a file. Only a connected file can still get further results. */
+export function createFileReport(
+  program: Program,
+  extraLevels: readonly Level[],
+  file: FileReport,
+  isConnected: boolean,
+): ProgramReport {
   const { name, language, code, results, mistake } = file;
   const passed = program.levels.filter(({ id }) => results[id] === 'passed');
   const failures = program.levels
@@ -143,6 +150,12 @@ export function createFileReport(program: Program, extraLevels: readonly Level[]
       links: undefined,
     }));
   const isOver = passed.length + failures.length === program.levels.length;
-  const report = createReport(program, extraLevels, code ?? '', { passed, failures, isOver, mistake });
+  const report = createReport(program, extraLevels, code ?? '', {
+    passed,
+    failures,
+    isOver,
+    isInterrupted: !isConnected,
+    mistake,
+  });
   return { ...report, title: `${report.title} in ${name}`, code, language };
 }

@@ -1,11 +1,10 @@
-import { areLinksTemporary, getPermanentUrl, type LiveHost } from '../../state/absoluteUrl.ts';
+import { areLinksTemporary, getPermanentUrl, type LiveHost, REPLAY_QUERY } from '../../state/absoluteUrl.ts';
 import { escapeHtml } from '../../utils/text.ts';
 import { textFields } from '../../worlds/registry/workshops/textFields.prepared.ts';
 import { GOAL_MET } from '../lessons/polls.ts';
-import type { AnsweredPoll, PlayedRun } from './sessionLog.ts';
-import { REPLAY_QUERY } from './standaloneTab.ts';
+import type { AnsweredPoll, PlayedRun } from './recordedRuns.ts';
 
-/** The summary of a live session, saved as a self-contained HTML page with links that replay each run. */
+/** The summary of a workshop, saved as a self-contained HTML page with links that replay each run. */
 export type SessionSummary = {
   readonly title: string;
   readonly date: Date;
@@ -54,6 +53,13 @@ export function renderSessionSummary(
     [escapeHtml(text), right && '<strong>This was right.</strong>', bets > 0 && betWords(bets)]
       .filter(Boolean)
       .join(' ');
+  const formatBet = ({ ask, question, answers, bets, isAsked }: PlayedRun) => {
+    // Earlier releases didn't record what was asked, so only the bets tell. They also recorded a changed run's question.
+    const wasAsked = ask !== '' && (isAsked || bets.some((count) => count > 0));
+    if (!wasAsked || !question || answers.length === 0) return [];
+    const items = answers.map((answer, index) => formatAnswer(answer, bets[index] ?? 0));
+    return [`<p>${escapeHtml(question)}</p>`, list(items)];
+  };
   const formatPoll = ({ kind, question, options, counts }: AnsweredPoll) => {
     if (kind === 'goal') return [`<p>${escapeHtml(question)} ${formatPeople(counts[GOAL_MET] ?? 0)} did it.</p>`];
     const items = options.map(({ text, right }, index) => {
@@ -71,16 +77,10 @@ export function renderSessionSummary(
     `<p>${day}. ${escapeHtml(describeLinks(baseUrl))}</p>`,
     ...section(
       'The runs',
-      runs.flatMap(({ title: name, opened, now, ask, question, answers, bets }) => [
-        `<h3>${escapeHtml(name)}</h3>`,
-        `<p>${link(opened, 'Play it')}${now === undefined ? '' : ` · ${link(now, 'with all the changes made to it')}`}</p>`,
-        // Earlier releases also recorded the preset's question for a changed run, which has no bet.
-        ...(ask !== '' && question && answers.length > 0
-          ? [
-              `<p>${escapeHtml(question)}</p>`,
-              list(answers.map((answer, index) => formatAnswer(answer, bets[index] ?? 0))),
-            ]
-          : []),
+      runs.flatMap((run) => [
+        `<h3>${escapeHtml(run.title)}</h3>`,
+        `<p>${link(run.opened, 'Play it')}${run.now === undefined ? '' : ` · ${link(run.now, 'with all the changes made to it')}`}</p>`,
+        ...formatBet(run),
       ]),
     ),
     ...section('Goals and choices', polls.flatMap(formatPoll)),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { groupAnswersByQuestion, renderSessionSummary } from '../../../src/features/live/sessionSummary.ts';
+import { groupAnswersByQuestion, renderSessionSummary } from '../../../src/features/room/sessionSummary.ts';
 import { textFields } from '../../../src/worlds/registry/workshops/textFields.prepared.ts';
 
 const UNSAFE_TEXT = '<img src=x onerror="alert(1)"> & "quotes"';
@@ -52,7 +52,13 @@ test('escapes user text, and links to the runs', () => {
   expect(page.body.textContent).not.toContain('asked by nobody');
 });
 
-test('marks no answer as right for a changed run that an earlier release has recorded', () => {
+test.each([
+  ['a changed run that an earlier release has recorded', { ask: '' }, false],
+  ['a bet that an earlier release has recorded', {}, true],
+  ['a run without bets that an earlier release has recorded', { bets: [] }, false],
+  ['a run that was played without its bet', { bets: [], isAsked: false }, false],
+  ['a bet that nobody has placed', { bets: [], isAsked: true }, true],
+])('lists the question only if it was asked: %s', (_, run, isListed) => {
   const summary = {
     title: '',
     date: new Date(0),
@@ -63,5 +69,7 @@ test('marks no answer as right for a changed run that an earlier release has rec
     programs: [],
     rules: [],
   };
-  expect(renderSessionSummary({ ...summary, runs: [{ ...RUN, ask: '' }] })).not.toContain('This was right.');
+  const page = parseHtml(renderSessionSummary({ ...summary, runs: [{ ...RUN, ...run }] }));
+  expect(page.querySelectorAll('li')).toHaveLength(isListed ? RUN.answers.length : 0);
+  expect(page.querySelectorAll('a')).toHaveLength(2);
 });

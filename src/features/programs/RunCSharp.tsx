@@ -84,7 +84,8 @@ export function WriteCSharpDialog({ program, onClose }: { readonly program: Prog
       <ol className={styles.steps}>
         <li>
           <p>
-            Make a new folder. The command below writes the starter <span translate="no">{name}</span> into it.
+            Make a new folder, unless you’ve prepared one. The command below writes the starter{' '}
+            <span translate="no">{name}</span> into it, if it’s missing.
           </p>
           <Select label="Language" hideLabel value={language} options={LANGUAGES} onChange={setLanguage} />
         </li>

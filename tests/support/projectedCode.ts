@@ -5,7 +5,8 @@ import { expect } from './journey.ts';
 const MIN_CODE_PX = 18;
 const STEP_TEXT_PX = 26;
 
-const CODE = 'code, pre, .cm-line, dt[translate="no"]';
+/** The last is the SQL in Workshop 6's picture. */
+const CODE = 'code, pre, .cm-line, dt[translate="no"], svg text:text-matches("^(BEGIN|SELECT|UPDATE|COMMIT)")';
 const STEP_TEXT = [
   '[data-exercise] > div > p',
   '[data-exercise] [data-wide] > p:first-child',

@@ -51,6 +51,10 @@ export type ProgramProps = Readonly<{
 const LINE_HEIGHT = { min: 1.35, max: 2.1 };
 const USUAL_RESULT_WIDTH = 4.5;
 const JUMP_MARGIN = 1.5;
+const MIN_ENLARGED_LINE_HEIGHT = 1.2;
+
+/** In units. On a projector, that is 18 px at a height of 720. */
+const ENLARGED_CODE_SIZE = 14.8;
 
 /** A process as its source code, with the current line marked and each line's result, as in a debugger. */
 export const program: Shape<ProgramProps> = {
@@ -132,6 +136,13 @@ function getCodeGrowth(lines: readonly ProgramLine[], line: Box, painter: Painte
   return clamp(Math.floor((px * (room - px)) / Math.max(...widths)) / px, 1, maxGrowth);
 }
 
+/** How much larger than other text a projector's code is, even if that takes a statement's shorter form. */
+function getEnlargement(line: Box, painter: Painter): number {
+  const enlargedPx = ENLARGED_CODE_SIZE * painter.unit;
+  const isEnlarged = painter.unit > 1 && line.height >= MIN_ENLARGED_LINE_HEIGHT * enlargedPx;
+  return isEnlarged ? Math.max(1, enlargedPx / painter.fontSize()) : 1;
+}
+
 function drawLine(
   line: ProgramLine,
   { hue, lines, work }: ProgramProps,
@@ -153,13 +164,15 @@ function drawLine(
   const space = getCodeSpace(box, gutterWidth, unit);
   const getWidth = (text: string) => estimateNumberWidth(text, painter.fontSize());
   const resultWidth = result ? painter.measureTightly(result.texts.at(-1)!) + ROW_GAP * unit : 0;
-  const findForm = (reserved: number) => code.find((form) => getWidth(form) + reserved <= space.width);
+  const enlargement = getEnlargement(box, painter);
+  const findForm = (reserved: number, scale: number) =>
+    code.find((form) => scale * getWidth(form) + reserved <= space.width);
   // Keeping room for a result means that a line rarely changes its form when it gets one.
   const text =
-    findForm(Math.max(resultWidth, USUAL_RESULT_WIDTH * painter.fontSize())) ??
-    findForm(resultWidth) ??
+    findForm(Math.max(resultWidth, USUAL_RESULT_WIDTH * painter.fontSize()), enlargement) ??
+    findForm(resultWidth, 1) ??
     code[0]!.split(' ')[0]!;
-  const scale = clamp((space.width - resultWidth - unit) / getWidth(text), 1, growth);
+  const scale = clamp((space.width - resultWidth - unit) / getWidth(text), 1, Math.max(growth, enlargement));
   const width = scale * getWidth(text);
   const style = {
     px: getGrownPx(scale, painter),

@@ -14,6 +14,7 @@ import {
   waitForIdle,
 } from '../../support/journey.ts';
 import { type LiveSessionFixture, liveTest as test } from '../../support/liveSession.ts';
+import { expectLegibleCode } from '../../support/projectedCode.ts';
 import { serveFile } from '../../support/servedFile.ts';
 
 const STILL = { reducedMotion: 'reduce' } as const;
@@ -165,6 +166,7 @@ test('a submitted program runs on the wall only after “Run this code”', asyn
   await button(wall, 'Run this code').click();
   await pressProcess(wall, 'worker-2');
   await wall.getByText(/^Worker 2 was killed in line/).waitFor();
+  await expectLegibleCode(wall, 'a participant’s program');
   await button(notes, 'Put on the screen').tap();
   await button(wall, 'Run this code').waitFor();
   await button(notes, 'Back to the step').tap();

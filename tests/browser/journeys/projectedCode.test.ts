@@ -1,4 +1,5 @@
 import type { Page } from 'playwright';
+import type { Step } from '../../../src/curriculum/step.ts';
 import { workshops } from '../../curriculum/support/workshops.ts';
 import { button, expect, goTo, PROJECTOR, test, waitForIdle } from '../../support/journey.ts';
 import { findClippedContent } from '../../support/layoutFaults.ts';
@@ -12,10 +13,10 @@ const LANGUAGES = [
   { language: 'C#', keys: '&lang=csharp' },
 ];
 
-async function waitForStep(wall: Page, title: string): Promise<void> {
+async function waitForStep(wall: Page, { kind, title }: Step): Promise<void> {
   await wall.getByRole('heading', { name: title, exact: true }).waitFor();
   await wall.locator('.cm-line').first().waitFor();
-  await wall.locator('[data-address]').first().waitFor();
+  if (kind === 'program') await wall.getByRole('region', { name: 'What happened' }).waitFor();
   await waitForIdle(wall);
 }
 
@@ -35,7 +36,7 @@ liveTest.for(cases)(
     await wall.getByRole('dialog').press('Escape');
     for (const step of steps) {
       await wall.evaluate((hash) => location.assign(hash), `#/learn/${id}?step=${step.id}${keys}`);
-      await waitForStep(wall, step.title);
+      await waitForStep(wall, step);
       await expectLegibleCode(wall, step.id);
       expect.soft(await findClippedContent(wall), step.id).toEqual([]);
       if (step.kind !== 'program' || step.task !== 'build') continue;

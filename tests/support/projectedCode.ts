@@ -37,7 +37,8 @@ export const listVisibleLines = (page: Page): Promise<string[]> =>
 
 /** Checks the sizes of the code and of the step's text on a projector, and that enough of the code is in view. */
 export async function expectLegibleCode(page: Page, name: string, { minLines = 8 } = {}): Promise<void> {
-  const smallCode = (await listFontSizes(page, CODE)).filter(({ px }) => px < MIN_CODE_PX);
+  // Text of 1 px is for screen readers.
+  const smallCode = (await listFontSizes(page, CODE)).filter(({ px }) => px > 1 && px < MIN_CODE_PX);
   expect.soft(smallCode, name).toEqual([]);
   const smallText = (await listFontSizes(page, STEP_TEXT)).filter(({ px }) => Math.round(px) < STEP_TEXT_PX);
   expect.soft(smallText, name).toEqual([]);

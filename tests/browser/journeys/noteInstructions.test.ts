@@ -1,3 +1,4 @@
+import type { Page } from 'playwright';
 import { workshops } from '../../curriculum/support/workshops.ts';
 import { button, expect, PROJECTOR, panel, pressProcess, primaryButton } from '../../support/journey.ts';
 import { liveTest as test } from '../../support/liveSession.ts';
@@ -17,6 +18,16 @@ const cases = workshops.flatMap(({ lesson, placed }) =>
       : [];
   }),
 );
+
+/** Taps the last process of the world's main kind: a box at its corner, or a circle at its centre. */
+async function tapProcess(phone: Page): Promise<void> {
+  const list = (kind: string) => phone.locator(`[data-address^="${kind}"]`);
+  const circles = list('coordinator').or(list('server'));
+  const boxes = list('worker').or(list('consumer'));
+  await circles.or(boxes).first().waitFor();
+  if ((await circles.count()) > 0) await circles.last().locator('circle').first().tap({ force: true });
+  else await pressProcess(phone, (await boxes.last().getAttribute('data-address'))!, 'tap');
+}
 
 test.for(cases)(
   'a phone can break the run as the notes of $step in $lesson say',
@@ -40,10 +51,7 @@ test.for(cases)(
     for (const name of presses) await panel(wall).getByRole('button', { name, exact: true }).click();
     await notes.getByRole('switch', { name: SWITCH }).click();
     await phone.getByText('Break it!').waitFor();
-    const target = phone.locator(
-      ['worker', 'coordinator', 'server', 'consumer'].map((kind) => `[data-address^="${kind}"]`).join(),
-    );
-    await pressProcess(phone, (await target.last().getAttribute('data-address'))!, 'tap');
+    await tapProcess(phone);
     await wall
       .getByText(/ (killed|restarted) .+\.$/)
       .first()

@@ -75,7 +75,7 @@ function createPlannedContent(content: WorkshopContent, planned: readonly Placed
     const more = step.more?.flatMap((detour) => adaptDetour(detour, offered));
     const stale = [
       ...(step.mentions ?? []).filter((mention) => !isKept(mention) && !mention.of.some((id) => offered.includes(id))),
-      ...findStaleLinkAdvice(step, more),
+      ...findStaleLinkAdvice(step.notes ?? '', listRemovedLinks(step, more)),
     ];
     const texts = Object.entries(step).flatMap(([field, value]) => {
       if (!TEXT_FIELDS.includes(field) || typeof value !== 'string') return [];
@@ -93,23 +93,27 @@ function createPlannedContent(content: WorkshopContent, planned: readonly Placed
     };
   }
 
-  const getSteps = (stage: string) =>
-    planned.filter((placed) => placed.stage === stage).map(({ step }) => adapt(step, []));
+  const adapted = planned.map(({ stage, step }) => ({ stage, original: step, step: adapt(step, []) }));
+  const getSteps = (stage: string) => adapted.filter((placed) => placed.stage === stage).map(({ step }) => step);
   const stages = Object.fromEntries(stageIds.map((stage) => [stage, getSteps(stage)]));
-  return { ...content, stages: { ...content.stages, ...stages }, contingencies: content.contingencies.filter(isKept) };
+  const removedLinks = adapted.flatMap(({ original, step }) => listRemovedLinks(original, step.more));
+  const contingencies = content.contingencies.filter((tip) => isKept(tip) && !saysToOpen(tip.then, removedLinks));
+  return { ...content, stages: { ...content.stages, ...stages }, contingencies };
 }
 
-/** The sentences of a step's notes that say to open a link which the plan no longer has. */
-function findStaleLinkAdvice(
-  { more = [], notes = '' }: Step,
-  kept: readonly Detour[] = [],
-): NonNullable<Step['mentions']> {
-  const removed = more.filter(({ label }) => !kept.some((detour) => detour.label === label));
-  return notes
+/** The labels of a step's links that the plan no longer has. */
+const listRemovedLinks = ({ more = [] }: Step, kept: readonly Detour[] = []): readonly string[] =>
+  more.map(({ label }) => label).filter((label) => !kept.some((detour) => detour.label === label));
+
+const saysToOpen = (text: string, labels: readonly string[]): boolean =>
+  labels.some((label) => text.includes(`open “${label}”`));
+
+/** The sentences of a step's notes that say to open one of these links. */
+const findStaleLinkAdvice = (notes: string, labels: readonly string[]): NonNullable<Step['mentions']> =>
+  notes
     .split(/(?<=\.)\s+/)
-    .filter((sentence) => removed.some(({ label }) => sentence.includes(`open “${label}”`)))
+    .filter((sentence) => saysToOpen(sentence, labels))
     .map((text) => ({ of: [], text }));
-}
 
 /** Removes what a deleted passage leaves behind: an empty list item or paragraph, and spare spaces. */
 const tidy = (text: string): string =>

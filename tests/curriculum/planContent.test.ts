@@ -82,7 +82,8 @@ describe.each(workshops)('the plans of $lesson.id', ({ content, path, main, plac
         steps: [first],
       } of more) {
         const step = getPlannedSteps(content, [first!.id]).find((one) => one.id === id)!;
-        expect.soft(step.notes ?? '', id).not.toContain(`open “${label}”`);
+        const { contingencies } = resolvePlan(content, { steps: [first!.id] }).content;
+        expect.soft([step.notes, ...contingencies.map(({ then }) => then)].join(), id).not.toContain(`open “${label}”`);
       }
   });
 

@@ -52,6 +52,8 @@ export type WorkshopProgramProps = {
   readonly next: PanelAction | undefined;
   readonly back: PanelAction | undefined;
   readonly detours: readonly MenuItem[];
+  /** Reports what a clicker and the notes should press in place of `next`, while the wall has a level to go on to. */
+  readonly onNextLevel: (action: PanelAction | undefined) => void;
 };
 
 type StepProps = WorkshopProgramProps & { readonly program: Program };
@@ -130,7 +132,7 @@ const toAction = ({ label, leadsOn, onPress }: PanelAction): ProgramAction => ({
 const WAIT_FOR_WALL: ProgramAction = { label: 'All levels pass' };
 
 function EditorStep(props: StepProps) {
-  const { step, next, text } = props;
+  const { step, next, text, onNextLevel } = props;
   const isProjected = useIsProjected();
   const presenter = usePresenter();
   const [store] = useState(() => createStepStore(props, isProjected));
@@ -164,12 +166,20 @@ function EditorStep(props: StepProps) {
   const restart = isBuilding
     ? undefined
     : { label: 'Start again', perform: canPlay ? () => store.showLevel(true) : undefined };
-  // The wall doesn't wait for the trainer's own solution.
-  const primary = (isProjected ? leave : (task ?? leave)) ?? restart ?? WAIT_FOR_WALL;
+  // The wall doesn't wait for the trainer's own solution. But once it passes a level, the next level comes first.
+  const wallLevel = isProjected && isBuilding ? task?.laterLevel : undefined;
+  const wallLabel = task?.label;
+  useEffect(() => {
+    if (wallLevel === undefined) return;
+    onNextLevel({ label: wallLabel!, onPress: () => store.selectLevel(wallLevel) });
+    return () => onNextLevel(undefined);
+  }, [wallLevel, wallLabel, store, onNextLevel]);
+  const isLeaveFirst = isProjected && wallLevel === undefined;
+  const primary = (isLeaveFirst ? leave : (task ?? leave)) ?? restart ?? WAIT_FOR_WALL;
 
   function getSecondary(): ProgramAction | undefined {
     if (task === undefined) return next && restart;
-    if (isProjected) return task;
+    if (isLeaveFirst) return task;
     // While building, a phone has room for it only in the steps' menu.
     return next && (!isPhone || task === start) ? { label: 'Skip', perform: next.onPress } : undefined;
   }

@@ -16,6 +16,8 @@ export type ProgramAction = {
   readonly title?: string;
   /** The label is followed by an arrow. */
   readonly leadsOn?: boolean | undefined;
+  /** Set if it opens a later level, which runs no new code. */
+  readonly laterLevel?: Level;
   readonly perform?: () => void;
 };
 
@@ -41,8 +43,9 @@ export function useNextAction(store: PageStore, levels: readonly Level[]) {
     const next = levels.find((other) => results[other.id] !== 'passed' || !hasOpened(store.program, state, other));
     if (next === undefined) return undefined;
     if (results[next.id] === undefined) return { label: `Grading ${next.title} …` };
-    const isEarlier = listEarlierLevels(store.program, level).includes(next);
-    return { label: `${isEarlier ? 'Back to' : 'Next:'} ${next.title}`, perform: () => store.selectLevel(next) };
+    const perform = () => store.selectLevel(next);
+    if (listEarlierLevels(store.program, level).includes(next)) return { label: `Back to ${next.title}`, perform };
+    return { label: `Next: ${next.title}`, laterLevel: next, perform };
   }
 
   function getActionForFile(): ProgramAction | undefined {

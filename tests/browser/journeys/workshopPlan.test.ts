@@ -1,4 +1,5 @@
 import type { Page } from 'playwright';
+import { workerProgram as worker } from '../../../src/worlds/work-queue/teaching/program/program.ts';
 import {
   button,
   expect,
@@ -10,6 +11,7 @@ import {
   PHONE,
   PROJECTOR,
   panel,
+  primaryButton,
   reloadWhenIdle,
   test,
 } from '../../support/journey.ts';
@@ -94,4 +96,19 @@ liveTest('a plan that is pasted into the join dialog reaches the phones and the 
   await phone.waitForURL(/step=sandbox/);
   await expectPlace(phone, '2 of 2');
   expect(getQuery(phone).get('lang')).toBe('csharp');
+});
+
+test('a clicker opens the next level once the screen’s code passes one, and otherwise the next step', async ({
+  open,
+}) => {
+  const { page } = await open(`${WORKSHOP}?steps=build,recap&theme=projector`, PROJECTOR);
+  await page.getByRole('textbox', { name: 'Your program' }).press('ControlOrMeta+a');
+  await page.keyboard.insertText(worker.levels[0]!.solution);
+  await button(page, 'Run$').click();
+  await primaryButton(page).getByText('Next: Poison').waitFor();
+  await page.keyboard.press('PageDown');
+  await page.getByRole('navigation', { name: 'Levels' }).locator('[aria-current]', { hasText: 'Poison' }).waitFor();
+  await primaryButton(page).getByText('Next', { exact: true }).waitFor();
+  await page.keyboard.press('PageDown');
+  await expectPlace(page, '2 of 2');
 });

@@ -1,9 +1,9 @@
-import { useEffect, useEffectEvent, useLayoutEffect } from 'react';
+import { useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
 import type { LessonPath } from '../../../curriculum/lessonPath.ts';
 import type { ProgramStep } from '../../../curriculum/step.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { lazyComponent } from '../../../ui/index.ts';
-import { usePanelControls } from '../../lessons/panelStore.ts';
+import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';
 import { setStepTool } from '../../panels/toolStore.ts';
 import { type StepProps, StepText } from './stepParts.tsx';
 
@@ -11,7 +11,7 @@ const WorkshopProgram = lazyComponent('this program', () => import('../../progra
 
 type Props = StepProps<ProgramStep> & { readonly path: LessonPath };
 
-/** Gives the player's layout to the step's program. A clicker and the notes move between steps, and never run code. */
+/** Gives the player's layout to the step's program. A clicker and the notes move between steps and levels, and never run code. */
 export function ProgramStepHost({ step, placed, scenario, moves, onPhase, path }: Props) {
   const { isFollowing } = useFollowing();
   const reportPhase = useEffectEvent(onPhase);
@@ -22,7 +22,8 @@ export function ProgramStepHost({ step, placed, scenario, moves, onPhase, path }
     setStepTool(tool);
     return () => setStepTool(undefined);
   }, [tool]);
-  usePanelControls({ layout: 'program', primary: next, back });
+  const [nextLevel, setNextLevel] = useState<PanelAction>();
+  usePanelControls({ layout: 'program', primary: nextLevel ?? next, back });
   const detours = placed.links.map(({ label, step: id }) => ({ id, label, onSelect: () => moves.goTo(id) }));
   const hasBuildStep = path.main.some(
     ({ step: other }) => other.kind === 'program' && other.program === step.program && other.task === 'build',
@@ -35,6 +36,7 @@ export function ProgramStepHost({ step, placed, scenario, moves, onPhase, path }
       next={next}
       back={back}
       detours={isFollowing ? [] : detours}
+      onNextLevel={setNextLevel}
     />
   );
 }

@@ -8,6 +8,7 @@ import { hasUnsavedCode, readSavedCode } from '../../../state/savedCode.ts';
 import { saveFile } from '../../../state/saveFile.ts';
 import { useStored } from '../../../state/storage.ts';
 import { Button, DownloadIcon, Lazy, LinkButton } from '../../../ui/index.ts';
+import { formatList } from '../../../utils/text.ts';
 import type { ProgramId } from '../../../worlds/registry/programIds.ts';
 import type { Program } from '../../../worlds/shared/programs/program.ts';
 import { Editor } from '../../exercises/lazyEditor.ts';
@@ -38,7 +39,7 @@ function WallPage({ program, ...page }: PageProps) {
   const view = (
     <p>
       Open this step on your own device to see your {program.id} and what it still gets wrong.
-      {extra.length > 0 && ` Try ${extra.join(', ')} next.`}
+      {extra.length > 0 && ` At home, try the ${extra.length === 1 ? 'level' : 'levels'} ${formatList(extra)}.`}
     </p>
   );
   return <TakeawaysPage {...page} programPart={{ view }} />;

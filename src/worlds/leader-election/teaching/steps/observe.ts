@@ -110,7 +110,7 @@ export const observe: readonly Step<LeaderElectionPresetId>[] = [
 
 You’re about to kill the leader, whose lease lasts {leaseDurationMs}. Watch the rings around the two standbys: each is a timer on that standby’s own clock.`,
     notes:
-      'Let the room call out the moment. Many bet on “less than a second”, because a standby is ready. Ask: “What would the standbys have to know to be faster?” They would have to tell *crashed* from *silent*, and they can’t. No job is lost, because every coordinator had them all on its list. After the verdict, press *Tools* and *Keep playing*, and switch on “Everyone may break it” for two minutes. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
+      'Let the room call out the moment. Many bet on “less than a second”, because a standby is ready. Ask: “What would the standbys have to know to be faster?” They would have to tell *crashed* from *silent*, and they can’t. No job is lost, because every coordinator had them all on its list. In a live room, wait for the verdict, press *Tools* and *Keep playing*, and switch on “Everyone may break it” for two minutes. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
     ifRunningLate: 'Leave out “Everyone may break it”.',
     mentions: [
       { of: ['lease'], text: 'whose lease lasts', otherwise: 'whose [lease](leases), or right to lead, lasts' },

@@ -73,7 +73,7 @@ export const test: readonly Step<SharedStatePresetId>[] = [
     minutes: 3,
     sections: ['inbox'],
     notes:
-      'After the verdict, press *Tools* and *Keep playing*, and switch on “Everyone may break it”. Let the room crash and restart the web app, the relay and the worker. For a duplicate, the worker must crash between saving its thumbnail and its commit. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
+      'In a live room, wait for the verdict, press *Tools* and *Keep playing*, and switch on “Everyone may break it”. Let the room crash and restart the web app, the relay and the worker. For a duplicate, the worker must crash between saving its thumbnail and its commit. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
     ifRunningLate: 'Go on right after the verdict.',
     needs: ['relay-crashes'],
     more: [{ label: 'What if the work is a payment?', steps: [cardPayment] }],

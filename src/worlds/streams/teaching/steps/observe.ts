@@ -186,7 +186,7 @@ export const observe: readonly Step<StreamsPresetId>[] = [
     minutes: 3.5,
     sections: ['hot-key'],
     notes:
-      'Ask: *does an album need that order? Does a bank account?* If there is time, press *Tools* and *Keep playing*, and switch on “Everyone may break it” for a minute. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
+      'Ask: *does an album need that order? Does a bank account?* In a live room with time to spare, press *Tools* and *Keep playing*, and switch on “Everyone may break it” for a minute. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
     ifRunningLate: 'Run only the right option.',
     choice: spreadAHotKey,
     more: [

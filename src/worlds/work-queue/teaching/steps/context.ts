@@ -137,7 +137,7 @@ export const context: readonly Step<WorkQueuePresetId>[] = [
     minutes: 4.5,
     say: 'After delivering a job, this queue hides it from other workers for {visibilityTimeoutMs}. This is the [visibility timeout](visibility-timeouts), drawn as a ring. A worker needs {processingMs} to finish the job, then deletes it.',
     notes:
-      'Ask who told the queue about the crash: nobody. Someone may know RabbitMQ, which requeues a job, usually at the front, when it notices that the connection has closed. If the machine loses power, that takes a timeout too. It also redelivers after `consumer_timeout`; from version 4.3, only in quorum queues. After the solution’s verdict, press *Tools* and *Keep playing*, and switch on “Everyone may break it” for two minutes. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
+      'Ask who told the queue about the crash: nobody. Someone may know RabbitMQ, which requeues a job, usually at the front, when it notices that the connection has closed. If the machine loses power, that takes a timeout too. It also redelivers after `consumer_timeout`; from version 4.3, only in quorum queues. In a live room, wait for the solution’s verdict, press *Tools* and *Keep playing*, and switch on “Everyone may break it” for two minutes. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
     ifRunningLate: 'Leave out “Everyone may break it”.',
     sections: ['worker-dies'],
     goal: deliverAJobTwice,

@@ -167,8 +167,8 @@ function EditorStep(props: StepProps) {
     ? undefined
     : { label: 'Start again', perform: canPlay ? () => store.showLevel(true) : undefined };
   // The wall doesn't wait for the trainer's own solution. But once it passes a level, the next level comes first.
-  const wallLevel = isProjected && isBuilding ? task?.laterLevel : undefined;
-  const wallLabel = task?.label;
+  const wallLevel = isProjected && isBuilding ? action?.laterLevel : undefined;
+  const wallLabel = action?.label;
   useEffect(() => {
     if (wallLevel === undefined) return;
     onNextLevel({ label: wallLabel!, onPress: () => store.selectLevel(wallLevel) });

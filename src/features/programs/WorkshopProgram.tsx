@@ -154,7 +154,7 @@ function EditorStep(props: StepProps) {
   const isBuilding = step.task === 'build';
   const canType = useCanType();
   const differsFromPlan = usePlan().language === 'csharp' && store.kind === 'browser';
-  // Whoever edits the TypeScript has chosen it.
+  // Stop suggesting C# once the user has edited the TypeScript starter.
   const leadsToCSharp = differsFromPlan && isBuilding && canType && !isProjected && code === program.starter;
   const [showsCSharpSetup, setShowsCSharpSetup] = useState(false);
   const writeCSharp: ProgramAction = { label: 'In C#', perform: () => setShowsCSharpSetup(true) };

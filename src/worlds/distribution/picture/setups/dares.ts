@@ -119,6 +119,11 @@ const holdAndScale: Dare<Distribution> = {
     'Backpressure only moved the queue outside the service, so you still needed more workers to serve the whole load.',
 };
 
+const noticeLateBacklog = (moment: Moment): string | undefined =>
+  metric('oldestWaitMs')(moment) > moment.view.parameters.clientTimeoutMs
+    ? 'Jobs are waiting longer than the client timeout, so they’ll finish late until that backlog is gone.'
+    : undefined;
+
 const retryStorm: Dare<Distribution> = {
   id: 'retry-storm',
   say: 'Start a retry storm that keeps a healthy service down, then end the storm.',
@@ -146,7 +151,7 @@ const retryStorm: Dare<Distribution> = {
         count(needMore('on-time job'), rise('inTime'), { min: 12 }),
       ],
       forMs: 5_000,
-      findNotice: noticeMaximum,
+      findNotice: (moment) => noticeMaximum(moment) ?? noticeLateBacklog(moment),
     },
   ],
   getLesson: () =>
@@ -194,6 +199,15 @@ const oneSlowWorker: Dare<Distribution> = {
       : 'Even this policy gave the slow worker a job, and that job’s client had to wait for it.',
 };
 
+function noticeUnmovedJobs(moment: Moment): string | undefined {
+  if (listSlowWorkers(moment).some(({ status }) => status === 'paused'))
+    return 'A frozen worker can’t hand over its jobs, but a slow one can.';
+  const { dispatchPolicy } = moment.view.parameters;
+  // Round robin is where the dare starts, so it isn't an attempt.
+  if (dispatchPolicy === 'roundRobin' || dispatchPolicy === 'workStealing') return undefined;
+  return 'This policy only assigns new jobs. It doesn’t move those that are already waiting at a worker.';
+}
+
 const emptyItsQueue: Dare<Distribution> = {
   id: 'empty-its-queue',
   say: 'Make a job wait 8 s at a slow worker, then get the other workers to take over the waiting jobs.',
@@ -209,24 +223,19 @@ const emptyItsQueue: Dare<Distribution> = {
       ],
     },
     {
-      say: 'Move jobs to other workers and keep waits short for 5 s',
+      say: 'Get waiting jobs moved, and keep waits short for 5 s',
       hint: 'Most policies only assign new jobs, so set “Policy” to “Work stealing”, which moves waiting jobs.',
       when: [
         slowWorkers,
         loadOfAtLeast(2.5),
         level('No job may wait longer than 4 s.', metric('oldestWaitMs'), { max: 4_000 }),
         // Once the queue is empty, there may be nothing left to steal.
-        level(
-          'Another worker has to take one of its jobs.',
-          (moment, previous = 0) => previous + rise('steals')(moment),
-          { min: 1 },
-        ),
+        level('A worker has to take over a waiting job.', (moment, previous = 0) => previous + rise('steals')(moment), {
+          min: 1,
+        }),
       ],
       forMs: 5_000,
-      findNotice: (moment) =>
-        listSlowWorkers(moment).some(({ status }) => status === 'paused')
-          ? 'A frozen worker can’t hand over its jobs, but a slow one can.'
-          : undefined,
+      findNotice: noticeUnmovedJobs,
     },
   ],
   getLesson: () =>
@@ -263,7 +272,7 @@ const sinkhole: Dare<Distribution> = {
       forMs: 10_000,
     },
     {
-      say: 'Serve the load for 10 s without repairing the worker',
+      say: 'Stop the failures for 10 s without repairing the worker',
       hint: 'Switch on “Circuit breaker” to avoid the broken worker, and raise “Workers” to make up for it.',
       when: [
         flag('Leave a worker broken.', (view) => countFailingWorkers(view) > 0),

@@ -171,6 +171,10 @@ const shortLease: Dare<LeaderElection> = {
         level('Shorten the lease to 1 s or less.', ({ view }) => view.parameters.leaseDurationMs, { max: 1_000 }),
         level('A leader has to step down for at least 1 s.', readSteppedDownMs, { min: 1_000 }),
       ],
+      findNotice: ({ view }) =>
+        view.parameters.leaderStopsAtDeadline
+          ? undefined
+          : 'This leader ignores its own deadline, so a late renewal alone won’t make it step down.',
     },
   ],
   getLesson: () =>

@@ -80,6 +80,15 @@ const loseTwo: Dare<ReplicatedQueue> = {
 
 const commits = count(needMore('commit'), rise('commits'), { min: 3 });
 
+function noticeCutOffLeader({ view }: Moment): string | undefined {
+  const { leader } = getLeaderStatus(view);
+  if (leader === undefined) return undefined;
+  const cutOff = listRunningServers(view).filter((server) => !areConnected(view.rules(), server, leader));
+  return cutOff.some((server) => view.process(server)!.state === 'leader')
+    ? 'You’ve cut off the old leader, and nobody on its side starts an election. Cut off a follower instead.'
+    : undefined;
+}
+
 const climbingTerm: Dare<ReplicatedQueue> = {
   id: 'climbing-term',
   say: 'Isolate a follower so that its term keeps rising while jobs commit, then stop its term from rising.',
@@ -94,6 +103,7 @@ const climbingTerm: Dare<ReplicatedQueue> = {
         count(needMore('new term'), rise('highestTerm'), { min: 2 }),
         commits,
       ],
+      findNotice: noticeCutOffLeader,
     },
     {
       say: 'Make a server ask for votes without starting a new term',
@@ -361,6 +371,12 @@ const longAwaitedAnswers = occurrences(
   },
 );
 
+function noticeCutOffClient({ view }: Moment): string | undefined {
+  const { leader } = getLeaderStatus(view);
+  const isCutOff = leader !== undefined && !areConnected(view.rules(), 'client-1', leader);
+  return isCutOff ? 'The client is still cut off from the leader.' : undefined;
+}
+
 const waitForEver: Dare<ReplicatedQueue> = {
   id: 'wait-for-ever',
   say: 'Make the client retry for a whole second without an answer, then let the answer get through.',
@@ -383,7 +399,7 @@ const waitForEver: Dare<ReplicatedQueue> = {
       say: 'Let the waiting client get its answer',
       hint: 'An answer needs a majority, so restart a crashed server, or repair whatever else you broke.',
       when: [count('The client has to get its answer after the wait.', longAwaitedAnswers, { min: 1 })],
-      findNotice: noticeNoMajority,
+      findNotice: (moment) => noticeNoMajority(moment) ?? noticeCutOffClient(moment),
     },
   ],
   getLesson: () =>

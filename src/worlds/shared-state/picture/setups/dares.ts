@@ -1,5 +1,6 @@
 import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { EntryOf } from '../../../../simulation/kernel/types.ts';
+import { BROKER } from '../../../shared/model/addresses.ts';
 import {
   type Dare,
   type DareMoment,
@@ -21,12 +22,10 @@ const { metric, rise, level, count, flag, occurrences, findLast } = typedConditi
 
 const FAULT_KINDS = ['crashed', 'paused'];
 
-const runningApps = (min: number) =>
-  level(
-    `You need at least ${min} running apps.`,
-    ({ view }) => getApps(view).filter((app) => isInTouch(view, app, DATABASE)).length,
-    { min },
-  );
+const countRunningApps = ({ view }: Moment): number =>
+  getApps(view).filter((app) => isInTouch(view, app, DATABASE)).length;
+
+const runningApps = (min: number) => level(`You need at least ${min} running apps.`, countRunningApps, { min });
 
 const readRepeats = (moment: Moment): number => rise('duplicates')(moment) + rise('duplicatesIgnored')(moment);
 
@@ -109,6 +108,13 @@ const repeatsAfterExpiry = occurrences(['effectApplied', 'duplicateRecognised'],
   return first !== undefined && expiry !== undefined && expiry.id > first.id;
 });
 
+const RACED = 'That duplicate came from a race between two apps, and not from the timeout.';
+
+function noticeNoRepeatAfterExpiry(moment: Moment, previous: string | undefined): string | undefined {
+  if (countRunningApps(moment) < 2) return 'It takes a second running app to claim a job while the first still has it.';
+  return readRepeats(moment) > 0 || previous === RACED ? RACED : undefined;
+}
+
 const claimExpires: Dare<SharedState> = {
   id: 'claim-expires',
   say: 'Kill an app so its job stays “taken”. Free the job with a timeout, then make that timeout cause a duplicate.',
@@ -131,10 +137,7 @@ const claimExpires: Dare<SharedState> = {
     {
       say: 'Make a job run twice because its claim expired',
       hint: 'With at least two apps running, set “Job time” to 6 s, which is longer than the claim timeout.',
-      findNotice: (moment, previous) =>
-        readRepeats(moment) > 0
-          ? 'That duplicate came from a race between two apps, and not from the timeout.'
-          : previous,
+      findNotice: noticeNoRepeatAfterExpiry,
       when: [count('A job has to run twice after its claim expires.', repeatsAfterExpiry, { min: 1 })],
     },
   ],
@@ -267,6 +270,15 @@ const noticeWebApp = (publishing: string, advice: string) => (moment: Moment) =>
 
 const MISSED_GAP = 'Nothing has gone wrong so far. The kill has to come between the web app’s two writes.';
 
+function noticeUnsentJob({ view }: Moment): string | undefined {
+  if (view.parameters.publishing !== 'afterCommit')
+    return 'For this dare, the web app has to send the job itself, after the commit.';
+  const queue = view.process(BROKER);
+  return queue === undefined || isInTouch(view, queue, WEB_APP)
+    ? undefined
+    : 'The web app can’t reach the queue, but it hasn’t given up on sending the job.';
+}
+
 const dualWrite: Dare<SharedState> = {
   id: 'dual-write',
   say: 'Make the web app save an upload but never send its job.',
@@ -282,7 +294,7 @@ const dualWrite: Dare<SharedState> = {
           { min: 1 },
         ),
       ],
-      findNotice: noticeWebApp('afterCommit', MISSED_GAP),
+      findNotice: (moment) => noticeWebApp('afterCommit', MISSED_GAP)(moment) ?? noticeUnsentJob(moment),
     },
   ],
   getLesson: () =>

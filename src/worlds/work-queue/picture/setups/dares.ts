@@ -96,7 +96,7 @@ const doneTwice: Dare<WorkQueue> = {
       when: [count('No job has run again after a timeout yet.', duplicatesAfterTimeout, { min: 1 })],
       findNotice: (moment) =>
         metric('leasesExpired')(moment) > 0 && metric('ready')(moment) > moment.view.parameters.workers
-          ? 'Jobs that time out rejoin a long queue, and can be deleted before their turn.'
+          ? 'The queue is so long that the first worker can finish and delete a job before its second turn comes.'
           : undefined,
     },
     {
@@ -135,7 +135,7 @@ const rideOutAnOutage: Dare<WorkQueue> = {
   entryKinds: ['callRefused', 'itemReleased'],
   stages: [
     {
-      say: 'Keep the photo store down for 10 s',
+      say: 'Keep the photo store down for 10 s, giving up no job',
       hint: 'A job can use up its four attempts in seconds, so set “Retries” to “Backoff” before you press “Start an outage”.',
       when: [
         flag('The photo store is still working.', (view) => !isStoreAvailable(view)),

@@ -117,18 +117,43 @@ describe('the Messages view', () => {
     expect(card?.kind === 'message' && findMessage(session, card.id)?.status.kind).toBe('delivered');
   });
 
-  it('opens an election with a click on its candidate’s band', async () => {
-    onTestFinished(discardCard);
-    const { session, picture } = await renderMessages('kill-the-leader-scripted', 1_100);
-    const starts = entriesFrom(session, 650_000).filter(({ kind }) => kind === 'electionStarted');
+  describe('a candidate’s band', () => {
     const isOpen = () => useSidePanel.getState().card?.kind === 'election';
-    for (let clientX = picture.clientWidth / 2; clientX < picture.clientWidth && !isOpen(); clientX += 12)
-      for (let clientY = 0; clientY < picture.clientHeight && !isOpen(); clientY += 8) {
-        fireEvent.pointerDown(picture, { clientX, clientY, pointerId: 1, button: 0 });
-        fireEvent.pointerUp(picture, { clientX, clientY, pointerId: 1, button: 0 });
-      }
-    await waitFor(() => expect(isOpen()).toBe(true));
-    expect(useSidePanel.getState().card).toMatchObject({ id: expect.toBeOneOf(starts.map(({ id }) => id)) });
+
+    /** Clicks around until an election opens. The clock stands still, so that each lookup ends within its click. */
+    async function findBand() {
+      onTestFinished(discardCard);
+      const { session, picture } = await renderMessages('kill-the-leader-scripted', 1_100);
+      const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+      const click = (point: { clientX: number; clientY: number }) => {
+        fireEvent.pointerDown(picture, { ...point, pointerId: 1, button: 0 });
+        fireEvent.pointerUp(picture, { ...point, pointerId: 1, button: 0 });
+      };
+      for (let clientX = picture.clientWidth / 2; clientX < picture.clientWidth; clientX += 12)
+        for (let clientY = 0; clientY < picture.clientHeight; clientY += 8) {
+          click({ clientX, clientY });
+          if (isOpen()) return { session, clock, click, band: { clientX, clientY } };
+        }
+      throw new Error('No click opened an election.');
+    }
+
+    it('opens its election', async () => {
+      const { session } = await findBand();
+      const starts = entriesFrom(session, 650_000).filter(({ kind }) => kind === 'electionStarted');
+      expect(useSidePanel.getState().card).toMatchObject({ id: expect.toBeOneOf(starts.map(({ id }) => id)) });
+    });
+
+    it('opens nothing after a later click, on a device that needs several frames to find it', async () => {
+      const { clock, click, band } = await findBand();
+      act(discardCard);
+      let nowMs = 0;
+      clock.mockImplementation(() => (nowMs += 1_000));
+      click(band);
+      click({ clientX: -100, clientY: -100 });
+      clock.mockReturnValue(nowMs);
+      await act(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+      expect(isOpen()).toBe(false);
+    });
   });
 
   it('zooms in, and zooms out to the whole run', async () => {

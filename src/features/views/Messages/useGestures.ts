@@ -37,6 +37,7 @@ export function useGestures(
   const pointers = useRef(new Map<number, PointerPosition>());
   /** Cancels the pending lookup for the previous tooltip. */
   const cancelTooltip = useRef(() => {});
+  const cancelBandLookup = useRef(() => {});
   const gesture = useRef<'still' | 'moves' | 'scrubs'>('still');
 
   const toLocalPoint = ({ clientX, clientY }: { readonly clientX: number; readonly clientY: number }): Point => {
@@ -131,11 +132,13 @@ export function useGestures(
       const radius = event.pointerType === 'mouse' ? HIT_RADIUS_PX.mouse : HIT_RADIUS_PX.touch;
       const hit = diagram.hitTest(toLocalPoint(event), radius);
       diagram.setHovered(undefined);
+      // A slow lookup must not replace what this click opens.
+      cancelBandLookup.current();
       if (hit === undefined) closeWhy();
       else if (hit.kind === 'address') askWhy(session, { kind: 'address', id: hit.address });
       else if (hit.kind === 'noLeader') askWhy(session, { kind: 'noLeader' }, hit.atMicros);
       else if (hit.isMessage) openCard(session, { kind: 'message', id: hit.id });
-      else openBand(session, diagram, hit.id);
+      else cancelBandLookup.current = openBand(session, diagram, hit.id);
     },
     onPointerCancel: releasePointer,
     onPointerLeave() {
@@ -168,9 +171,9 @@ function isOnAxis(diagram: DiagramController, { x, y }: Point): boolean {
   return axis === 'x' ? y < top && x > start : x < top && y > start;
 }
 
-/** A candidate's band opens its election, and any other band asks why it began. */
-function openBand(session: Session, diagram: DiagramController, entryId: number): void {
-  diagram.loadEntries([entryId], ([entry]) => {
+/** A candidate's band opens its election, and any other band asks why it began. Returns a function that cancels it. */
+function openBand(session: Session, diagram: DiagramController, entryId: number): () => void {
+  return diagram.loadEntries([entryId], ([entry]) => {
     const id = entry && findElectionAt(session, entry.address, entry.atMicros);
     if (id === undefined) askWhy(session, { kind: 'entry', id: entryId });
     else openCard(session, { kind: 'election', id });

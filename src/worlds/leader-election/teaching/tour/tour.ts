@@ -18,8 +18,8 @@ type Overrides = ParamOverrides<LeaderElection>;
 const C1 = 'coordinator-1';
 const C2 = 'coordinator-2';
 const NAMES: { readonly [address: string]: string } = {
-  [C1]: 'C1',
-  [C2]: 'C2',
+  [C1]: 'coordinator 1',
+  [C2]: 'coordinator 2',
   [BROKER]: 'the job board',
   [LOCK_SERVICE]: 'the lock service',
   [STORAGE]: 'storage',
@@ -81,13 +81,13 @@ const oneLeader: readonly ElectionBeat[] = [
     id: 'leader',
     start: start({ strategy: 'static', coordinators: 1 }),
     show: ['new jobs'],
-    ask: 'Some work needs exactly one process in charge: a **leader**. Here that’s coordinator C1, which decides who does each job. Tap the job board to add a job.',
+    ask: 'Some work needs exactly one process in charge: a **leader**. Here that’s coordinator 1 (C1), which decides who does each job. Tap the job board to add a job.',
     tap: { verb: 'add', targets: () => [BROKER], commands: () => submitUpTo(1) },
     until: ({ writes, waiting }) => writes.length === 1 && waiting === 0,
   },
   {
     id: 'crash',
-    ask: `C1 assigned ${job(1)} by writing to storage. Now tap C1 to kill it, while more jobs arrive.`,
+    ask: `Coordinator 1 assigned ${job(1)} by writing to storage. Now tap coordinator 1 to kill it, while more jobs arrive.`,
     tap: tapC1('kill', KILL, ...submitUpTo(7, 3)),
     until: ({ waiting }) => waiting === 6,
     result:
@@ -103,24 +103,24 @@ const heartbeats: readonly ElectionBeat[] = [
     until: ({ inFlight }) => inFlight.includes('heartbeat'),
     lingerMs: 2_200,
     result:
-      'Start again with a **standby**, C2. Each **heartbeat** from C1 refills C2’s {suspect:ring}. If the ring runs out, C2 takes over.',
+      'Start again with a **standby**, coordinator 2. Each **heartbeat** from the leader refills the standby’s {suspect:ring}. If the ring runs out, the standby takes over.',
   },
   {
     id: 'cut',
     prepare: [{ lingerMs: 300 }],
-    ask: 'That would survive a crash, but networks fail too. Tap C2 to cut its link to C1.',
+    ask: 'That would survive a crash, but networks fail too. Tap coordinator 2 to cut its link to coordinator 1.',
     tap: { verb: 'cut', targets: () => [C2], commands: () => [{ do: 'cut', from: C1, to: C2 }] },
   },
   {
     id: 'split-brain',
     ask: 'Both coordinators are healthy. Who will lead in a few seconds?',
     bet: {
-      options: ['Only C1', 'Only C2', 'Both'],
+      options: ['Only coordinator 1', 'Only coordinator 2', 'Both'],
       outcome: ({ leaders }) => (leaders.length === 2 ? 'Both' : `Only ${getShortName(leaders[0]!)}`),
     },
     until: isC2Leading,
     result:
-      'C2 can’t tell a cut link from a crash, and C1 has no reason to stop. Having two leaders is called **split brain**.',
+      'Coordinator 2 can’t tell a cut link from a crash, and coordinator 1 has no reason to stop. Having two leaders is called **split brain**.',
   },
   {
     id: 'twice',
@@ -147,13 +147,13 @@ const leases: readonly ElectionBeat[] = [
   {
     id: 'stuck',
     showAfterQuestion: ['requests', 'denials'],
-    ask: 'Now only one coordinator can lead. Tap C1 to kill it.',
+    ask: 'Now only one coordinator can lead. Tap coordinator 1 to kill it.',
     tap: tapC1('kill', KILL),
-    watch: 'C2 keeps asking for the lock.',
+    watch: 'Coordinator 2 keeps asking for the lock.',
     until: ({ inFlight }) => inFlight.includes('denied'),
     lingerMs: 2_000,
     result:
-      'C1 can’t release the lock, and this lock service can’t see a crash. So C2 is denied every time, and nobody leads.',
+      'Coordinator 1 can’t release the lock, and this lock service can’t see a crash. So coordinator 2 is denied every time, and nobody leads.',
     highlight: () => [LOCK_SERVICE],
   },
   {
@@ -169,7 +169,7 @@ const leases: readonly ElectionBeat[] = [
     id: 'expiry',
     prepare: [{ lingerMs: 300 }],
     showAfterQuestion: ['requests', 'denials'],
-    ask: 'The bar shows the time left, and each renewal refills it. Kill C1 again.',
+    ask: 'The bar shows the time left, and each renewal refills it. Kill coordinator 1 again.',
     tap: tapC1('kill', KILL),
     watch: 'The renewals have stopped.',
     until: ({ isLeaseHeld }) => !isLeaseHeld,
@@ -181,17 +181,17 @@ const leases: readonly ElectionBeat[] = [
   {
     id: 'failover',
     show: ['requests'],
-    watch: 'C2 asks for the lease again.',
+    watch: 'Coordinator 2 asks for the lease again.',
     until: isC2Leading,
     speed: 0.5,
-    result: 'This time C2 got the lease, and took over. That’s a **failover**.',
+    result: 'This time coordinator 2 got the lease, and took over. That’s a **failover**.',
     highlight: () => [C2],
   },
 ];
 
 const freezeUntilReplaced = {
   tap: tapC1('freeze', FREEZE),
-  watch: 'While it’s frozen, C1 can’t renew its lease.',
+  watch: 'While it’s frozen, coordinator 1 can’t renew its lease.',
   until: hasC2Assigned,
   speed: 1.6,
 } as const;
@@ -201,12 +201,12 @@ const freezes: readonly ElectionBeat[] = [
     id: 'freeze',
     start: start({}),
     prepare: [prepareJob(1)],
-    ask: `Start again. Leaders can also stall, say in a long garbage collection. Tap C1 to freeze it just before it writes ${job(1)}.`,
+    ask: `Start again. Leaders can also stall, say in a long garbage collection. Tap coordinator 1 to freeze it just before it writes ${job(1)}.`,
     ...freezeUntilReplaced,
   },
   {
     id: 'wake',
-    ask: `C1’s lease expired, so C2 took over and assigned ${job(1)}. When C1 wakes, what happens to the write that it was about to send?`,
+    ask: `Coordinator 1’s lease expired, so coordinator 2 took over and assigned ${job(1)}. When coordinator 1 wakes, what happens to the write that it was about to send?`,
     bet: {
       options: ['It’s dropped', 'It’s sent'],
       commands: () => [WAKE],
@@ -215,7 +215,7 @@ const freezes: readonly ElectionBeat[] = [
     until: hasNewWrite,
     lingerMs: DISK_WRITE_MS,
     speed: 0.3,
-    result: `C1 carried on where it had stopped, and gave up leading only after its write. So ${job(1)} was assigned {failed:twice}, despite the lease.`,
+    result: `Coordinator 1 carried on where it had stopped, and gave up leading only after its write. So ${job(1)} was assigned {failed:twice}, despite the lease.`,
     highlight: () => [STORAGE],
   },
   {
@@ -227,18 +227,18 @@ const freezes: readonly ElectionBeat[] = [
     until: ({ inFlight }) => inFlight.includes('checked'),
     lingerMs: 200,
     speed: 0.3,
-    result: 'Start again with the obvious fix: before each write, C1 asks whether it still holds the lease.',
+    result: 'Start again with the obvious fix: before each write, coordinator 1 asks whether it still holds the lease.',
   },
   {
     id: 'freeze-again',
     prepare: [{ until: isC1Preparing }],
-    ask: 'Tap C1 to freeze it once more.',
+    ask: 'Tap coordinator 1 to freeze it once more.',
     ...freezeUntilReplaced,
     speed: 2.2,
   },
   {
     id: 'check-then-write',
-    ask: `C2 has taken over and assigned ${job(1)}. When C1 wakes, will the check prevent a second assignment?`,
+    ask: `Coordinator 2 has taken over and assigned ${job(1)}. When coordinator 1 wakes, will the check prevent a second assignment?`,
     bet: {
       options: ['Yes', 'No'],
       commands: () => [WAKE],
@@ -248,7 +248,7 @@ const freezes: readonly ElectionBeat[] = [
     lingerMs: DISK_WRITE_MS,
     speed: 0.4,
     result:
-      'C1 passed its check just before it froze, and that answer went out of date. However late you check, a freeze can still come before the write.',
+      'Coordinator 1 passed its check just before it froze, and that answer went out of date. However late you check, a freeze can still come before the write.',
     highlight: () => [STORAGE],
   },
 ];
@@ -260,23 +260,23 @@ const fencing: readonly ElectionBeat[] = [
     prepare: [prepareJob(1)],
     until: ({ inFlight }) => inFlight.includes('write'),
     lingerMs: 200,
-    result: `So start again, and let storage do the checking. Each new lease gets a higher number, its **fencing token**. C1’s is ${FIRST_TOKEN}, and its writes carry it.`,
+    result: `So start again, and let storage do the checking. Each new lease gets a higher number, its **fencing token**. Coordinator 1’s is ${FIRST_TOKEN}, and its writes carry it.`,
   },
   {
     id: 'fence',
     prepare: [{ until: ({ waiting }) => waiting === 0 }, prepareJob(2)],
-    ask: `Storage remembers the highest token it has seen, and refuses lower ones. Freeze C1 before it writes ${job(2)}.`,
+    ask: `Storage remembers the highest token it has seen, and refuses lower ones. Freeze coordinator 1 before it writes ${job(2)}.`,
     ...freezeUntilReplaced,
   },
   {
     id: 'refused',
     showAfterQuestion: ['refusals'],
-    ask: `C2’s lease came with token ${SECOND_TOKEN}, and C2 has used it to assign ${job(2)}. Tap C1 to wake it.`,
+    ask: `Coordinator 2 got fencing token ${SECOND_TOKEN} with its lease, and has used it to assign ${job(2)}. Tap coordinator 1 to wake it.`,
     tap: tapC1('wake', WAKE),
     until: hasNewWrite,
     lingerMs: 200,
     speed: 0.3,
-    result: `C1 still sent its write, but storage {failed:refused} it, because ${FIRST_TOKEN} is lower than ${SECOND_TOKEN}.`,
+    result: `Coordinator 1 still sent its write, but storage {failed:refused} it, because ${FIRST_TOKEN} is lower than ${SECOND_TOKEN}.`,
     highlight: () => [STORAGE],
   },
   {
@@ -288,7 +288,7 @@ const fencing: readonly ElectionBeat[] = [
       prepareJob(2),
       { commands: () => [FREEZE], until: isC2Leading },
     ],
-    ask: 'Rewind to when C2 has just got the lease. If C1 wakes now, what does storage do with its write?',
+    ask: 'Rewind to when coordinator 2 has just got the lease. If coordinator 1 wakes now, what does storage do with its write?',
     bet: {
       options: ['Accepts it', 'Refuses it'],
       commands: () => [WAKE],
@@ -297,16 +297,16 @@ const fencing: readonly ElectionBeat[] = [
     until: hasNewWrite,
     lingerMs: DISK_WRITE_MS,
     speed: 0.4,
-    result: `C2 hasn’t written yet, so storage accepted token ${FIRST_TOKEN}. Fencing stops an old leader only once storage has seen a newer token.`,
+    result: `Coordinator 2 hasn’t written yet, so storage accepted token ${FIRST_TOKEN}. Fencing stops an old leader only once storage has seen a newer token.`,
     highlight: () => [STORAGE],
   },
   {
     id: 'idempotent',
-    watch: 'C2 doesn’t know about that write.',
+    watch: 'Coordinator 2 doesn’t know about that write.',
     until: hasNewWrite,
     lingerMs: DISK_WRITE_MS,
     speed: 0.5,
-    result: `C2 assigned ${job(2)} too. Fencing keeps old writes from replacing newer ones, but jobs must still be **idempotent**: safe to repeat.`,
+    result: `Coordinator 2 assigned ${job(2)} too. Fencing keeps old writes from replacing newer ones, but jobs must still be **idempotent**: safe to repeat.`,
   },
 ];
 

@@ -268,7 +268,7 @@ const takeover: readonly StreamBeat[] = [
     lingerMs: 200,
     speed: 1.3,
     result: (now, { before }) =>
-      `Then the group hands out its partitions again, in a **rebalance**. ${capitalize(name(now.working[0]!))} takes over partition ${findMoved(now, before)}, from its committed offset.`,
+      `Then the group reassigns its partitions, in a **rebalance**. ${capitalize(name(now.working[0]!))} takes over partition ${findMoved(now, before)}, from its committed offset.`,
     highlight: ({ working }) => working,
   },
 ];

@@ -120,11 +120,11 @@ describe('the Messages view', () => {
   describe('a candidate’s band', () => {
     const isOpen = () => useSidePanel.getState().card?.kind === 'election';
 
-    /** Clicks around until an election opens. The clock stands still, so that each lookup ends within its click. */
+    /** Clicks around until an election opens. The clock stands still, so that drawing and each lookup take a single slice. */
     async function findBand() {
       onTestFinished(discardCard);
-      const { session, picture } = await renderMessages('kill-the-leader-scripted', 1_100);
       const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+      const { session, picture } = await renderMessages('kill-the-leader-scripted', 1_100);
       const click = (point: { clientX: number; clientY: number }) => {
         fireEvent.pointerDown(picture, { ...point, pointerId: 1, button: 0 });
         fireEvent.pointerUp(picture, { ...point, pointerId: 1, button: 0 });

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { findArmed } from '../../playback/waitingButtons.ts';
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import { useFollowing } from '../../state/liveSession.ts';
@@ -6,6 +6,7 @@ import { Button, ChevronDownIcon, cx } from '../../ui/index.ts';
 import type { PlaygroundButton } from '../../worlds/shared/picture/setup.ts';
 import { ACTION_ICONS } from '../session/actionIcons.tsx';
 import { isButtonShown, performStageAction } from '../session/actions.ts';
+import { endRefusal, showRefusal } from '../session/refusal.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import { BreakSlider } from './BreakSlider.tsx';
 import styles from './Controls.module.css';
@@ -91,6 +92,7 @@ export function BreakButton({ action, lockedReason, isShort, className }: BreakB
       lockedReason ??
       (lacksTarget ? applyTerms(world, action.getDisabledReason?.(frame.view) ?? action.sentence) : undefined),
   );
+  useEffect(() => () => endRefusal(session, disabledReason), [session, disabledReason]);
   if (!isShown) return null;
   const description = action.key === undefined ? sentence : `${sentence} (${action.key})`;
 
@@ -99,7 +101,7 @@ export function BreakButton({ action, lockedReason, isShort, className }: BreakB
     // A seek's first moment may lack a target that its last one has.
     const isSeeking = session.getState().pendingSeekMicros !== undefined;
     if ((isSeeking ? lockedReason : disabledReason) === undefined) performStageAction(session, action);
-    else session.setState({ notice: disabledReason });
+    else showRefusal(session, disabledReason);
   }
 
   return (

@@ -1,21 +1,38 @@
+import { useMemo } from 'react';
+import type { Command } from '../../simulation/kernel/types.ts';
 import { sideBySide } from '../../simulation/scenarios/sideBySide.ts';
+import { getPlayground } from '../../state/worldModules.ts';
 import { type MenuItem, useIsPhone } from '../../ui/index.ts';
+import { capitalize } from '../../utils/text.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
+import { nameGesture } from './actionLabels.ts';
+import { withControlLabels } from './controlLabels.ts';
+import { nameRuns } from './runNames.ts';
 import { startAgain } from './startAgain.ts';
 
 /** After an edit in the past, the ways to the run that it replaced. */
 export function useOtherRunItems(): readonly MenuItem[] {
   const session = useSessionStore();
   const previous = useSession(({ previousRun }) => previousRun?.scenario);
-  const isCompared = useSession(({ scenario }) => scenario.compare !== undefined);
+  const scenario = useSession((state) => state.scenario);
+  const names = useMemo(() => {
+    const state = session.getState();
+    const fixes = state.isPlayground ? getPlayground(scenario).fixes : [];
+    const name = (commands: readonly Command[]) => nameGesture(commands, { world: withControlLabels(state), fixes });
+    return previous && nameRuns(previous.script, scenario.script, name);
+  }, [session, previous, scenario]);
   if (previous === undefined) return [];
   const compare = () => {
-    const { scenario, viewMicros, open } = session.getState();
-    const comparison = sideBySide(previous, scenario, { first: 'Before', second: 'Now' });
+    const { viewMicros, open } = session.getState();
+    const comparison = sideBySide(previous, scenario, {
+      first: capitalize(names?.first ?? 'previous run'),
+      second: capitalize(names?.second ?? 'current run'),
+    });
     open(comparison, { viewMicros, selectedSide: 'second', showsBoth: true });
   };
-  const swap = { id: 'swap', label: 'The other run', onSelect: session.getState().swapRunA };
-  return isCompared ? [swap] : [swap, { id: 'beside', label: 'Side by side', onSelect: compare }];
+  const label = names ? `Show the run ${names.first}` : 'Show the previous run';
+  const swap = { id: 'swap', label, onSelect: session.getState().swapRunA };
+  return scenario.compare ? [swap] : [swap, { id: 'beside', label: 'Side by side', onSelect: compare }];
 }
 
 /** The commands on the user's edits that have no button. Both ⋯ and the time menu list them, because an embed has no ⋯. */

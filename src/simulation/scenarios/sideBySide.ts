@@ -51,7 +51,7 @@ const createSide = (label: string, script: readonly ScenarioEntry[], rest: Parti
 });
 
 /** Multiset difference: removes one matching entry for each entry in `removed`. */
-function subtractEntries(
+export function subtractEntries(
   script: readonly ScenarioEntry[],
   removed: readonly ScenarioEntry[],
 ): readonly ScenarioEntry[] {

@@ -131,7 +131,62 @@ test('a solved dare, a caption and a notice stand above the picture', async ({ o
   await scrubTo(page, 1_000);
   await page.getByRole('slider', { name: 'Load' }).press('End');
   await expectBesidePicture(page.locator('[data-notice]'));
-  await expectInView(button(page, 'The other run'));
+  await expectInView(button(page, 'Show the run with'));
+});
+
+test('a refusal leaves the dare in view, and goes once it is no longer true', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-raft&r=7&do=crash:leader@1614.961&t=1620&e=7', PHONE);
+  await waitForPlayer(page);
+  await button(page, 'Kill the leader').tap({ force: true });
+  const notice = page.locator('[data-notice]');
+  await expectBesidePicture(notice);
+  await page.locator('[data-dare-line]').tap({ trial: true });
+  await scrubTo(page, 1_000);
+  await expectAbsent(notice);
+});
+
+test('a met step is announced in place of the caption, and then the next step’s need follows', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-overload', PHONE);
+  await page.locator('[data-dare-status="prompt"]').waitFor();
+  const picture = await getPicture(page);
+  await page.getByRole('slider', { name: 'Load' }).press('End');
+  await page.locator('[data-dare-status="news"]').waitFor();
+  expect((await getBox(page.locator('[data-caption]'))).width).toBeLessThanOrEqual(1);
+  expect(await getPicture(page)).toEqual(picture);
+  await page.locator('[data-dare-status="need"]').waitFor();
+  await page.locator('[data-dare-line]').getByText('step 2').waitFor();
+});
+
+test('Why? shows the cause and a fix together, and can be lowered and raised', async ({ open }) => {
+  const { page } = await open(
+    '#/play?s=sandbox-overload&r=7&do=set:arrivalRatePerSecond=6.5@18399.501&t=30815.6&e=7',
+    PHONE,
+  );
+  await page.getByRole('button', { name: 'Why?' }).tap();
+  await expectInView(button(page, 'Try it').first());
+  await expectInView(page.locator('[data-why] ol'));
+  await button(page, 'Show the picture').tap();
+  await expectBesidePicture(page.locator('[data-why]'));
+  await button(page, 'Show the whole answer').tap();
+  await expectInView(button(page, 'Try it').first());
+  await page.locator('[data-why] ol').locator('a, button').first().tap();
+  await getStageRegion(page).waitFor();
+});
+
+test.for([false, true])('Side by side names its runs, and leads back (reloaded: %s)', async (isReloaded, { open }) => {
+  const { page } = await open('#/play?s=sandbox-uneven', PHONE);
+  await button(page, 'Kill a worker').tap();
+  await button(page, 'Undo').tap();
+  await button(page, 'Side by side').tap();
+  await page.getByRole('tab', { name: /^With “Kill worker/ }).waitFor();
+  if (isReloaded) {
+    await page.waitForURL(/Kill/);
+    await page.evaluate(() => sessionStorage.clear());
+    await page.reload();
+  }
+  await page.getByRole('tab', { name: /^Without “Kill worker/ }).waitFor();
+  await button(page, 'Back to your run').tap();
+  await page.locator('[data-dare-line]').waitFor();
 });
 
 test('a switch says what it is for, and Undo names it', async ({ open }) => {
@@ -148,14 +203,14 @@ test('the meter of a state that the status line warns of is in trouble', async (
   await fastForwardTo(button(page, 'Leaders 2, warning'));
 });
 
-test('a meter that is in trouble takes one of the three places', async ({ open }) => {
+test('a meter that is in trouble takes the third place', async ({ open }) => {
   const { page } = await open('#/play?s=sandbox-retries', PHONE);
   const meters = page.locator('[data-meter]');
   await meters.first().waitFor();
   await expectAbsent(meters.getByText('Dead letters'));
   await page.getByRole('slider', { name: 'Failure rate' }).press('End');
   await fastForwardTo(meters.getByText('Dead letters'));
-  expect(await meters.count()).toBe(3);
+  expect(await meters.locator('> span').allInnerTexts()).toEqual(['Done', 'Unfinished', 'Dead letters']);
 });
 
 test.for([

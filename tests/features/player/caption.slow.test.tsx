@@ -108,9 +108,9 @@ it('after a change in the past, compares both runs once the new one has caught u
   act(() => seek(SECOND));
   act(() => setParameter('failureProbability', 0));
   act(() => seek(39 * SECOND));
-  expect(screen.queryByText(/The other run: /)).toBeNull();
+  expect(screen.queryByText(/The previous run: /)).toBeNull();
   act(() => seek(40 * SECOND));
-  screen.getByText(/^At 40 s, this run: \d+ of \d+ done, 0 lost\. The other run: \d+ of \d+ done, [1-9]\d* lost\.$/);
+  screen.getByText(/^At 40 s, this run: \d+ of \d+ done, 0 lost\. The previous run: \d+ of \d+ done, [1-9]\d* lost\.$/);
 });
 
 it('does not compare with a run that had barely progressed', () => {
@@ -121,5 +121,5 @@ it('does not compare with a run that had barely progressed', () => {
   act(() => seek(4 * SECOND));
   act(() => setParameter('failureProbability', 0));
   act(() => seek(40 * SECOND));
-  expect(screen.queryByText(/The other run: /)).toBeNull();
+  expect(screen.queryByText(/The previous run: /)).toBeNull();
 });

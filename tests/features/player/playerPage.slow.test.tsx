@@ -389,7 +389,7 @@ describe('a change in the past', () => {
     await userEvent.click(await findSetting('button', 'Submit a job'));
     screen.getByText(/You changed the past/);
     expect(isChanged()).toBe(true);
-    await userEvent.click(button('The other run'));
+    await userEvent.click(screen.getByRole('button', { name: /^Show the run without “Submit/ }));
     expect(isChanged()).toBe(false);
   });
 
@@ -402,7 +402,7 @@ describe('a change in the past', () => {
     screen.getByText(message);
     await userEvent.click(button('Submit a job'));
     expect(screen.queryByText(message)).toBeNull();
-    await chooseFromMenu('The other run');
+    await chooseFromMenu(/^Show the run without “Submit/);
     expect(isChanged()).toBe(false);
   });
 });

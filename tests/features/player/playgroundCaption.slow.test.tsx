@@ -178,7 +178,7 @@ it('does not compare with a run that Undo has discarded', async () => {
   act(() => seek(30_000_000));
   act(() => void undo());
   act(() => seek(30_000_000));
-  expect(getText()).not.toMatch(/other run|both runs/);
+  expect(getText()).not.toMatch(/previous run|both runs/);
 });
 
 it('computes no captions where none are shown', async () => {

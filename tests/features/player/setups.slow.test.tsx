@@ -123,7 +123,7 @@ describe('dares', () => {
     await visit();
     await expectText('[data-dare-line]', FIRST.stages[0]!.say);
     set('apps', 2);
-    await expectText('[data-dare-line]', FIRST_NEED);
+    await expectText('[data-dare-status]', FIRST_NEED);
     await attempt();
     await wait(25);
     await expectText('[data-dare-news]', FIRST_LESSON);

@@ -1,43 +1,66 @@
-import { useRef } from 'react';
 import { openSheet } from '../../../state/sidePanel/sidePanel.ts';
-import { ChevronRightIcon, cx } from '../../../ui/index.ts';
-import { useSession } from '../../session/useSession.ts';
-import { useFirstFit } from '../readout/useFirstFit.ts';
+import { CheckIcon, ChevronRightIcon, cx, VisuallyHidden } from '../../../ui/index.ts';
 import styles from './Dares.module.css';
 import { useDares, useNeed } from './useDares.ts';
+import { useNextStep } from './useNextStep.ts';
+import { type PhoneLinesProps, usePhoneLines } from './usePhoneLines.ts';
 
-/** What goes with the step, as far as two lines hold it. */
-const VARIANTS = [
-  { hasName: true, hasNeed: true },
-  { hasName: false, hasNeed: true },
-  { hasName: true, hasNeed: false },
-];
+const openCard = () => openSheet('dares');
 
-/** The current step above a phone's picture, and after the first action what it still needs. It opens the dare's card. */
-export function DareLine() {
-  const { name, stage, metCount, notice } = useDares().current;
-  const title = metCount === 0 ? name : `${name}, step ${metCount + 1}`;
-  const need = useNeed();
-  const hasActed = useSession(({ scenario }) => scenario.script.length > 0);
-  const progress = hasActed && need ? `${need}${notice ? ' See why.' : ''}` : '';
-  const text = useRef<HTMLSpanElement>(null);
-  const { hasName, hasNeed } = useFirstFit(text, VARIANTS, `${stage?.say} ${progress}`);
+/** The strip above a phone's picture: the step to work on, or what follows a solved dare. It opens the dare's card. */
+export function DareLine(props: PhoneLinesProps) {
+  const { name, stages, stage, metCount } = useDares().current;
+  const { step, hasCard } = usePhoneLines(props);
+  const nextStep = useNextStep();
+  const index = step === 'met' ? metCount - 1 : metCount;
+  const title = stages.length > 1 ? `${name}, step ${index + 1} of ${stages.length}` : name;
+  const isMet = step === 'met' || stage === undefined;
   return (
-    <button
-      type="button"
-      className={cx(styles.line, !stage && styles.solved)}
-      data-dare-line=""
-      onClick={() => openSheet('dares')}
-    >
-      <span ref={text}>
-        {hasName && <b>{stage ? title : `${name} solved.`}</b>} {stage?.say ?? 'See why, and get the next dare.'}
-        {hasNeed && progress && (
-          <>
-            . <span className={styles.missing}>{progress}</span>
-          </>
-        )}
-      </span>
-      <ChevronRightIcon size={14} />
-    </button>
+    <div className={cx(styles.strip, isMet && styles.met)}>
+      <button type="button" className={styles.line} data-dare-line="" onClick={openCard}>
+        {isMet && <CheckIcon size={14} />}
+        <span>
+          <b>{stage ? `${title}:` : `${name} solved.`}</b> {stage ? stages[index]?.say : <u>See why</u>}
+        </span>
+        {stage && <ChevronRightIcon size={14} />}
+      </button>
+      {!stage && !hasCard && (
+        <button type="button" className={cx(styles.line, styles.onward)} onClick={nextStep.open}>
+          {nextStep.label}
+          <ChevronRightIcon size={14} />
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** Below the strip, in the caption's place: how to begin, what the step still needs, or that it's done. */
+export function DareStatus(props: PhoneLinesProps) {
+  const { stage, metCount, notice } = useDares().current;
+  const { below } = usePhoneLines(props);
+  const need = useNeed();
+  const news = below === 'news' && (
+    <span>
+      <b>Step {metCount} is done.</b> Next: {stage?.say}.
+    </span>
+  );
+  return (
+    <>
+      <VisuallyHidden>
+        <span aria-live="polite">{news}</span>
+      </VisuallyHidden>
+      {below !== 'caption' && (
+        <p className={cx(styles.status, news && styles.met)} data-dare-status={below}>
+          {news && <span aria-hidden="true">{news}</span>}
+          {below === 'prompt' && 'Use the controls below, or tap the dare for a hint.'}
+          {below === 'need' && <span>{need}</span>}
+          {below === 'need' && notice && (
+            <button type="button" className={styles.seeWhy} onClick={openCard}>
+              See why
+            </button>
+          )}
+        </p>
+      )}
+    </>
   );
 }

@@ -1,3 +1,3 @@
 export { DareCard, DareDots } from './DareCard.tsx';
 export { DareHost } from './DareHost.tsx';
-export { DareLine } from './DareLine.tsx';
+export { DareLine, DareStatus } from './DareLine.tsx';

@@ -7,3 +7,4 @@ export const DareCard = lazyExport('the dares', components, (all) => all.DareCar
 export const DareDots = lazyExport('the dares', components, (all) => all.DareDots, SILENT);
 export const DareLine = lazyExport('the dares', components, (all) => all.DareLine, SILENT);
 export const DareHost = lazyExport('the dares', components, (all) => all.DareHost, SILENT);
+export const DareStatus = lazyExport('the dares', components, (all) => all.DareStatus, SILENT);

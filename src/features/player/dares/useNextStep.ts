@@ -17,8 +17,8 @@ export function useNextStep(): NextStep {
   const { playground, workshop } = useLearningPath(world);
   const { openSetup } = useNavigationContext();
   const { isFollowing } = useFollowing();
-  const staysHere = isInLesson || isFollowing || dares.some(({ isStored }) => !isStored);
-  if (staysHere) return { label: 'Next dare', open: store.openNext };
+  if (isFollowing || dares.some(({ isStored }) => !isStored)) return { label: 'Next dare', open: store.openNext };
+  if (isInLesson) return { label: 'Replay a dare', open: store.openNext };
   const setup = playground.setups.find((other) => other.preset !== preset && other.solvedCount < DARES_PER_SETUP);
   if (setup !== undefined) return { label: `Next: ${setup.name}`, open: () => openSetup(setup.preset) };
   return { label: `Next: ${workshop.name}`, open: () => navigate(workshop.href) };

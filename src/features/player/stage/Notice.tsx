@@ -5,6 +5,7 @@ import { applyTerms } from '../../../simulation/scenarios/terms.ts';
 import { describeUnusedSettings } from '../../../simulation/scenarios/unusedSettings.ts';
 import { CloseIcon } from '../../../ui/index.ts';
 import { useIsPlainWall } from '../../lessons/wallContext.ts';
+import { getRefusal } from '../../session/refusal.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { useOtherRunItems } from '../../timeline/editItems.ts';
 import styles from './Notice.module.css';
@@ -20,12 +21,13 @@ export function Notice({ link, isInLesson = false }: NoticeProps) {
   const notice = useNotice(link, isInLesson);
   const waiting = useSession(describeArmed);
   const otherRunItems = useOtherRunItems();
-  const items = useIsPlainWall() ? [] : otherRunItems;
+  const isRefusal = useSession((state) => state.notice !== undefined && state.notice === getRefusal());
+  const items = useIsPlainWall() || isRefusal ? [] : otherRunItems;
   return (
     <div className={styles.container} role="status" data-notices="">
       {waiting && <p className={styles.waiting}>{waiting}</p>}
       {notice && (
-        <div className={styles.notice} data-notice="">
+        <div className={styles.notice} data-notice="" data-run-choice={items.length > 0 ? '' : undefined}>
           <p>{notice.text}</p>
           <span>
             {items.map(({ id, label, onSelect }) => (

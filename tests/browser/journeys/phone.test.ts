@@ -137,7 +137,7 @@ test('a solved dare, a caption and a notice stand above the picture', async ({ o
 test('a refusal leaves the dare in view, and goes once it is no longer true', async ({ open }) => {
   const { page } = await open('#/play?s=sandbox-raft&r=7&do=crash:leader@1614.961&t=1620&e=7', PHONE);
   await waitForPlayer(page);
-  await button(page, 'Kill the leader').tap({ force: true });
+  await page.getByRole('group', { name: 'Break it' }).getByRole('button').tap({ force: true });
   const notice = page.locator('[data-notice]');
   await expectBesidePicture(notice);
   await page.locator('[data-dare-line]').tap({ trial: true });
@@ -180,7 +180,7 @@ test.for([false, true])('Side by side names its runs, and leads back (reloaded: 
   await button(page, 'Side by side').tap();
   await page.getByRole('tab', { name: /^With “Kill worker/ }).waitFor();
   if (isReloaded) {
-    await page.waitForURL(/Kill/);
+    await page.waitForURL(/side=second/);
     await page.evaluate(() => sessionStorage.clear());
     await page.reload();
   }
@@ -194,7 +194,7 @@ test('a switch says what it is for, and Undo names it', async ({ open }) => {
   await openControls(page, 'Fix it');
   await page.getByRole('switch', { name: /^Pre-vote for / }).tap();
   await button(page, 'Undo').tap();
-  await page.locator('[data-notice]').getByText('Pre-vote').waitFor();
+  await page.locator('[data-notice] p').getByText('Pre-vote').waitFor();
 });
 
 test('the meter of a state that the status line warns of is in trouble', async ({ open }) => {

@@ -1,5 +1,5 @@
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
-import { isPlaygroundPreset } from '../../../simulation/scenarios/playgroundPreset.ts';
+import { isPlaygroundId } from '../../../simulation/scenarios/playgroundPreset.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
@@ -18,7 +18,7 @@ export function useBackToRun(): (() => void) | undefined {
       for (let count = undone.length; count > origin; count--) undo();
     };
   // A link has no undo history.
-  if (!isPlaygroundPreset(compared)) return undefined;
+  if (!isPlaygroundId(compared.preset)) return undefined;
   return () =>
     open(getSideScenario(compared, 'second'), { viewMicros: session.getState().viewMicros, isPlayground: true });
 }

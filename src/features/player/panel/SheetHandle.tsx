@@ -19,6 +19,12 @@ export default function SheetHandle() {
       }),
     [session],
   );
+  // So does whoever taps a step of the answer, which highlights its part of the picture.
+  useEffect(() => {
+    const lower = ({ target }: MouseEvent) => (target as Element).closest('[data-why] ol button') && setIsRaised(false);
+    document.addEventListener('click', lower);
+    return () => document.removeEventListener('click', lower);
+  }, []);
   return (
     <button
       type="button"

@@ -6,6 +6,7 @@ import { readMetrics } from '../playback/metricSamples.ts';
 import type { Simulation } from '../simulation/kernel/simulation.ts';
 import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
 import type { Fold, Micros, TraceEntry } from '../simulation/kernel/types.ts';
+import { MAX_TRIAL_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import { findFirstScriptDifference } from '../simulation/scenarios/runDifference.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
@@ -19,15 +20,35 @@ export const countSamplesBefore = (scenario: Scenario, micros: Micros): number =
 
 type Checkpoint = { readonly entryCount: number; readonly progress: readonly DareProgress[] };
 
+/** Whether it counts that the run has solved a dare at this moment. */
+type SolutionFilter = (dare: number, scenario: Scenario, micros: Micros) => boolean;
+
 /** Judges a set-up's dares at any moment of a run. It takes each sample once, until an edit changes the run before it. */
 export class DareTracker {
   private run: PlaygroundRun | undefined;
   /** One for each sample. */
-  private readonly checkpoints: Checkpoint[] = [];
-  private readonly entries: TraceEntry[] = [];
+  private checkpoints: Checkpoint[] = [];
+  private entries: TraceEntry[] = [];
   /** A copy of the run at the last checkpoint, which adds to `entries`. */
   private replica: Simulation | undefined;
   private metrics: ReadonlyMap<string, number> | undefined;
+  /** The tracker of the run itself never overtakes it, and the run has its own limit. */
+  private maxEvents = Number.POSITIVE_INFINITY;
+  private readonly counts: SolutionFilter;
+
+  constructor(counts: SolutionFilter = () => true) {
+    this.counts = counts;
+  }
+
+  /** A tracker for a copy of the run, which reuses the samples so far. It throws at a trial's event limit. */
+  fork(): DareTracker {
+    const copy = new DareTracker();
+    copy.run = this.run;
+    copy.checkpoints = [...this.checkpoints];
+    copy.entries = [...this.entries];
+    copy.maxEvents = MAX_TRIAL_EVENTS;
+    return copy;
+  }
 
   /** The task may be dropped at any point, and must be when the run is edited. The next one continues its work. */
   *read(run: PlaygroundRun, micros: Micros): Task<readonly DareProgress[]> {
@@ -69,7 +90,14 @@ export class DareTracker {
       newEntries: entries.slice(last.entryCount),
       intervalMs: microsToMs(getSampleMicros(scenario)),
     };
-    const progress = playground.dares.map((dare, index) => judge(dare, last.progress[index]!, sample));
+    const progress = playground.dares.map((dare, index): DareProgress => {
+      const before = last.progress[index]!;
+      const next = judge(dare, before, sample);
+      const isJustSolved = next !== before && next.solvedAtMicros !== undefined;
+      if (isJustSolved && !this.counts(index, scenario, sample.view.nowMicros))
+        return { ...openStage(dare, 0, sample), isReopened: true };
+      return before.isReopened && next !== before ? { ...next, isReopened: true } : next;
+    });
     return { entryCount: entries.length, progress };
   }
 
@@ -84,8 +112,7 @@ export class DareTracker {
       folds: [...world.metrics, recorder],
       script: toKernelScript(scenario, world).filter(({ atMicros }) => atMicros > fromMicros),
       seed: scenario.seed,
-      // It never overtakes the run, which has its own limit.
-      maxEvents: Number.POSITIVE_INFINITY,
+      maxEvents: this.maxEvents,
     });
   }
 }

@@ -15,6 +15,8 @@ export type DareProgress = {
   readonly heldMs: number;
   /** A level has stopped holding in this stage, which has reset the counts. */
   readonly hasRestarted?: boolean;
+  /** The run has solved the dare before, but that didn't count, so the dare has started again. */
+  readonly isReopened?: true;
   readonly notice?: string | undefined;
   readonly solvedAtMicros?: Micros;
   readonly lesson?: string;

@@ -39,7 +39,12 @@ export function joinSentences(...parts: readonly (ExplanationSentence | undefine
   if (sentences.length <= 1) return sentences[0];
   const silence = sentences.find((sentence) => sentence.silence !== undefined)?.silence;
   const text = sentences.map((sentence) => sentence.text).join(' ');
-  return { ...cite(text, ...sentences.flatMap(({ evidence }) => evidence)), ...(silence && { silence }) };
+  const decisions = sentences.flatMap((sentence) => sentence.decisions ?? []);
+  return {
+    ...cite(text, ...sentences.flatMap(({ evidence }) => evidence)),
+    ...(silence && { silence }),
+    ...(decisions.length > 0 && { decisions }),
+  };
 }
 
 /** One step that names each impediment once, in the order in which they began. It omits what `said` has cited already. */

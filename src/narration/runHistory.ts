@@ -49,6 +49,8 @@ export type ExplanationSentence = {
   readonly evidence: readonly TraceEntry[];
   /** The period in which a process waited in vain for a message. */
   readonly silence?: Silence;
+  /** Set by `decidedBy`. */
+  readonly decisions?: readonly { readonly parameter: string; readonly entryIds: readonly number[] }[];
 };
 export type Silence = { readonly address: Address; readonly sinceMicros: Micros; readonly untilMicros: Micros };
 

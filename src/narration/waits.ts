@@ -1,7 +1,7 @@
 import { areConnected } from '../simulation/kernel/network.ts';
 import type { Address, Micros } from '../simulation/kernel/types.ts';
 import { findArrival } from './impediments.ts';
-import type { RunHistory } from './runHistory.ts';
+import type { ExplanationSentence, RunHistory } from './runHistory.ts';
 
 /* Counts unfinished work by what it waits for at the end of a run. Each world classifies its own in `waitGroups.ts`. */
 
@@ -32,7 +32,7 @@ export type Wait = {
   readonly explain?: Mechanism | undefined;
 };
 
-export type Mechanism = () => readonly (string | { readonly text: string } | undefined)[];
+export type Mechanism = () => readonly (string | Pick<ExplanationSentence, 'text' | 'decisions'> | undefined)[];
 
 export type Backlog = {
   /** "unfinished job". */

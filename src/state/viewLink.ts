@@ -34,8 +34,12 @@ export function listDareIds(scenario: Scenario): readonly string[] {
   return preset === scenario.preset ? dares.map(({ id }) => id) : [];
 }
 
-export const findDareId = ({ isPlayground, scenario, dareIndex }: SessionState): string | undefined =>
-  isPlayground && dareIndex !== undefined ? listDareIds(scenario)[dareIndex] : undefined;
+/** The dare that a link names. A solved one would give its answer away, so only a bystander passes on a link's own. */
+export function findDareId(state: SessionState): string | undefined {
+  const { isPlayground, scenario, dareIndex, isDareSolved, linkedDare, lastOwnAction } = state;
+  const isSpoiler = isDareSolved && (lastOwnAction !== undefined || dareIndex !== linkedDare?.index);
+  return isPlayground && dareIndex !== undefined && !isSpoiler ? listDareIds(scenario)[dareIndex] : undefined;
+}
 
 /** Most links need no key for *Try it*, because it is their latest fix anyway. */
 export function getTwinKeys({ scenario, world, tried }: SessionState): Pick<LinkView, 'tried'> {

@@ -13,6 +13,7 @@ import {
   requestDedicatedAnalysis,
 } from './analysis/analysisClient.ts';
 import { getBands } from './bands.ts';
+import { formatWhyLink } from './whyLink.ts';
 
 let nextId = 0;
 
@@ -42,7 +43,8 @@ export function askWhyOfScore(session: Session, about: WhySubject | undefined, s
   ask(session, about ?? { kind: 'run' }, undefined, session.getState().viewMicros, { status: score });
 }
 
-function ask(
+/** Asks with every time given, as a link does. */
+export function ask(
   session: Session,
   about: WhySubject,
   atMicros: Micros | undefined,
@@ -71,6 +73,7 @@ function ask(
       about,
       status,
       askedMicros: viewMicros,
+      linkValue: formatWhyLink(question, status, viewMicros),
       scenario,
       side,
       knownMicros,

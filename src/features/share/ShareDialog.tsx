@@ -84,7 +84,7 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
   // Include the current time by default, except for a game round (watched from the start) or a custom question
   // (recipients should bet first).
   const [withMoment, setWithMoment] = useState(
-    (cardKeys.card !== undefined || viewMicros !== msToMicros(scenario.opensAtMs ?? 0)) &&
+    ((cardKeys.card ?? cardKeys.why) !== undefined || viewMicros !== msToMicros(scenario.opensAtMs ?? 0)) &&
       !isRound(scenario) &&
       !(
         scenario.question !== undefined &&

@@ -1,4 +1,5 @@
 import { type MouseEvent, useEffect, useId, useState } from 'react';
+import { describeMissedStep } from '../../dares/missedSteps.ts';
 import { describeGroup, describeMissingOffers, describeOffer } from '../../forks/help/describeHelp.ts';
 import { nameMoves } from '../../forks/help/moves.ts';
 import type { Offer } from '../../forks/help/offers.ts';
@@ -26,7 +27,7 @@ type WhatHelpsProps = HelpSearch & {
 };
 
 /** What follows the steps of *Why?* in a playground: the best moves, as tried on forks of the run. */
-export function WhatHelps({ query, isPending, help, isEmbedded }: WhatHelpsProps) {
+export function WhatHelps({ query, isPending, help, missedSteps, isEmbedded }: WhatHelpsProps) {
   const { isFollowing } = useFollowing();
   const groups = help?.groups ?? [];
   // A following phone can't rewind the room's run, so what it can try comes first.
@@ -43,7 +44,7 @@ export function WhatHelps({ query, isPending, help, isEmbedded }: WhatHelpsProps
           <p className={help?.recoveryMicros === undefined && !help?.isOver ? styles.muted : undefined}>{notice}</p>
         )}
         {ordered.map((group) => (
-          <Offers key={group.kind} group={group} askedMicros={query.askedMicros} />
+          <Offers key={group.kind} group={group} askedMicros={query.askedMicros} missedSteps={missedSteps} />
         ))}
       </div>
       {fixIds && <TroubleshootLink query={query} fixIds={fixIds} opensNewTab={isEmbedded || isFollowing} />}
@@ -51,9 +52,10 @@ export function WhatHelps({ query, isPending, help, isEmbedded }: WhatHelpsProps
   );
 }
 
-type OffersProps = { readonly group: OfferGroup; readonly askedMicros: Micros };
+type OffersProps = Pick<HelpSearch, 'missedSteps'> & { readonly group: OfferGroup; readonly askedMicros: Micros };
 
-function Offers({ group, askedMicros }: OffersProps) {
+function Offers(props: OffersProps) {
+  const { group, askedMicros } = props;
   const { isFollowing } = useFollowing();
   const { title, period } = describeGroup(group);
   const remark = [period, isFollowing && `tried at ${formatDuration(askedMicros)}`].filter(Boolean).join(', ');
@@ -63,7 +65,7 @@ function Offers({ group, askedMicros }: OffersProps) {
         {title} {remark && <span className={styles.muted}>{`(${remark})`}</span>}
       </h3>
       {group.offers.map((offer) => (
-        <OfferRow key={nameMoves(offer.moves)} offer={offer} group={group} askedMicros={askedMicros} />
+        <OfferRow key={nameMoves(offer.moves)} offer={offer} {...props} />
       ))}
     </div>
   );
@@ -71,11 +73,12 @@ function Offers({ group, askedMicros }: OffersProps) {
 
 type OfferRowProps = OffersProps & { readonly offer: Offer };
 
-function OfferRow({ offer, group, askedMicros }: OfferRowProps) {
+function OfferRow({ offer, group, askedMicros, missedSteps }: OfferRowProps) {
   const titleId = useId();
   const world = useSession((state) => state.world);
   const onTry = useTry(offer, askedMicros);
   const { gain, cost } = describeOffer(offer, group, world.id);
+  const missedStep = missedSteps?.get(offer);
   return (
     <div className={styles.offer} data-offer="">
       <div>
@@ -83,6 +86,7 @@ function OfferRow({ offer, group, askedMicros }: OfferRowProps) {
         {gain && <span className={styles.gain}>{applyTerms(world, gain)}</span>}
       </div>{' '}
       {cost && <p className={offer.effect.cost ? styles.cost : styles.muted}>{applyTerms(world, cost)}</p>}
+      {missedStep && <p data-missed-step={missedStep.kind}>{describeMissedStep(missedStep)}</p>}
       {onTry && (
         <Button kind="quiet" aria-describedby={titleId} onClick={onTry}>
           Try it

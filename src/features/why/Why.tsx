@@ -24,7 +24,7 @@ import type { SceneController } from '../stage/index.ts';
 import { describeError } from './analysis/describeError.ts';
 import { findCaseQuestion } from './caseQuestion.ts';
 import { positionOverlay } from './positionOverlay.ts';
-import { describeActions, describeLead, listSteps } from './scoreSteps.ts';
+import { describeActions, describeLead, listCaseSteps, listSteps } from './scoreSteps.ts';
 import { TimedText } from './TimedText.tsx';
 import { TraceButton } from './TraceButton.tsx';
 import { useWhatHelps } from './useWhatHelps.ts';
@@ -140,7 +140,7 @@ function ScoreAnswer(props: ScoreAnswerProps) {
     const authored = getLoadedPreset(opened.preset)?.script;
     return describeActions(toPlaygroundRun(session, playground), viewMicros, getUsualParameters(opened), authored);
   });
-  const steps = listSteps(score, answer);
+  const steps = listSteps(score, answer, playground.fixes);
   const question = score.meter.kind === 'case' ? answer?.question : undefined;
   const lead = describeLead(score, actions, steps);
   return (
@@ -166,7 +166,7 @@ function CaseAnswer({ answer, ...props }: AnswerProps & { readonly answer: Answe
   const [score] = useState(() => findCaseQuestion(session, playground, about, answer.invariantId));
   return (
     <>
-      <Steps steps={answer.steps} side={side} subject={answer.question} />
+      <Steps steps={listCaseSteps(answer, playground.fixes)} side={side} subject={answer.question} />
       {score && <CaseHelp {...props} score={score} />}
     </>
   );

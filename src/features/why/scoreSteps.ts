@@ -4,7 +4,13 @@ import type { PlaygroundRun } from '../../forks/playgroundRun.ts';
 import type { Answer, WhyStep } from '../../narration/why.ts';
 import { splitTimeLinks, timeLink } from '../../narration/wording.ts';
 import type { Micros, Parameters } from '../../simulation/kernel/types.ts';
-import { describeChoice } from '../../simulation/scenarios/fixRows.ts';
+import {
+  describeChoice,
+  type FixRow,
+  getRowParameters,
+  isSwitch,
+  readOption,
+} from '../../simulation/scenarios/fixRows.ts';
 import { sortedJson } from '../../simulation/scenarios/json.ts';
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
@@ -68,11 +74,28 @@ export function describeLead({ fixNote }: AskedScore, actions: string, steps: re
 
 const listTimes = (text: string): readonly Micros[] => splitTimeLinks(text).flatMap(({ atMicros }) => atMicros ?? []);
 
-export function listSteps({ flow }: AskedScore, answer: Answer | undefined): readonly WhyStep[] {
-  const traced = (answer?.steps ?? []).map(({ background = [], ...step }) => ({
-    ...step,
-    text: [step.text, ...background].join(' '),
-  }));
+/** The steps with their background. Each control that decided something is named once, with its value at that time. */
+export function listCaseSteps(answer: Answer | undefined, rows: readonly FixRow[]): readonly WhyStep[] {
+  const named = new Set<FixRow>();
+  return (answer?.steps ?? []).map(({ background = [], settings = [], ...step }) => {
+    const clauses = settings.flatMap(({ parameter, parameters }) => {
+      const row = rows.find((candidate) => getRowParameters(candidate).includes(parameter));
+      const option = row && !named.has(row) ? readOption(row, parameters) : undefined;
+      if (row === undefined || option === undefined) return [];
+      named.add(row);
+      return `“${row.label}” was ${isSwitch(row) && !option.isUnlisted ? option.id : `set to “${option.label}”`}`;
+    });
+    const decision = clauses.length > 0 ? [`${formatList(clauses)}.`] : [];
+    return { ...step, text: [step.text, ...decision, ...background].join(' ') };
+  });
+}
+
+export function listSteps(
+  { flow }: AskedScore,
+  answer: Answer | undefined,
+  rows: readonly FixRow[] = [],
+): readonly WhyStep[] {
+  const traced = listCaseSteps(answer, rows);
   const steps = flow === undefined ? traced : [{ text: flow, entryIds: [] }, ...traced];
   if (steps.length <= MAX_STEPS) return steps;
   const rest = steps.slice(MAX_STEPS - 1);

@@ -30,18 +30,27 @@ export type TrialTimes = {
   readonly sampleMicros: readonly Micros[];
 };
 
-/** The script is edited as *Try it* will edit it. Undefined if the fork throws, or reaches its event limit. */
-export function* playTrial(run: PlaygroundRun, moves: readonly Move[], times: TrialTimes): Task<Trial | undefined> {
-  const { history, world, playground } = run;
-  const { fromMicros, nowMicros, sampleMicros } = times;
-  const { parameters } = history.peek(fromMicros).view;
+/** The run, edited as *Try it* will edit it. */
+export function withMoves(
+  run: PlaygroundRun,
+  moves: readonly Move[],
+  { fromMicros, nowMicros }: Omit<TrialTimes, 'sampleMicros'>,
+): PlaygroundRun {
+  const { parameters } = run.history.peek(fromMicros).view;
   const commands = withLogReplayEnded(
     moves.flatMap((move) => move.commands),
-    world,
+    run.world,
     parameters,
   );
+  return { ...run, ...withActions(run, fromMicros + 1, commands, nowMicros) };
+}
+
+/** Undefined if the fork throws, or reaches its event limit. */
+export function* playTrial(run: PlaygroundRun, moves: readonly Move[], times: TrialTimes): Task<Trial | undefined> {
+  const { world, playground } = run;
+  const { fromMicros, sampleMicros } = times;
   try {
-    const { scenario } = withActions(run, fromMicros + 1, commands, nowMicros);
+    const { scenario } = withMoves(run, moves, times);
     const script = toKernelScript(scenario, world).filter(({ atMicros }) => atMicros > fromMicros);
     const fork = createFork(run, fromMicros, script, MAX_TRIAL_EVENTS);
     const samples: TrialSample[] = [];

@@ -33,6 +33,8 @@ export type LinkView = {
   /** How many events have happened. It tells apart the steps that share `viewMs`. */
   readonly event?: number | undefined;
   readonly card?: CardSubject | undefined;
+  /** The open *Why?* question. Only the page reads it. */
+  readonly why?: string;
   readonly selection?:
     | { readonly kind: 'address'; readonly id: string }
     | { readonly kind: 'item'; readonly id: number };
@@ -75,7 +77,7 @@ export function linkClass(characters: number): LinkClass {
 }
 
 const RUN_KEYS = ['s', 'vs', 'r', 'until', 'set', 'do'] as const;
-const NEWER_KEYS = ['side', 'both', 'tried', 'dare', 'card', 'event'] as const;
+const NEWER_KEYS = ['side', 'both', 'tried', 'dare', 'card', 'event', 'why'] as const;
 const VIEW_KEYS = ['t', 'sel', 'view', ...NEWER_KEYS, 'p', 'theme', 'ui'] as const;
 const KEYS: readonly string[] = [...RUN_KEYS, ...VIEW_KEYS, 'e', 'd'];
 
@@ -305,7 +307,8 @@ export function readView(
         break;
       }
       case 'dare':
-        view.dare = text;
+      case 'why':
+        view[key] = text;
         break;
       case 'card':
         view.card = parseCardSubject(text);

@@ -121,6 +121,7 @@ function viewParts(view: LinkView): readonly Part[] {
     ['dare', view.dare],
     ['card', view.card && formatCardSubject(view.card)],
     ['event', view.event?.toString()],
+    ['why', view.why],
     ['p', view.panel],
     ['theme', view.theme],
     ['ui', view.ui],

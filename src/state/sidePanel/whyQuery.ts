@@ -14,6 +14,8 @@ export type AskedScore = {
   readonly kind: 'score';
   readonly fact: string;
   readonly asked: Outcome | undefined;
+  /** Set if the user pressed a meter. */
+  readonly meterId?: string | undefined;
   /** Set if the question is about a state, such as having no leader. */
   readonly state: PlaygroundAlarm | undefined;
   /** False for a meter with which nothing is wrong. */
@@ -38,6 +40,8 @@ export type WhyQuery = {
   readonly status?: AskedStatus | undefined;
   /** The playhead at the time of the question. */
   readonly askedMicros: Micros;
+  /** The value of the `why` key in a link that asks this question again. */
+  readonly linkValue: string;
   /** The scenario at the time of the question. */
   readonly scenario: Scenario;
   readonly side: SideName;

@@ -66,19 +66,19 @@ const getVisibleShare = (locator: Locator) =>
       ),
   );
 
-async function toLink(scenario: Scenario, viewMs: number, theme: Theme): Promise<string> {
+async function toLink(scenario: Scenario, viewMs: number, theme: Theme, dare?: string): Promise<string> {
   await loadCatalogue(scenario.world);
-  return createLink(scenario, { viewMs, theme })!;
+  return createLink(scenario, { viewMs, theme, ...(dare && { dare }) })!;
 }
 
 /** The solution of a dare that ends with a fix, so that its run has a twin. */
 function playSolutionWithFix(preset: string) {
   const rowIds = getPlayground(preset).fixes.map(({ id }) => id);
-  const cases = Object.values(readCases(preset).dares);
-  const { solution, seconds } =
+  const cases = Object.entries(readCases(preset).dares).map(([dareId, dare]) => ({ ...dare, dareId }));
+  const { solution, seconds, dareId } =
     cases.find(({ solution }) => rowIds.includes(solution.at(-1)![1])) ??
     cases.find(({ solution }) => solution.some(([, control]) => rowIds.includes(control)))!;
-  return playSetup(preset, solution, seconds);
+  return { ...playSetup(preset, solution, seconds), dareId };
 }
 
 /** The run that solves a dare, and the lesson that it ends with. */
@@ -164,9 +164,9 @@ describe.each([
     for (const track of name === 'laptop' ? await page.locator('[data-panel] [type="range"]').all() : [])
       expect((await track.boundingBox())!.width, preset).toBeGreaterThanOrEqual(140);
 
-    const { scenario, endMicros } = playSolutionWithFix(preset);
+    const { scenario, endMicros, dareId } = playSolutionWithFix(preset);
     await page.evaluate(() => sessionStorage.clear());
-    await goTo(page, await toLink(scenario, Math.floor(endMicros / 1_000), theme));
+    await goTo(page, await toLink(scenario, Math.floor(endMicros / 1_000), theme, dareId));
     await card(page).getByText('Solved in this run').waitFor();
     await measureTabs('solved');
     if (name === 'laptop' || preset === SETUP_IDS[0])

@@ -76,6 +76,7 @@ function renderWhy(session: Session) {
     scenario,
     side: 'first',
     id: 0,
+    linkValue: '',
     askedMicros: 0,
     knownMicros: 0,
     answer,

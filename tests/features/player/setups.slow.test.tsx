@@ -190,6 +190,28 @@ describe('dares', () => {
     expect(getSolvedDares()).toEqual([]);
   });
 
+  it('stay with the sender, unless the link names them', async () => {
+    await visit();
+    await attempt();
+    await wait(25);
+    await expectCard('Dare 1 solved');
+    await waitFor(() => expect(location.hash).not.toContain('dare='));
+    const query = `t=${getRun().viewMicros / 1_000}&${location.hash.split('?')[1]}`;
+    await visit(query);
+    await expectCard('Dare 1 solved');
+
+    cleanup();
+    sessionStorage.clear();
+    localStorage.clear();
+    await visit(query);
+    await waitFor(() => expect(getRun().isDareSolved).toBe(true));
+    await expectCard('Dare 1, step');
+    expect(document.body).not.toHaveTextContent(FIRST_LESSON);
+    await follow(`dare=${FIRST.id}&${query}`);
+    await finishSeek();
+    await expectCard(FIRST_LESSON);
+  });
+
   it('don’t count if only others in the room have acted', async () => {
     await visit();
     await attempt('Ada');

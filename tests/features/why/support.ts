@@ -16,7 +16,7 @@ export function readSteps(player: PlaygroundDriver, outcomeId?: string) {
   const twin = readTwin(player);
   const question = readQuestion(session, playground, outcome, twin?.end ? undefined : twin);
   const { parameters, script } = getPlaygroundPreset(state.scenario.preset!);
-  const steps = listSteps(question, player.askWhy(undefined, outcome));
+  const steps = listSteps(question, player.askWhy(undefined, outcome), playground.fixes);
   const lead = plainText(
     describeLead(question, describeActions(getRun(player), state.viewMicros, parameters, script), steps),
   );

@@ -58,8 +58,12 @@ function useSharedDare(): void {
   useEffect(() => {
     if (isFollowing) return;
     const publish = () => {
-      const { current } = store.getState();
-      if (current !== session.getState().dareIndex) session.setState({ dareIndex: current });
+      const { current, progress } = store.getState();
+      const { solvedAtMicros, isReopened = false } = progress?.[current] ?? {};
+      const isDareSolved = isReopened || solvedAtMicros !== undefined;
+      const state = session.getState();
+      if (current !== state.dareIndex || isDareSolved !== state.isDareSolved)
+        session.setState({ dareIndex: current, isDareSolved });
     };
     publish();
     return store.subscribe(publish);

@@ -1,7 +1,11 @@
 import { createStore } from 'zustand/vanilla';
+import { DareTracker } from '../../../dares/dareTracker.ts';
 import type { DareProgress } from '../../../dares/judge.ts';
+import { getEntryMicros } from '../../../playback/editableScenario.ts';
 import type { Session } from '../../../playback/session.ts';
 import type { SessionState } from '../../../playback/types.ts';
+import type { Micros } from '../../../simulation/kernel/types.ts';
+import { sortedJson } from '../../../simulation/scenarios/json.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { getSolvedDares, saveSolvedDare, toSolvedId } from '../../../state/solvedDares.ts';
 import { isString } from '../../../state/storage.ts';
@@ -90,6 +94,17 @@ function createDareStore(session: Session) {
         saveSolvedDare(getId(dare));
   }
 
+  /** A solution that came with a link is the sender's, and would give the answer away, unless the link names that dare. */
+  function countsSolution(dare: number, scenario: Scenario, micros: Micros): boolean {
+    const { opened, linkedDare } = session.getState();
+    if (dare === linkedDare?.index || session.isRemoteControlled()) return true;
+    const linked = new Set(opened.script.map(sortedJson));
+    const hasNewAction = scenario.script.some(
+      (entry) => getEntryMicros(entry) <= micros && !linked.has(sortedJson(entry)),
+    );
+    return hasNewAction || ownActions.hasAnyUntil(scenario, micros);
+  }
+
   /** Judges the session's runs until the returned function is called. */
   function watch(): () => void {
     const { lastOwnAction } = session.getState();
@@ -103,10 +118,14 @@ function createDareStore(session: Session) {
       daresOfRuns.set(before.opened, store.getState().current);
       if (hasDares(state)) store.setState(getOpeningState());
     });
-    const stop = followProgress(session, (progress) => {
-      show(progress);
-      save(progress);
-    });
+    const stop = followProgress(
+      session,
+      () => new DareTracker(countsSolution),
+      (progress) => {
+        show(progress);
+        save(progress);
+      },
+    );
     return () => {
       unsubscribe();
       stop();

@@ -1,28 +1,38 @@
-import { countSamplesBefore, DareTracker } from '../../../dares/dareTracker.ts';
+import { countSamplesBefore, type DareTracker } from '../../../dares/dareTracker.ts';
 import type { DareProgress } from '../../../dares/judge.ts';
 import { toPlaygroundRun } from '../../../forks/playgroundRun.ts';
 import type { Session } from '../../../playback/session.ts';
 import { getPlayground } from '../../../state/worldModules.ts';
 import { runInSlices } from '../../../ui/runInSlices.ts';
+import { dareTrackers } from '../../session/dareTrackers.ts';
 import { isShallowEqual } from '../../session/useSession.ts';
 import { hasDares } from './hasDares.ts';
 
 const SLICE_MS = 4;
 
 /** Reports the dares' progress at the playhead after each sample, seek and edit. Returns a function that stops it. */
-export function followProgress(session: Session, onProgress: (progress: readonly DareProgress[]) => void): () => void {
-  const tracker = new DareTracker();
+export function followProgress(
+  session: Session,
+  createTracker: () => DareTracker,
+  onProgress: (progress: readonly DareProgress[]) => void,
+): () => void {
+  let tracker: DareTracker | undefined;
+  let trackedLink = session.getState().linkedDare;
   let known: readonly unknown[] = [];
   let cancel: (() => void) | undefined;
 
   function update(): void {
     const state = session.getState();
-    const { scenario, viewMicros } = state;
+    const { scenario, viewMicros, linkedDare } = state;
     const isSeeking = state.pendingSeekMicros !== undefined;
-    const inputs = [session.history(), scenario, countSamplesBefore(scenario, viewMicros), isSeeking];
+    const inputs = [session.history(), scenario, countSamplesBefore(scenario, viewMicros), isSeeking, linkedDare];
     if (isShallowEqual(inputs, known)) return;
     known = inputs;
     cancel?.();
+    // The link decides whose solutions count.
+    if (tracker === undefined || linkedDare !== trackedLink) tracker = createTracker();
+    trackedLink = linkedDare;
+    dareTrackers.set(session, tracker);
     if (isSeeking || !hasDares(state)) return;
     cancel = runInSlices(
       tracker.read(toPlaygroundRun(session, getPlayground(scenario)), viewMicros),
@@ -35,6 +45,7 @@ export function followProgress(session: Session, onProgress: (progress: readonly
   const unsubscribe = session.subscribe(update);
   return () => {
     unsubscribe();
+    dareTrackers.delete(session);
     cancel?.();
   };
 }

@@ -55,6 +55,7 @@ export function readQuestion(
     kind: 'score',
     fact: state ? condition!.text : asked ? reading.describe(asked) : describeCalm(session, playground, reading),
     asked,
+    meterId: chosen?.id,
     state,
     isHarm,
     meter: {

@@ -4,7 +4,7 @@ import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import { NOW, type Sentences } from '../../../shared/explanations/faultExplanations.ts';
 import { findOverload, getLoad, type Overload, type Pool } from '../../../shared/explanations/overload.ts';
-import { describeCauses } from '../../../shared/explanations/overloadSentences.ts';
+import { describeCauses, describePoolCapacity } from '../../../shared/explanations/overloadSentences.ts';
 import type { AnyEntry, Distribution } from '../../model/types.ts';
 import { isAvailable } from './availability.ts';
 import { afterFaults, type DistributionHistory, getNowMs } from './queries.ts';
@@ -50,10 +50,7 @@ function describeOverload(
 
 /** Undefined unless more jobs arrive at an entry than the workers that are left can finish. */
 export function describeCapacity(run: DistributionHistory, atId: number): ExplanationSentence | undefined {
-  const { capacity, arrivalRate, availableCount } = getLoad(pool, run, atId);
-  if (run.setting('nodeCpus') > 0 || availableCount === 0 || arrivalRate <= capacity) return undefined;
-  const rate = `${capacity}\u00a0job${capacity === 1 ? '' : 's'}/s`;
-  return cite(`The workers’ capacity ${atId === NOW ? 'is' : 'was'} only about ${rate}.`);
+  return run.setting('nodeCpus') > 0 ? undefined : describePoolCapacity(pool, run, atId);
 }
 
 type Wait = {

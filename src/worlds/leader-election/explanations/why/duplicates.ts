@@ -1,3 +1,4 @@
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { explainSkew, findSlowDisk } from '../../../../narration/impediments.ts';
 import { explainLostContact, explainSlowMessage, unknownCause } from '../../../../narration/lostContact.ts';
 import { cite } from '../../../../narration/runHistory.ts';
@@ -27,7 +28,10 @@ export function explainDuplicate(effect: Entry<'effectApplied'>, run: ElectionHi
   if (first === undefined || second === undefined) return toReason(explainRepeatedWork(effect, run));
   if (writers.length === 1) return toReason(explainRepeatedWrite(first, second, run));
   const names = capitalize(formatProcesses(writers, run.name));
-  const assigned = cite(`${names} ${writers.length === 2 ? 'both' : 'all'} assigned job ${jobId}.`, ...writes);
+  const assigned = decidedBy(
+    cite(`${names} ${writers.length === 2 ? 'both' : 'all'} assigned job ${jobId}.`, ...writes),
+    [!run.setting('storageChecksTokens', second.id) && 'storageChecksTokens'],
+  );
   for (const write of writes) {
     const successor = findSuccessor(write, run);
     if (successor === undefined) continue;

@@ -1,5 +1,6 @@
 import { formatMs } from '../../../../format/duration.ts';
 import { findProcessFault, getEntryIdAt, getParametersAt } from '../../../../narration/activeFaults.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { explainSkew, findSkew } from '../../../../narration/impediments.ts';
 import {
   explainLostMessages,
@@ -168,7 +169,8 @@ function explainMissedDeadline(old: Address, takeover: Takeover, run: ElectionHi
   if (run.events.scenario.rule?.name === MAY_STILL_ACT.name) return cite(`The rule let ${run.name(old)} keep leading.`);
   if (getPeriodMs(period) < getLeaseTiming(getParametersAt(run, renewal?.id ?? 0)).deadlineMs)
     return cite(`${name} hadn’t reached its deadline for stepping down.`);
-  if (!run.setting('leaderStopsAtDeadline', takeover.id)) return cite(`${name} didn’t step down in time.`);
+  if (!run.setting('leaderStopsAtDeadline', takeover.id))
+    return decidedBy(cite(`${name} didn’t step down in time.`), ['leaderStopsAtDeadline'], [takeover]);
   const clock = findSkew(old, 'slow', period, run);
   if (clock === undefined) return unknownCause(`${run.name(old)} missed its deadline`);
   return cite(`${name}’s clock ran at ${formatShare(clock.rate)} speed, so it didn’t step down in time.`, clock.skew);
@@ -186,9 +188,14 @@ export function describeTakeover(
   const event = `${run.name(takeover.address)} ${action} ${timeLink(takeover)}${token}`;
   const expiry = findExpiry(old, takeover, run.events);
   if (expiry === undefined) return cite(`${capitalize(event)}.`, takeover);
+  const renewal = run.last(['leaseGranted', 'leaseRenewed'], ({ id }) => id < expiry.id);
   const isNextHolder = run.first('leaseGranted', ({ id }) => id > expiry.id)?.data.holder === takeover.address;
   const expired = `${run.capitalisedName(old)}’s ${getLeaseNoun(run)} expired at the lock service`;
-  return cite(isNextHolder ? `${expired}, so ${event}.` : `${expired}. Later, ${event}.`, expiry, takeover);
+  return decidedBy(
+    cite(isNextHolder ? `${expired}, so ${event}.` : `${expired}. Later, ${event}.`, expiry, takeover),
+    ['leaseDurationMs'],
+    [renewal, expiry],
+  );
 }
 
 /** In the bully algorithm, the highest number takes over as soon as it is back. */

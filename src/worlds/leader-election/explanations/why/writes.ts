@@ -1,4 +1,5 @@
 import { getParametersAt } from '../../../../narration/activeFaults.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import type { Reason } from '../../../../narration/why.ts';
 import { timeLink } from '../../../../narration/wording.ts';
@@ -83,8 +84,9 @@ export function explainStaleWrite(
 function explainAcceptance(write: Entry<'writeAccepted'>, run: ElectionHistory): ExplanationSentence {
   const { from, token } = write.data;
   const accepted = `Storage still accepted ${run.name(from)}’s write`;
-  if (!getParametersAt(run, write.id).storageChecksTokens || run.events.scenario.rule?.name === ACCEPT.name)
-    return cite(`${accepted}.`, write);
+  const checksTokens = getParametersAt(run, write.id).storageChecksTokens;
+  if (!checksTokens || run.events.scenario.rule?.name === ACCEPT.name)
+    return decidedBy(cite(`${accepted}.`, write), [!checksTokens && 'storageChecksTokens']);
   const higher = run.last('writeAccepted', ({ id, data }) => id < write.id && data.token > token);
   if (higher === undefined) return cite(`${accepted}, because it hadn’t seen a higher fencing token.`, write);
   const reset = findTokenReset(run, write.id);

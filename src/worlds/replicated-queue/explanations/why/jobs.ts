@@ -1,4 +1,5 @@
 import { findProcessFault, getParametersAt } from '../../../../narration/activeFaults.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import {
   explainSkew,
   findImpediments,
@@ -129,7 +130,15 @@ function explainDuplicateSubmission(work: Work, run: RaftHistory): RaftReason | 
   return {
     kind: 'trouble',
     question,
-    sentences: [cause, cite(text, submission, resent, work), explainMissingKey(submission, run)],
+    sentences: [
+      cause,
+      decidedBy(
+        cite(text, submission, resent, work),
+        ['delivery', !run.setting('idempotencyKeys') && 'idempotencyKeys'],
+        [submission, resent],
+      ),
+      explainMissingKey(submission, run),
+    ],
   };
 }
 

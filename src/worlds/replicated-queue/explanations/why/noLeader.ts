@@ -1,4 +1,5 @@
 import { findFault, findProcessFault, getEntryIdAt, getParametersAt } from '../../../../narration/activeFaults.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import {
   describeImpediments,
   explainTotalLoss,
@@ -183,7 +184,10 @@ function explainFailedElections({ failed }: Gap, run: RaftHistory): ExplanationS
     run.name,
   );
   const isEqual = !randomisesTimeout || electionTimeoutMinMs >= electionTimeoutMaxMs;
-  return cite(`${capitalize(rivals)} ${isEqual ? 'had equal timeouts and ' : ''}split the vote.`, ...failed);
+  return decidedBy(
+    cite(`${capitalize(rivals)} ${isEqual ? 'had equal timeouts and ' : ''}split the vote.`, ...failed),
+    ['electionTimeoutMinMs'],
+  );
 }
 
 /** How the next leader came to lead, as far as that has happened, apart from what `said` says. */
@@ -203,7 +207,8 @@ function explainGapEnd(
     return said.some((sentence) => sentence?.text.includes(forced.text)) ? victory : joinSentences(forced, victory);
   if (failed.length > 0 || start === undefined || start.atMicros < fromMicros) return victory;
   const timeout = citeSilence(`After an election timeout, ${text}`, start, run);
-  return { ...timeout, evidence: [...timeout.evidence, ...victory.evidence] };
+  const elected = { ...timeout, evidence: [...timeout.evidence, ...victory.evidence] };
+  return decidedBy(elected, ['electionTimeoutMinMs'], [run.get(getEntryIdAt(run, fromMicros)), start]);
 }
 
 /** What the cluster waits for in an ongoing gap. */

@@ -1,4 +1,5 @@
 import { findProcessFault, getEntryIdAt, getParametersAt } from '../../../../narration/activeFaults.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { findDelays } from '../../../../narration/impediments.ts';
 import { describeImpediments, explainDrops, joinSentences } from '../../../../narration/lostContact.ts';
 import { findOnset } from '../../../../narration/onset.ts';
@@ -222,7 +223,11 @@ export function explainUnknownOutcome(
   if (invoked === undefined || sent === undefined) return undefined;
   const wasTold = entry.data.because !== 'noAnswer';
   const [cause, fate] = explainUnansweredRequest(sent, run, wasTold ? entry.id : entry.id - 1, true);
-  const end = wasTold ? undefined : cite(`${run.capitalisedName(entry.address)} gave up waiting.`, invoked, entry);
+  const end = wasTold
+    ? undefined
+    : decidedBy(cite(`${run.capitalisedName(entry.address)} gave up waiting.`, invoked, entry), [
+        run.setting('delivery', entry.id) === 'atMostOnce' && 'delivery',
+      ]);
   return {
     kind: 'trouble',
     question: `Why does ${run.name(entry.address)} not know what became of its request?`,

@@ -1,4 +1,5 @@
 import { findProcessFault, getEntryIdAt } from '../../../../narration/activeFaults.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import { timeLink } from '../../../../narration/wording.ts';
 import type { Address, Micros } from '../../../../simulation/kernel/values.ts';
@@ -63,7 +64,11 @@ function explainOutdatedLeader(elected: Elected, run: RaftHistory, untilId: numb
   const isLeading =
     !findProcessFault(rival.address, run, untilId) && findLeadership(rival.address, run, untilId) === rival;
   const text = `${run.capitalisedName(rival.address)} ${isLeading ? 'leads' : 'was elected for'} the newer term ${getTerm(rival)}, but ${run.name(elected.address)} hasn’t heard of it yet.`;
-  return cite(text, rival);
+  return decidedBy(
+    cite(text, rival),
+    [!run.setting('checkQuorum', untilId) && 'checkQuorum'],
+    [rival, run.get(untilId)],
+  );
 }
 
 function explainCandidate(election: Election, run: RaftHistory, untilId: number): RaftReason {
@@ -75,7 +80,9 @@ function explainCandidate(election: Election, run: RaftHistory, untilId: number)
   return {
     kind: 'trouble',
     question: `Why does ${run.name(address)} ask for votes?`,
-    sentences: obstacle ? [obstacle, cite(text, election)] : [cause, trigger],
+    sentences: obstacle
+      ? [obstacle, decidedBy(cite(text, election), [!run.setting('preVote', election.id) && 'preVote'])]
+      : [cause, trigger],
   };
 }
 

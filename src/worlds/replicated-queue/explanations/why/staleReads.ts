@@ -1,4 +1,5 @@
 import { findNetworkFault, getClock, getParametersAt } from '../../../../narration/activeFaults.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { cite } from '../../../../narration/runHistory.ts';
 import type { Operation } from '../../model/protocol/operations.ts';
 import type { RaftHistory, RaftReason } from '../../model/types.ts';
@@ -46,7 +47,16 @@ export function explainStaleRead(entry: Returned, run: RaftHistory): RaftReason 
     kind: 'trouble',
     question: formatReadQuestion(entry, operation, run),
     sentences: [
-      cite(`${run.capitalisedName(server)}${isolation} ${method}.`, reply, fault, isSlowLease ? clock.skew : undefined),
+      decidedBy(
+        cite(
+          `${run.capitalisedName(server)}${isolation} ${method}.`,
+          reply,
+          fault,
+          isSlowLease ? clock.skew : undefined,
+        ),
+        ['readMode'],
+        [reply],
+      ),
       isReplaced
         ? cite(`Meanwhile ${run.name(leader.address)} was elected, and ${confirmed} was written there.`, leader, write)
         : cite(`But ${confirmed} had been confirmed before ${run.name(entry.address)} asked.`, write),

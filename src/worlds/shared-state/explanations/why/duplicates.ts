@@ -1,4 +1,5 @@
 import { formatExactMs, formatMs } from '../../../../format/duration.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { joinSentences } from '../../../../narration/lostContact.ts';
 import { cite } from '../../../../narration/runHistory.ts';
 import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
@@ -89,7 +90,7 @@ export function describeRepeat(first: Work, second: Work, run: History): Sentenc
       ? `read job ${itemId} as new before either marked it as taken`
       : `found no row for job ${itemId} before either inserted one`;
   return [
-    cite(`${apps} both ${race}.`, firstAccesses.read?.entry, secondAccesses.read?.entry),
+    decidedBy(cite(`${apps} both ${race}.`, firstAccesses.read?.entry, secondAccesses.read?.entry), ['claiming']),
     cite(
       'Nothing refused the second write, so both did the job.',
       firstAccesses.write?.entry,

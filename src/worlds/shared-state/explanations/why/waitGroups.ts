@@ -1,4 +1,6 @@
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { findNetworkObstacle } from '../../../../narration/obstacles.ts';
+import { cite } from '../../../../narration/runHistory.ts';
 import {
   type Backlog,
   findSlowWait,
@@ -68,7 +70,10 @@ function getLikeWait(app: App, startMicros: Micros, run: History): Wait {
     stall === undefined || (stall.reason === 'lock' && !findStoppedWait(findLockHolder(address, run)!, run));
   if (conflict === undefined || !isPassing) return stall ?? findSlowWait(address, run) ?? IN_PROGRESS;
   return inState('retry', 'being retried after a conflict', () => [
-    `Another app changed the counter first, so ${run.name(address)} had to start over.`,
+    decidedBy(cite(`Another app changed the counter first, so ${run.name(address)} had to start over.`, conflict), [
+      'counting',
+      run.setting('isolation', conflict.id) === 'repeatableRead' && 'isolation',
+    ]),
   ]);
 }
 

@@ -9,7 +9,7 @@ import { NOW, type Sentences } from '../../../shared/explanations/faultExplanati
 import { findSubmissionImpediments } from '../../../shared/explanations/jobExplanations.ts';
 import { afterFaults, withFaults } from '../../../shared/explanations/jobImpediments.ts';
 import { findOverload, type Pool } from '../../../shared/explanations/overload.ts';
-import { describeCauses, describeFlow } from '../../../shared/explanations/overloadSentences.ts';
+import { describeCauses, describeFlow, describePoolCapacity } from '../../../shared/explanations/overloadSentences.ts';
 import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
 import { hasReplica, hasRestartPolicy, isCounting } from '../../model/parameters.ts';
 import { DATABASE, RELAY, WEB_APP, WORKER } from '../../model/protocol/constants.ts';
@@ -160,6 +160,13 @@ const pool: Pool<SharedState> = {
   getJobMs: (parameters, slowFactor) =>
     getCycleMs({ ...parameters, processingMs: parameters.processingMs * slowFactor }),
 };
+
+/** Undefined unless a steady stream of jobs overloads the apps now. Apps that queue for one lock don't add up. */
+export function describeCapacity(run: History) {
+  const { task, byHand, itemCount, claiming, apps } = run.recorded.end.parameters;
+  const isSteady = task === 'claim' && !byHand && itemCount === 0;
+  return isSteady && (claiming !== 'forUpdate' || apps === 1) ? describePoolCapacity(pool, run) : undefined;
+}
 
 /** Undefined unless a job is unclaimed because a steady stream of jobs has overloaded the apps. */
 function explainBacklog(itemId: number, run: History): Sentences | undefined {

@@ -1,4 +1,5 @@
 import { formatTimes } from '../../../../format/inWords.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { cite } from '../../../../narration/runHistory.ts';
 import { formatProcesses, timeLink } from '../../../../narration/wording.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
@@ -110,9 +111,13 @@ function explainRepeatedWork(work: Work, other: Work, run: StreamsHistory): Sent
   // Whatever kept the first owner from committing its work.
   const faults = describeFaults(findBatchImpediments(address, run, Math.min(id, endId), endId), run, [handover]);
   const loop = end?.kind === 'memberRemoved' ? explainRebalanceLoop(end, run) : undefined;
-  const uncommitted = cite(
-    `Record ${itemId} wasn’t committed when ${run.name(newer.assignment.address)} got its partition ${timeLink(newer.assignment)}.`,
-    newer.assignment,
+  const uncommitted = decidedBy(
+    cite(
+      `Record ${itemId} wasn’t committed when ${run.name(newer.assignment.address)} got its partition ${timeLink(newer.assignment)}.`,
+      newer.assignment,
+    ),
+    ['commit'],
+    [older.work, newer.assignment],
   );
   return [joinSentences(faults, handover), joinSentences(uncommitted, twice), loop];
 }

@@ -1,4 +1,5 @@
 import { formatExactMs } from '../../../../format/duration.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import { timeLink } from '../../../../narration/wording.ts';
 import { NOW } from '../../../shared/explanations/faultExplanations.ts';
@@ -18,7 +19,10 @@ export function describeFailures(itemId: number, run: StreamsHistory, beforeId =
 export function describeForward(forward: Entry<'recordForwarded'>, run: StreamsHistory): ExplanationSentence {
   const { itemId, by, to } = forward.data;
   const target = to === 'retryTopic' ? 'the retry topic' : 'the dead-letter topic';
-  return cite(`${run.capitalisedName(by)} copied record ${itemId} to ${target} ${timeLink(forward)}.`, forward);
+  return decidedBy(
+    cite(`${run.capitalisedName(by)} copied record ${itemId} to ${target} ${timeLink(forward)}.`, forward),
+    ['onFailure'],
+  );
 }
 
 export const RETRY_DELAY = cite(`A record waits ${formatExactMs(RETRY_DELAY_MS)} in the retry topic.`);
@@ -36,7 +40,11 @@ export const explainForward = (forward: Entry<'recordForwarded'>, run: StreamsHi
 export const describeBlock = ({ id, data }: Entry<'partitionBlocked'>, run: StreamsHistory): ExplanationSentence =>
   joinSentences(
     describeFailures(data.itemId, run, id),
-    cite(`It is retried for ever, and the rest of ${formatPartition(data.partition)} waits behind it.`),
+    decidedBy(
+      cite(`It is retried for ever, and the rest of ${formatPartition(data.partition)} waits behind it.`),
+      ['onFailure'],
+      [run.get(id)],
+    ),
   );
 
 export const explainBlock = (block: Entry<'partitionBlocked'>, run: StreamsHistory): StreamsReason => ({

@@ -86,5 +86,6 @@ export const findOffsetChange = (partition: Partition, run: StreamsHistory, befo
 export function joinSentences(...sentences: Sentences): ExplanationSentence {
   const present = sentences.filter((sentence) => sentence !== undefined);
   const texts = new Set(present.map(({ text }) => text).filter(Boolean));
-  return cite([...texts].join(' '), ...present.flatMap(({ evidence }) => evidence));
+  const decisions = present.flatMap((sentence) => sentence.decisions ?? []);
+  return { ...cite([...texts].join(' '), ...present.flatMap(({ evidence }) => evidence)), decisions };
 }

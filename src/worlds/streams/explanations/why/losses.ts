@@ -1,3 +1,4 @@
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { cite } from '../../../../narration/runHistory.ts';
 import { timeLink } from '../../../../narration/wording.ts';
 import { BROKER } from '../../../shared/model/addresses.ts';
@@ -41,9 +42,9 @@ export function explainLoss(loss: Entry<'jobLost'>, run: StreamsHistory): Stream
     (entry) => isBefore(entry) && isAboutRecord(itemId)(entry),
   );
   if (dropped?.kind === 'recordSkipped') {
-    const skipped = cite(
-      `${run.capitalisedName(dropped.address)} skipped it ${timeLink(dropped)}, and kept no copy.`,
-      dropped,
+    const skipped = decidedBy(
+      cite(`${run.capitalisedName(dropped.address)} skipped it ${timeLink(dropped)}, and kept no copy.`, dropped),
+      ['onFailure'],
     );
     return answer(describeFailures(itemId, run, dropped.id), skipped);
   }
@@ -84,7 +85,10 @@ export function explainLoss(loss: Entry<'jobLost'>, run: StreamsHistory): Stream
       const isOnTimer = batch !== undefined && run.setting('commit', batch.id) === 'background';
       const text = `${run.capitalisedName(passed.data.consumer)} committed past record ${itemId} ${timeLink(passed)}, before it was processed.`;
       return answer(
-        joinSentences(cite(text, passed), isOnTimer ? describeCommitMode(run, batch.id) : undefined),
+        joinSentences(
+          decidedBy(cite(text, passed), ['commit'], [batch, passed]),
+          isOnTimer ? describeCommitMode(run, batch.id) : undefined,
+        ),
         joinSentences(
           describeFailures(itemId, run, loss.id),
           handover,

@@ -1,4 +1,5 @@
 import { formatMs } from '../../../../format/duration.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { findNetworkObstacle, findProcessObstacle } from '../../../../narration/obstacles.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import { formatProcesses, plainText, timeLink } from '../../../../narration/wording.ts';
@@ -57,13 +58,13 @@ export function explainTrigger(start: Start, run: StreamsHistory): ExplanationSe
   const { consumer, reason } = start.data;
   const removal = findRemovalBehind(start, run);
   if (removal !== undefined && reason !== 'joined')
-    return joinSentences(explainRemoval(removal, run), cite('That began a rebalance.', start));
+    return joinSentences(explainRemoval(removal, run), decidedBy(cite('That began a rebalance.', start), ['assignor']));
   if (consumer === undefined)
     return cite(`The group began to read the retry topic ${timeLink(start)}, which takes a rebalance.`, start);
   const last = findLeadUp(start, run);
-  const joined = cite(
-    `${run.capitalisedName(consumer)} ${reason} the group ${timeLink(start)}, which began a rebalance.`,
-    start,
+  const joined = decidedBy(
+    cite(`${run.capitalisedName(consumer)} ${reason} the group ${timeLink(start)}, which began a rebalance.`, start),
+    ['assignor'],
   );
   if (removal !== undefined) return joinSentences(explainRemoval(removal, run), joined);
   if (last?.kind === 'restarted' && reason === 'joined')

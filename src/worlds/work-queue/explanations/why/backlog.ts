@@ -6,7 +6,12 @@ import { power } from '../../../../simulation/kernel/mathematics.ts';
 import type { Sentences } from '../../../shared/explanations/faultExplanations.ts';
 import { describeFaults, type Impediments } from '../../../shared/explanations/jobImpediments.ts';
 import { findOverload, type Overload, type Pool } from '../../../shared/explanations/overload.ts';
-import { describeCauses, describeFlow, isPoolFault } from '../../../shared/explanations/overloadSentences.ts';
+import {
+  describeCauses,
+  describeFlow,
+  describePoolCapacity,
+  isPoolFault,
+} from '../../../shared/explanations/overloadSentences.ts';
 import { BROKER } from '../../../shared/model/addresses.ts';
 import type { Params } from '../../model/parameters.ts';
 import type { WorkQueue } from '../../model/types.ts';
@@ -68,6 +73,9 @@ export function findCurrentOverload(run: WorkQueueHistory): Overload | undefined
   const overload = isPlainQueue(run.recorded.end.parameters) ? findOverload(pool, run) : undefined;
   return overload?.end === undefined ? overload : undefined;
 }
+
+/** Undefined unless the workers are overloaded now. */
+export const describeCapacity = (run: WorkQueueHistory) => findCurrentOverload(run) && describePoolCapacity(pool, run);
 
 export function describeOverload(overload: Overload, run: WorkQueueHistory): string {
   return overload.settings.some(({ data }) => data.name === 'processingMs')

@@ -1,5 +1,6 @@
 import { formatExactMs } from '../../../../format/duration.ts';
 import { formatCounted } from '../../../../format/format.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { joinSentences } from '../../../../narration/lostContact.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import type { Reason } from '../../../../narration/why.ts';
@@ -120,10 +121,13 @@ export function explainDeadLetter(entry: Entry<'itemDeadLettered'>, run: WorkQue
   const subject = receives > 1 && refusals.length >= receives ? 'Each refusal used up a delivery, so job' : 'Job';
   const decision =
     failure?.data.decision === 'giveUp'
-      ? cite(
-          `${run.capitalisedName(failure.address)} gave up on job ${itemId} after attempt ${failure.data.attempt}.`,
-          failure,
-          entry,
+      ? decidedBy(
+          cite(
+            `${run.capitalisedName(failure.address)} gave up on job ${itemId} after attempt ${failure.data.attempt}.`,
+            failure,
+            entry,
+          ),
+          ['retryStrategy'],
         )
       : cite(`${subject} ${itemId} reached the limit of ${limit}.`, entry);
   const steps = [joinSentences(...explainLastDelivery()), decision];

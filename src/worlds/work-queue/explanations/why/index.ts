@@ -2,6 +2,7 @@ import type { Reasons } from '../../../../narration/why.ts';
 import { explainFailedSubmission } from '../../../shared/explanations/jobExplanations.ts';
 import type { WorkQueue } from '../../model/types.ts';
 import { isAboutItem } from '../runQueries.ts';
+import { describeCapacity } from './backlog.ts';
 import { explainBatchFailure } from './batches.ts';
 import { explainDuplicate, explainNoDuplicates } from './duplicates.ts';
 import { explainDeadLetter, explainFailure } from './failures.ts';
@@ -37,6 +38,7 @@ export const reasons: Reasons<WorkQueue> = {
   },
   address: explainProcess,
   backlog: getBacklog,
+  background: (run, entry) => ({ cause: entry ? undefined : describeCapacity(run), effect: undefined }),
   meters: { duplicates: explainNoDuplicates },
   latestCase: (metricId, run) => (metricId === 'leasesExpired' ? run.last('visibilityExpired') : undefined),
 };

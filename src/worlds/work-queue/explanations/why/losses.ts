@@ -1,4 +1,5 @@
 import { formatMs } from '../../../../format/duration.ts';
+import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import type { Reason } from '../../../../narration/why.ts';
@@ -24,16 +25,28 @@ function explainLossCause(loss: Entry<'jobLost'>, run: WorkQueueHistory): Senten
   const worker = run.name(loss.address);
   const recorded = cite(`${capitalize(run.name(loss.data.because))}.`, cause);
   const deleted = run.last('itemDeleted', ({ id, data }) => data.itemId === itemId && id <= loss.causeId);
+  const isUnretried = run.setting('retryStrategy', deleted?.id) === 'none';
   switch (cause?.kind) {
     case 'crashed': {
       const [down, overrun] = explainCutOff(cause, run);
       if (deleted?.data.why !== 'beforeWork' || deleted.data.by !== cause.address) return [down, recorded, overrun];
-      return [cite(`The queue deleted job ${itemId} before ${worker} began it.`, deleted), down, overrun];
+      return [
+        decidedBy(cite(`The queue deleted job ${itemId} before ${worker} began it.`, deleted), [
+          isUnretried && 'retryStrategy',
+        ]),
+        down,
+        overrun,
+      ];
     }
     case 'workFailed':
       return [
         ...explainFailureCause(cause, run),
-        deleted && cite(`Job ${itemId} failed ${timeLink(cause)}, after the queue had deleted it.`, deleted, cause),
+        deleted &&
+          decidedBy(
+            cite(`Job ${itemId} failed ${timeLink(cause)}, after the queue had deleted it.`, deleted, cause),
+            [isUnretried && 'retryStrategy'],
+            [deleted],
+          ),
       ];
     case 'itemDeleted':
       if (cause.data.why === 'givenUp') return explainGivenUp(cause, run);
@@ -83,7 +96,7 @@ function explainIgnoredResult(itemId: number, run: WorkQueueHistory): Explanatio
   const result = run.last('resultIgnored', isAboutItem(itemId));
   if (result === undefined) return undefined;
   const text = `${run.capitalisedName(result.data.by)} did job ${itemId}, but the album ignored the result ${timeLink(result)}.`;
-  return cite(text, result);
+  return decidedBy(cite(text, result), ['retryStrategy']);
 }
 
 /** A worker used up its attempts, and there is no dead-letter queue. */

@@ -197,14 +197,15 @@ describe.each([
 
   test('the longest goals, steps, hints and lessons of the dares fit', async ({ open }) => {
     const { page } = await open('#/limits', device);
-    async function openMenu(scenario: Scenario, viewMs: number, preset: string): Promise<void> {
+    async function openMenu(scenario: Scenario, viewMs: number, preset: string, dareId?: string): Promise<void> {
       await goTo(page, '#/limits');
       await page.locator('[data-panel]').waitFor({ state: 'detached' });
       await page.evaluate(() => sessionStorage.clear());
-      await goTo(page, await toLink(scenario, viewMs, theme));
+      await goTo(page, await toLink(scenario, viewMs, theme, dareId));
       await button(page, 'Play$').waitFor();
       await waitForIdle(page);
-      if (tabs.length > 0) await press(page, '[data-dare-line]');
+      // A link's dare opens its tab by itself.
+      if (tabs.length > 0 && dareId === undefined) await press(page, '[data-dare-line]');
       await page.evaluate(() => document.fonts.ready);
       await press(page, '[data-dare] [aria-haspopup]');
       await page.getByRole('menuitemradio', { name: getPlayground(preset).dares[0].say }).waitFor();
@@ -247,7 +248,7 @@ describe.each([
     for (const { preset, index, dare, text } of findLongest(({ preset, index }) => solveDare(preset, index).lesson)) {
       const { solution, seconds } = readCases(preset).dares[dare.id]!;
       const { scenario, endMicros } = playSetup(preset, solution, seconds, { dares: [] });
-      await openMenu(scenario, Math.ceil(endMicros / 1_000), preset);
+      await openMenu(scenario, Math.ceil(endMicros / 1_000), preset, dare.id);
       await select(index);
       await expectInView(card(page), text);
     }

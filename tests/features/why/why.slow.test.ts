@@ -50,7 +50,7 @@ it.each([
 it('*Why?* about a backlog in the database explains the jobs that no app works on', () => {
   const player = openPlayground('shared-state').slide('job-time', 6_000);
   player.waitFor(() => /unfinished/.test(player.status));
-  expect(readSteps(player).texts[0]).toBe('Most unfinished jobs wait for a free app.');
+  expect(readSteps(player).texts[0]).toMatch(/^Most unfinished jobs wait for a free app\. The app’s capacity/);
 });
 
 it('names what the user did to the network, while a client retries on another server', () => {

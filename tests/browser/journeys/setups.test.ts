@@ -66,19 +66,19 @@ const getVisibleShare = (locator: Locator) =>
       ),
   );
 
-async function toLink(scenario: Scenario, viewMs: number, theme: Theme): Promise<string> {
+async function toLink(scenario: Scenario, viewMs: number, theme: Theme, dare?: string): Promise<string> {
   await loadCatalogue(scenario.world);
-  return createLink(scenario, { viewMs, theme })!;
+  return createLink(scenario, { viewMs, theme, ...(dare && { dare }) })!;
 }
 
 /** The solution of a dare that ends with a fix, so that its run has a twin. */
 function playSolutionWithFix(preset: string) {
   const rowIds = getPlayground(preset).fixes.map(({ id }) => id);
-  const cases = Object.values(readCases(preset).dares);
-  const { solution, seconds } =
+  const cases = Object.entries(readCases(preset).dares).map(([dareId, dare]) => ({ ...dare, dareId }));
+  const { solution, seconds, dareId } =
     cases.find(({ solution }) => rowIds.includes(solution.at(-1)![1])) ??
     cases.find(({ solution }) => solution.some(([, control]) => rowIds.includes(control)))!;
-  return playSetup(preset, solution, seconds);
+  return { ...playSetup(preset, solution, seconds), dareId };
 }
 
 /** The run that solves a dare, and the lesson that it ends with. */
@@ -164,9 +164,9 @@ describe.each([
     for (const track of name === 'laptop' ? await page.locator('[data-panel] [type="range"]').all() : [])
       expect((await track.boundingBox())!.width, preset).toBeGreaterThanOrEqual(140);
 
-    const { scenario, endMicros } = playSolutionWithFix(preset);
+    const { scenario, endMicros, dareId } = playSolutionWithFix(preset);
     await page.evaluate(() => sessionStorage.clear());
-    await goTo(page, await toLink(scenario, Math.floor(endMicros / 1_000), theme));
+    await goTo(page, await toLink(scenario, Math.floor(endMicros / 1_000), theme, dareId));
     await card(page).getByText('Solved in this run').waitFor();
     await measureTabs('solved');
     if (name === 'laptop' || preset === SETUP_IDS[0])
@@ -197,14 +197,15 @@ describe.each([
 
   test('the longest goals, steps, hints and lessons of the dares fit', async ({ open }) => {
     const { page } = await open('#/limits', device);
-    async function openMenu(scenario: Scenario, viewMs: number, preset: string): Promise<void> {
+    async function openMenu(scenario: Scenario, viewMs: number, preset: string, dareId?: string): Promise<void> {
       await goTo(page, '#/limits');
       await page.locator('[data-panel]').waitFor({ state: 'detached' });
       await page.evaluate(() => sessionStorage.clear());
-      await goTo(page, await toLink(scenario, viewMs, theme));
+      await goTo(page, await toLink(scenario, viewMs, theme, dareId));
       await button(page, 'Play$').waitFor();
       await waitForIdle(page);
-      if (tabs.length > 0) await press(page, '[data-dare-line]');
+      // A link's dare opens its tab by itself.
+      if (tabs.length > 0 && dareId === undefined) await press(page, '[data-dare-line]');
       await page.evaluate(() => document.fonts.ready);
       await press(page, '[data-dare] [aria-haspopup]');
       await page.getByRole('menuitemradio', { name: getPlayground(preset).dares[0].say }).waitFor();
@@ -247,7 +248,7 @@ describe.each([
     for (const { preset, index, dare, text } of findLongest(({ preset, index }) => solveDare(preset, index).lesson)) {
       const { solution, seconds } = readCases(preset).dares[dare.id]!;
       const { scenario, endMicros } = playSetup(preset, solution, seconds, { dares: [] });
-      await openMenu(scenario, Math.ceil(endMicros / 1_000), preset);
+      await openMenu(scenario, Math.ceil(endMicros / 1_000), preset, dare.id);
       await select(index);
       await expectInView(card(page), text);
     }

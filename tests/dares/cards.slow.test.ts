@@ -36,6 +36,8 @@ it.each<[string, string, Step[], number, Partial<DareProgress>]>([
   ['leader/short-lease', 'no deadline', [[1, 'lease', 'short'], [4, 'kill-leader'], [10, 'delay', 1_500]], 50, noticed(/deadline/)],
   ['uneven/empty-its-queue', 'a shared queue', [[1, 'slow', 8], [15, 'policy', 'shared']], 60, noticed(/only assigns new jobs/)],
   ['overload/retry-storm', 'a backlog', [[1, 'retry', 'immediate'], [2, 'stall'], [27, 'budget', 'on']], 55, noticed(/backlog/)],
+  ['uneven/sinkhole', 'too few workers', [[1, 'break-worker-2'], [1, 'load', 4], [3, 'policy', 'least'], [18, 'breaker', 'on']], 45, solved(/opened for them too/)],
+  ['uneven/sinkhole', 'enough workers', [[1, 'break-worker-2'], [1, 'load', 4], [3, 'policy', 'least'], [18, 'breaker', 'on'], [18, 'workers', 6]], 45, solved(/counted its failures/)],
   ['raft/climbing-term', 'a cut-off leader', [[1, 'cut-leader', 1]], 40, noticed(/cut off the old leader/)],
   ['exactly-once/wait-for-ever', 'a cut-off client', [[1, 'delivery', 'least'], cut(2, 'client-1', 'leader')], 40, noticed(/still cut off/)],
   ['database/claim-expires', 'one running app', [[2, 'kill-working-app'], [12, 'claim-timeout', 'on'], [27, 'apps', 2], [27, 'job-time', 6_000]], 60, noticed(/second running app/)],

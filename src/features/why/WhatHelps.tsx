@@ -10,10 +10,11 @@ import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import { useFollowing } from '../../state/liveSession.ts';
-import { closeWhy } from '../../state/sidePanel/sidePanel.ts';
+import { closeWhy, discardCard } from '../../state/sidePanel/sidePanel.ts';
 import type { WhyQuery } from '../../state/sidePanel/whyQuery.ts';
 import { runOrDefer } from '../../ui/deferredUpdates.ts';
 import { Button } from '../../ui/index.ts';
+import { getFirstSentence } from '../../utils/text.ts';
 import { findMoves } from '../controls/playgroundMoves.ts';
 import { usePlayground } from '../controls/usePlayground.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
@@ -78,6 +79,7 @@ function OfferRow({ offer, group, askedMicros, missedSteps }: OfferRowProps) {
   const world = useSession((state) => state.world);
   const onTry = useTry(offer, askedMicros);
   const { gain, cost } = describeOffer(offer, group, world.id);
+  const purpose = offer.moves.map(({ setting }) => setting?.option.purpose).find(Boolean);
   const missedStep = missedSteps?.get(offer);
   return (
     <div className={styles.offer} data-offer="">
@@ -85,6 +87,7 @@ function OfferRow({ offer, group, askedMicros, missedSteps }: OfferRowProps) {
         <h4 id={titleId}>{applyTerms(world, nameMoves(offer.moves))}</h4>
         {gain && <span className={styles.gain}>{applyTerms(world, gain)}</span>}
       </div>{' '}
+      {purpose && <p data-purpose="">{applyTerms(world, getFirstSentence(purpose))}</p>}
       {cost && <p className={offer.effect.cost ? styles.cost : styles.muted}>{applyTerms(world, cost)}</p>}
       {missedStep && <p data-missed-step={missedStep.kind}>{describeMissedStep(missedStep)}</p>}
       {onTry && (
@@ -124,6 +127,8 @@ function useTry(offer: Offer, askedMicros: Micros): ((event: MouseEvent) => void
 /** After a click, no control takes the focus, because Space would then undo the fix instead of pausing. */
 function returnToControls({ moves }: Offer, isByKeyboard: boolean): void {
   closeWhy();
+  // A card that was open beneath the answer would hide the fix's control, and the dare.
+  discardCard();
   if (!isByKeyboard) return;
   const rowId = moves[0]?.setting?.row.id;
   const find = (selector: string) => document.querySelector<HTMLElement>(selector);

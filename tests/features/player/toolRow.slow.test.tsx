@@ -113,7 +113,7 @@ describe('the tool’s instruction', () => {
     expect(getText()).toMatch(/job to open it/);
     stopTimers();
     pick('Kill');
-    expect(getText()).toMatch(/held job counts as its worker/);
+    expect(getText()).toMatch(/even on the job it holds/);
     pick('Freeze');
     wait(5_000);
     expect(getText()).toMatch(/^Click a worker to freeze it/);

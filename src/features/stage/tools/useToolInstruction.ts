@@ -60,7 +60,7 @@ export function useToolInstruction(): string | undefined {
   function describeRest(): string {
     if (tool === 'cut') return '';
     const opensHeldJob = tool === 'inspect' ? pointer === 'mouse' : !isRequested;
-    if (holder && !opensHeldJob) return `. A held ${jobNoun} counts as its ${holder}`;
+    if (holder && !opensHeldJob) return `, even on the ${jobNoun} it holds`;
     const inspectsWhenPaused = tool === 'kill' && !isRequested && !isFollowing;
     if (!inspectsWhenPaused) return `, or a ${jobNoun} or message to open it`;
     return holder ? `, or a ${jobNoun} to open it. Pause to look inside` : '. To look inside, pause or choose Inspect';

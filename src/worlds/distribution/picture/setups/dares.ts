@@ -258,6 +258,18 @@ function readExtraFailures(moment: Moment): number {
   return rise('failures')(moment) - (rise('arrivals')(moment) * countFailingWorkers(view)) / workerCount;
 }
 
+function hasEjectedHealthyWorker(moment: Moment): boolean {
+  const { view } = moment;
+  const healthy = getProcesses(view, 'worker')
+    .filter((worker) => isInTouch(view, worker, 'dispatcher') && worker.slowFactor === 1)
+    .map(({ address }) => address)
+    .filter((address) => !view.parameters.brokenWorkers.includes(getWorkerNumber(address)));
+  return isInStage(
+    findLast(moment, ['breakerOpened'], ({ data }) => healthy.includes(data.worker)),
+    moment,
+  );
+}
+
 const sinkhole: Dare<Distribution> = {
   id: 'sinkhole',
   say: 'Break a worker and find a policy that fails more jobs than round robin. Then stop the failures without a repair.',
@@ -268,7 +280,7 @@ const sinkhole: Dare<Distribution> = {
     {
       say: 'Under high load, make a broken worker attract jobs',
       hint: 'Set “Load” to 4 jobs/s and “Policy” to “Least outstanding requests”. Then press “Break worker 2”.',
-      when: [count('Fail 3 more jobs than round robin in 10 s.', readExtraFailures, { min: 3 })],
+      when: [count('More jobs have to fail than with round robin.', readExtraFailures, { min: 3 })],
       forMs: 10_000,
     },
     {
@@ -284,6 +296,8 @@ const sinkhole: Dare<Distribution> = {
     },
   ],
   getLesson(moment) {
+    if (hasEjectedHealthyWorker(moment))
+      return 'The circuit breaker stopped the failures. But the other workers couldn’t keep up on their own, so it opened for them too.';
     if (isInStage(findLast(moment, ['breakerOpened']), moment))
       return 'The worker failed its jobs so fast that it looked idle and attracted more, until the circuit breaker counted its failures.';
     const { brokenWorkers, healthCheckMs } = moment.view.parameters;

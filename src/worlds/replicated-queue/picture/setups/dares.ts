@@ -150,7 +150,7 @@ const electionStorm: Dare<ReplicatedQueue> = {
       findNotice: noticeNoMajority,
     },
     {
-      say: 'Get a job to commit while the network is still slow',
+      say: 'End the elections and commit a job on the slow network',
       hint: 'A vote needs a whole round trip, so pick a longer “Election timeout”.',
       when: [
         delay(50),

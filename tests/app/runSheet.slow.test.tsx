@@ -30,7 +30,7 @@ test('the run sheet gives the answer to each bet, goal and exercise', async () =
 
 test('the run sheet gives the answer to each choice and question', async () => {
   const { main, getRow } = await openSheet('01-work-queues');
-  for (const text of ['Give each job ten attempts', 'Share the jobs among eight workers', 'This fixes it.'])
+  for (const text of ['Give each job ten attempts', 'Share the jobs among eight workers', 'This works in this run.'])
     expect(getRow('exponential')).toContain(text);
   const answered = main.filter(({ step }) => step.kind === 'ask' && step.answer);
   expect(answered).not.toHaveLength(0);

@@ -72,7 +72,8 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
       released: 'The network splits. Cut-off clients retry until they get an answer. What do they get?',
       current: 'Clients on a partition’s minority side retry until they get an answer. What do they get?',
     },
-    { released: 'Old values, but quickly.', current: 'Stale values, but quickly.' },
+    { released: 'Old values, but quickly.', current: 'Stale answers, but quickly.' },
+    { released: 'Stale values, but quickly.', current: 'Stale answers, but quickly.' },
   ],
   'lockstep.bet.chaos-raft': [
     {
@@ -217,8 +218,9 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
       current: 'The leader’s clock runs at 30% speed, and its lease renewals get lost. Is the lease still safe?',
     },
     { released: 'Yes: it stops at its deadline.', current: 'Yes: it steps down at its deadline.' },
-    { released: 'Yes: there is a margin.', current: 'Yes: there’s a safety margin.' },
+    { released: 'Yes: there is a margin.', current: 'Yes: the lease has a safety margin.' },
     { released: 'No: two may lead at once.', current: 'No: two leaders may overlap.' },
+    { released: 'Yes: there’s a safety margin.', current: 'Yes: the lease has a safety margin.' },
   ],
   'lockstep.bet.elect': [
     {
@@ -226,6 +228,7 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
       current: 'Five servers start at the same time, without a leader. Which one becomes the leader?',
     },
     { released: 'The first whose timer runs out.', current: 'The first one to time out.' },
+    { released: 'The one with the lowest number.', current: 'The server with the lowest number.' },
   ],
   'lockstep.bet.errors-at-deploy': [
     {
@@ -313,11 +316,12 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
     },
     { released: 'It is gone.', current: 'It disappears.' },
     { released: 'With the senders.', current: 'It moves to the senders.' },
-    { released: 'Spread over the workers.', current: 'It’s spread over the workers.' },
+    { released: 'Spread over the workers.', current: 'It’s spread over the workers’ queues.' },
     {
       released: 'The load balancer is full and makes the senders wait. Where is the queue?',
       current: 'The load balancer is full, so it makes the senders wait. What happens to the queue of extra jobs?',
     },
+    { released: 'It’s spread over the workers.', current: 'It’s spread over the workers’ queues.' },
   ],
   'lockstep.bet.herd-cured': [
     {
@@ -527,6 +531,7 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
         'One tenant (a customer) adds 30 jobs to a shared queue. What cuts the other tenants’ waiting time the most?',
     },
     { released: 'Twice as many workers.', current: 'Running six workers instead of three.' },
+    { released: 'A shorter visibility timeout.', current: 'A shorter visibility timeout for their jobs.' },
   ],
   'lockstep.bet.one-die-or-two': [
     {
@@ -1201,6 +1206,7 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
       current: 'A busy worker is taken out of rotation until it catches up. What happens to the other workers?',
     },
     { released: 'They are taken out too.', current: 'They’re taken out of rotation too.' },
+    { released: 'Nothing: they have their own jobs.', current: 'Nothing: each worker has its own jobs.' },
   ],
   'lockstep.bet.hand-over': [
     { released: 'No: another one takes over anyway.', current: 'No: a standby takes over anyway.' },
@@ -1525,6 +1531,7 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
       released: 'A slow job is delivered to two workers. Which change keeps its second result out?',
       current: 'A slow job is delivered to two workers. Which change stops its result from being saved twice?',
     },
+    { released: 'Use a FIFO queue', current: 'Deliver jobs in order (FIFO)' },
   ],
   'lockstep.choice.idempotent-consumer': [
     {
@@ -1543,7 +1550,11 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
   'lockstep.choice.paused-zombie-fenced': [
     {
       released: 'A paused leader resumes, and finishes its write. Which change keeps it out of storage?',
-      current: 'A replaced leader wakes up and writes. Which change keeps its write out of storage?',
+      current: 'A replaced leader wakes up and writes. Which change prevents the damage?',
+    },
+    {
+      released: 'A replaced leader wakes up and writes. Which change keeps its write out of storage?',
+      current: 'A replaced leader wakes up and writes. Which change prevents the damage?',
     },
   ],
   'lockstep.choice.static-members': [
@@ -1551,6 +1562,7 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
       released: 'Each consumer restarts for two seconds. Which change avoids the rebalances altogether?',
       current: 'In a deploy, each consumer takes two seconds to restart. Which change avoids all rebalances?',
     },
+    { released: 'Raise the session timeout', current: 'Raise the consumers’ session timeout' },
   ],
   'lockstep.bet.dead-letters': [
     {
@@ -1564,7 +1576,8 @@ export const REWORDINGS: { readonly [storageKey: string]: readonly Rewording[] }
       released: 'The leader’s clock runs at 80% speed, and its renewals get lost. Is that safe?',
       current: 'The leader’s clock runs at 80% speed, and its lease renewals get lost. Is the lease still safe?',
     },
-    { released: 'Yes: there is a margin.', current: 'Yes: there’s a safety margin.' },
+    { released: 'Yes: there is a margin.', current: 'Yes: the lease has a safety margin.' },
+    { released: 'Yes: there’s a safety margin.', current: 'Yes: the lease has a safety margin.' },
   ],
   'lockstep.bet.end-the-storm': [
     {

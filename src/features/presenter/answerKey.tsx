@@ -85,7 +85,7 @@ function Options({ choice, preset }: { readonly choice: Choice; readonly preset:
     <ol className={styles.options}>
       {options.map((option) => {
         const { say, result, wrong } = option;
-        const reasons = wrong ? [wrong.because, wrong.rightWhen ?? ''].join(' ') : '**This fixes it.**';
+        const reasons = wrong ? [wrong.because, wrong.rightWhen ?? ''].join(' ') : '**This works in this run.**';
         return (
           <li key={say}>
             <Label>{say}</Label> <OptionText option={option} text={`${result}. ${reasons}`} />

@@ -64,7 +64,7 @@ export function renderSessionSummary(
     if (kind === 'goal') return [`<p>${escapeHtml(question)} ${formatPeople(counts[GOAL_MET] ?? 0)} did it.</p>`];
     const items = options.map(({ text, right }, index) => {
       const votes = counts[index] ? ` ${formatPeople(counts[index])} voted for it.` : '';
-      return `${escapeHtml(text)}.${right ? ' <strong>This fixes it.</strong>' : ''}${votes}`;
+      return `${escapeHtml(text)}.${right ? ' <strong>This works in this run.</strong>' : ''}${votes}`;
     });
     return [`<p>${escapeHtml(question)}</p>`, list(items)];
   };

@@ -235,7 +235,7 @@ test('the saved page keeps goals and votes across a restart, and apart from the 
   const page = room.savePage();
   expect(page.match(/Get a job done twice\. \d did it/g)).toEqual(['Get a job done twice. 2 did it']);
   expect(page).toContain('Send each request only once. 2 voted for it.');
-  expect(page).toContain('<strong>This fixes it.</strong> 1 voted for it.');
+  expect(page).toContain('<strong>This works in this run.</strong> 1 voted for it.');
   expect(page).not.toContain('bet on it');
 });
 

@@ -28,7 +28,7 @@ export const fullHouse = distributionScenario('full-house', {
       right: true,
       because: 'Making someone wait doesn’t remove a queue. It moves the queue to whoever can still slow down.',
     },
-    { text: 'It’s spread over the workers.' },
+    { text: 'It’s spread over the workers’ queues.' },
   ],
   expects: [
     { side: 'first', figure: 'refused', atMs: SETTLED_MS, min: 6, max: 10 },

@@ -31,7 +31,7 @@ export const gmail2009 = distributionScenario('gmail-2009', {
       right: true,
       because: `A busy worker answers its health check too late and is taken out of rotation. The others get its share, so they answer late too. ${capitalize(inWords(workers))} workers would have been enough for the work.`,
     },
-    { text: 'Nothing: they have their own jobs.' },
+    { text: 'Nothing: each worker has its own jobs.' },
   ],
   expects: [
     { figure: 'takenOut', atMs: slowdownAtMs, max: 0 },

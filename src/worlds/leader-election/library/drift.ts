@@ -44,7 +44,7 @@ export const drift = leaderElectionScenario('drift', {
   question: `The leader’s clock runs at ${slowPpm / 10_000}% speed, and its lease renewals get lost. Is the lease still safe?`,
   answers: [
     { text: 'Yes: it steps down at its deadline.' },
-    { text: 'Yes: there’s a safety margin.' },
+    { text: 'Yes: the lease has a safety margin.' },
     {
       text: 'No: two leaders may overlap.',
       right: true,
@@ -96,7 +96,7 @@ export const driftSafe = leaderElectionScenario('drift-safe', {
   answers: [
     { text: 'No: a lease needs exact clocks.' },
     {
-      text: 'Yes: there’s a safety margin.',
+      text: 'Yes: the lease has a safety margin.',
       right: true,
       because: `The leader steps down after ${formatMsInWords(renewDeadlineMs)} by its own clock. That is ${formatMsInWords((renewDeadlineMs * 1_000_000) / safePpm)} of real time. The others wait for ${formatMsInWords(leaseDurationMs)}. The difference is the margin for slow clocks.`,
     },

@@ -9,7 +9,7 @@ export const keepOneLeader: Choice<LeaderElectionPresetId> = {
   problem: 'naive-heartbeat',
   question: 'The leader is cut off but keeps working. Which change prevents a second leader?',
   say: 'Ask another service who may lead',
-  result: 'Never two leaders',
+  result: 'Leaders didn’t overlap',
   rightAt: 1,
   wrong: [
     {
@@ -42,7 +42,7 @@ export const tolerateASlowClock: Choice<LeaderElectionPresetId> = {
   problem: 'drift',
   question: 'A slow clock makes the leader step down too late. Which change prevents two leaders?',
   say: 'Lengthen only the lease',
-  result: 'Never two leaders',
+  result: 'Leaders didn’t overlap',
   rightAt: 2,
   wrong: [
     {
@@ -72,7 +72,7 @@ const staleWriteAccepted = { figure: 'staleWritesAccepted', min: 1 } as const;
 
 export const refuseStaleWrites: Choice<LeaderElectionPresetId> = {
   problem: 'paused-zombie',
-  question: 'A replaced leader wakes up and writes. Which change keeps its write out of storage?',
+  question: 'A replaced leader wakes up and writes. Which change prevents the damage?',
   say: 'Let storage refuse older leaders',
   result: 'Write refused',
   rightAt: 0,

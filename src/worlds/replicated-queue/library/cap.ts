@@ -127,7 +127,7 @@ export const capWait = replicatedQueueScenario('cap-wait', {
   question: 'Clients on a partition’s minority side retry until they get an answer. What do they get?',
   answers: [
     { text: 'Errors, one after another.' },
-    { text: 'Stale values, but quickly.' },
+    { text: 'Stale answers, but quickly.' },
     {
       text: 'Correct answers, late.',
       right: true,

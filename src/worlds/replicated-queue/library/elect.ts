@@ -17,7 +17,7 @@ export const elect = bareScenario('elect', {
       because:
         'Each server waits for a random time. The first one to time out asks the others for votes. If it gets a majority, it becomes the leader, and its heartbeats reset the others’ election timeouts.',
     },
-    { text: 'The one with the lowest number.' },
+    { text: 'The server with the lowest number.' },
     { text: 'All of them, one after the other.' },
   ],
   expects: [

@@ -111,7 +111,7 @@ export const deployWithoutRebalances: Choice<StreamsPresetId> = {
   rightAt: 1,
   wrong: [
     {
-      say: 'Raise the session timeout',
+      say: 'Raise the consumers’ session timeout',
       set: { staticMembers: false, sessionTimeoutMs: 30_000 },
       failsWhen: { figure: 'rebalances', min: 6 },
       result: rebalances,

@@ -62,7 +62,7 @@ export const noisyTenant = workQueueScenario('noisy-tenant', {
     'One tenant (a customer) adds 30 jobs to a shared queue. What cuts the other tenants’ waiting time the most?',
   answers: [
     { text: 'Running six workers instead of three.' },
-    { text: 'A shorter visibility timeout.' },
+    { text: 'A shorter visibility timeout for their jobs.' },
     {
       text: 'Delivering their jobs first.',
       right: true,

@@ -89,7 +89,7 @@ export const storeEachResultOnce: Choice<WorkQueuePresetId> = {
       evidence: secondResult,
     },
     {
-      say: 'Use a FIFO queue',
+      say: 'Deliver jobs in order (FIFO)',
       set: { idempotent: false, fifoGroups: 1 },
       failsWhen: duplicate,
       result: `${duplicates} so far`,

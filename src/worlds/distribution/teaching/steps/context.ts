@@ -31,7 +31,7 @@ export const context: readonly Step<DistributionPresetId>[] = [
     replaces: ['what-you-knew'],
     removedFields: { 'what-you-knew': 'What did you know that a load balancer doesn’t?' },
     notes:
-      'Show the QR code. Everyone joins and plays on their own phone, before you explain anything: “Don’t read. Play.” Then compare scores: who is under 80, 60 or 50 seconds? Next, play round two, in which all jobs look alike. Is the score as good? Ask: *what did you know that a load balancer doesn’t, and could your own system tell it?*',
+      'Show the QR code. Everyone joins and plays on their own phone, before you explain anything: “Don’t read. Play.” Then compare scores: who is under 80, 60 or 50 seconds? Next, play round two, in which all jobs look alike. Most scores should get worse. Ask: *what did you know that a load balancer doesn’t, and could your own system tell it?* You knew each job’s size and each worker’s speed. A system can hint at the size, for example with a separate route for videos.',
     ifRunningLate: 'Leave out round two.',
   },
   {
@@ -39,9 +39,9 @@ export const context: readonly Step<DistributionPresetId>[] = [
     id: 'round-robin',
     title: 'Round robin',
     ...ALL_HEALTHY,
-    say: `The hexagon is the **load balancer**. Each square is a worker, and the grey strip is its queue.
+    say: `The hexagon is the **load balancer**. Each square is a worker, and the grey strip is its queue. Results go into the **album**.
 
-NGINX, Envoy and AWS’s Application Load Balancer all default to **round robin**: the workers take turns. It sounds fair, and it doesn’t need any information about the workers.`,
+NGINX, Envoy and AWS’s Application Load Balancer all default to **round robin**: the workers take turns. It’s simple, and it sounds fair.`,
     minutes: 2,
     sections: ['fair'],
     notes:

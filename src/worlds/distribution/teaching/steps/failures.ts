@@ -11,7 +11,8 @@ const brokenWorker: RunStep<DistributionPresetId> = {
   say: 'So far, it has helped to look at how busy the workers are. Now worker 2 breaks and answers every job with an error within {failAfterMs}. Watch how many jobs it gets.',
   minutes: 3,
   sections: ['broken-worker'],
-  notes: 'Ask: *does your dashboard count errors as fast responses?* Google’s SRE book calls this “sinkholing”.',
+  notes:
+    'Ask: *does your dashboard count errors as fast responses?* If it does, an outage looks like an improvement. Google’s SRE book calls this “sinkholing”.',
 };
 
 const healthChecks: RunStep<DistributionPresetId> = {
@@ -139,7 +140,8 @@ export const shortRush: Step<DistributionPresetId> = {
   say: 'An **autoscaler** adds workers when the load rises. One side starts with 2 workers and may grow to {maxWorkers}, while the other always has {workers}. Then traffic jumps to four times its usual level for {script.set..set}.',
   minutes: 3,
   sections: ['breaker'],
-  notes: 'Ask: *how long does a new instance take at your work, from the alarm to its first request?*',
+  notes:
+    'Ask: *how long does a new instance take at your work, from the alarm to its first request?* Add up the metric’s delay, the start and the warm-up. Autoscaling misses any spike that is shorter than that.',
   more: [
     {
       label: 'Spare workers, and open connections',

@@ -28,7 +28,7 @@ With the sliders these settings work: least outstanding requests with a limit of
 
 In our C# programs, \`ChooseWorker\` and \`Admit\` make these two choices.
 
-Quick pairs run the stress test, or go on to the second exercise. Or ask them: among equally busy workers, our policy takes the next in turn. *What if fifty load balancers all took the first?*
+Quick pairs run the stress test, or go on to the second exercise. Or ask them: among equally busy workers, our policy takes the next in turn. *What if fifty load balancers all took the first?* They’d all swamp the same worker.
 
 Over 100 seeds, no slider setting meets every goal. A fifth worker helps more than any setting.`,
   ifRunningLate: 'After 10 minutes of work, read the first hint aloud.',
@@ -88,7 +88,7 @@ export const implement: readonly Step<DistributionPresetId>[] = [
     minutes: 13,
     notes: `${PAIRING_NOTES}
 
-*Spread*, 5 minutes: take turns, and call \`forward\` without \`await\`. If a pair does only the first, ask how many calls are in flight.
+*Spread*, 5 minutes: take turns, and call \`forward\` without \`await\`. If a pair does only the first, ask how many calls are in flight: only one.
 
 *Slow worker*, 8 minutes: count each worker’s calls in flight, and pick the worker with the fewest. Lower the count in a \`finally\`.`,
     ifRunningLate: 'Do *Spread* together on the screen.',
@@ -105,7 +105,7 @@ export const implement: readonly Step<DistributionPresetId>[] = [
     levels: ['broken-worker', 'dead-worker'],
     minutes: 12,
     notes:
-      '*Broken worker*, 8 minutes: retry once, on another worker. The broken one has no calls in flight, so it attracts the retry too. Google’s SRE book calls this “sinkholing”. Ask: *does your dashboard count errors as fast responses?*\n\n*Crashed worker*, 4 minutes: a timeout of 4 s works. Half a second fails healthy calls, and 9 s leaves no time for the retry.',
+      '*Broken worker*, 8 minutes: retry once, on another worker. The broken one has no calls in flight, so it attracts the retry too. Google’s SRE book calls this “sinkholing”. Ask: *does your dashboard count errors as fast responses?* If it does, an outage looks like an improvement.\n\n*Crashed worker*, 4 minutes: a timeout of 4 s works. Half a second fails healthy calls, and 9 s leaves no time for the retry.',
     ifRunningLate: 'Read the hint of *Broken worker* aloud at the start.',
     sections: [],
   },

@@ -43,7 +43,8 @@ const oneQueue: Step<DistributionPresetId> = {
   say: 'Where should accepted jobs wait? Supermarkets have a queue at each checkout, and you pick the shortest. Airports have one queue for all desks. Here, every sixth job is a long video.',
   minutes: 3,
   sections: ['discuss'],
-  notes: 'Before the run, let pairs argue for a minute: *who is right, the airport or the supermarket?*',
+  notes:
+    'Before the run, let pairs argue for a minute: *who is right, the airport or the supermarket?* The airport, if you care about the longest wait, because nobody gets stuck behind one long job.',
   more: [
     {
       label: 'Why have several queues at all?',
@@ -75,7 +76,7 @@ const videoRhythm: Step<DistributionPresetId> = {
   minutes: 4.5,
   goal: makeAJobWait,
   notes:
-    'Everyone tries it on their own phone. The obvious choice is 3, the most videos. Run that on the screen, and ask why hardly any job waits. Then ask: *which requests come in a fixed rhythm at your work?*',
+    'Everyone tries it on their own phone. The obvious choice is 3, the most videos. Run that on the screen, and ask why hardly any job waits. With four workers, every third job goes to a different worker, so they share the videos. Then ask: *which requests come in a fixed rhythm at your work?* One example is a page that makes the same calls in the same order.',
   ifRunningLate: 'Show the solution after two attempts.',
 };
 
@@ -87,7 +88,7 @@ const pendingPod: Step<DistributionPresetId> = {
   say: 'Here, workers are **nodes** with {nodeCpus} CPUs each, and jobs are **pods**, which can share a node. Pod 8 requests {videoCpus} CPUs, and the others request one each. Of the nodes with enough room, one side’s scheduler picks the emptiest, and the other’s picks the fullest.',
   minutes: 3,
   notes:
-    'Spreading is Kubernetes’ default. The scheduler counts requests, not what the pods really use. Ask: *what does one crash cost on each side?*',
+    'Spreading is Kubernetes’ default. The scheduler counts requests, not what the pods really use. Ask: *what does one crash cost on each side?* The packed side loses more pods with a full node.',
   ifRunningLate: 'Skip it, and say: free CPUs on different nodes don’t add up.',
 };
 
@@ -101,7 +102,8 @@ const videos: Step<DistributionPresetId> = {
   skipsBet: true,
   minutes: 3,
   sections: ['every-fourth-a-video'],
-  notes: 'Ask: *who noticed the imbalance: the load balancer, or the idle worker?*',
+  notes:
+    'Ask: *who noticed the imbalance: the load balancer, or the idle worker?* The idle worker. The load balancer still just takes turns.',
   more: [
     {
       label: 'Push or pull, one queue, and Kubernetes',
@@ -196,7 +198,7 @@ const overload: readonly Step<DistributionPresetId>[] = [
     minutes: 4.5,
     sections: ['more-than-they-can-do'],
     notes:
-      'The bar below a waiting job fills until its client times out. The album counts late results too, so it doesn’t show how many were in time. The solution compares a limit of 8 with no limit. Both sides work equally hard, and no policy could have saved the side without a limit. Ask who found the highest limit that works, and why a higher one fails.',
+      'The bar below a waiting job fills until its client times out. The album counts late results too, so it doesn’t show how many were in time. The solution compares a limit of 8 with no limit. Both sides work equally hard, so picking other workers wouldn’t have saved the side without a limit. Dropping jobs whose clients have left would help too. Ask who found the highest limit that works, and why a higher one fails: an accepted job then waits longer than its client does.',
     goal: answerInTime,
     more: [
       {
@@ -241,7 +243,7 @@ const overload: readonly Step<DistributionPresetId>[] = [
     minutes: 2.5,
     sections: ['full-house', 'one-die-or-two'],
     notes:
-      'Follow the queue backwards: service, gateway, phone, person. Ask: *who is at the end of that chain, and can they wait?*',
+      'Follow the queue backwards: service, gateway, phone, person. Ask: *who is at the end of that chain, and can they wait?* A batch job can wait, but a person usually gives up and tries again.',
     more: [{ label: 'Watch the starter code run', steps: [starter] }],
   },
 ];

@@ -60,7 +60,7 @@ export const test: readonly Step<DistributionPresetId>[] = [
     sections: ['storm-cures'],
     choice: endARetryStorm,
     notes:
-      'In Workshop 1 a store was down, and the attempts had to outlast the outage. Here the attempts *are* the outage. gRPC’s budget is called `retryThrottling`.',
+      'When a service is down, retries have to outlast the outage. But here the retries *are* the outage. gRPC’s budget is called `retryThrottling`.',
   },
   {
     kind: 'program',

@@ -17,9 +17,9 @@ export const context: readonly Step<LeaderElectionPresetId>[] = [
     sections: ['naive-heartbeat'],
     say: `Workers can share a queue, but scheduling needs one process that sees every job and decides. Two schedulers would assign jobs twice.
 
-The circles are **coordinators**. The one with the crown is the **leader**, which assigns jobs to workers (W1 to W3) by writing to **storage**.`,
+The circles are **coordinators**. The one with the crown is the **leader**, which assigns jobs to workers (W1 is worker 1) by writing to **storage**.`,
     notes:
-      'Show the QR code, and let everyone come in. In Workshop 1 every free worker took the next job; here someone has to see all waiting jobs and decide. They are on the job board. Ask: “What happens if your nightly job runs twice?” Write three processes that must never run twice on the board, and leave them there until Reflect. Ask for each: *would a queue be enough?* Often it would, and then you don’t need a leader.',
+      'Show the QR code, and let everyone come in. With a plain queue, every free worker takes the next job. Here someone has to see all waiting jobs and decide. They are on the job board. Ask: “What happens if your nightly job runs twice?” Expect two invoices, two emails or a doubled total. Write three processes that must never run twice on the board, and leave them there until Reflect. Ask for each: *would a queue be enough?* Often it would, and then you don’t need a leader.',
     ifRunningLate: 'Write down only one process.',
     mentions: [{ of: ['your-zombie'], text: ', and leave them there until Reflect' }],
     more: [
@@ -61,7 +61,7 @@ The circles are **coordinators**. The one with the crown is the **leader**, whic
 Watch the crown and the jobs in storage.`,
     goal: assignJobsTwice,
     notes:
-      'Most people kill the leader first and see a clean failover. Then ask: “All three are healthy. What does the standby know? What does the old leader know?”',
+      'Most people kill the leader first and see a clean failover. Then ask: “All three are healthy. What does the standby know? What does the old leader know?” The standby only knows that it hears nothing, and the old leader doesn’t know that anything has changed.',
   },
   {
     kind: 'fix',
@@ -90,6 +90,6 @@ Watch the crown and the jobs in storage.`,
       },
     ],
     notes:
-      'In all three runs the leader loses its links to the standbys, and to the lock service if there is one. The lock service is one more process, small and careful. If the leader disappears, its lease simply expires: nobody has to detect a crash first. Press *Tools*, switch to *Picture*, and point at the lease’s bar, and at the rings: each ring runs on its owner’s clock. The key shows who holds the lease, and the crown who thinks that it leads.',
+      'In all three runs the leader loses its links to the standbys, and to the lock service if there is one. The picture draws the lock service as one process, but a real one is a cluster that needs a quorum itself. If the leader disappears, its lease simply expires: nobody has to detect a crash first. While the lease’s run plays, point at the key, which shows who holds the lease, and at the crown, which shows who thinks that it leads. The leader steps down a little before its lease ends. In Kubernetes, that safety margin is the gap between `leaseDuration` and `renewDeadline`.',
   },
 ];

@@ -37,7 +37,8 @@ const tuneTimeout: Step<LeaderElectionPresetId> = {
   say: 'We’re back to plain heartbeats, one a second. Some will arrive late, and then the leader will crash. How long should the standby wait for a heartbeat before it takes over?',
   goal: tuneTheTimeout,
   replaces: [shortTimeout, longTimeout],
-  notes: 'A lease is such a timeout too. Ask which of the two mistakes costs more in their own system.',
+  notes:
+    'A lease is such a timeout too. Ask which of the two mistakes costs more in their own system. Without fencing, a false alarm usually does, because it can mean two leaders.',
   mentions: [
     { of: ['cut-off'], text: 'We’re back to plain heartbeats,', otherwise: 'The leader sends plain heartbeats,' },
   ],
@@ -106,7 +107,7 @@ export const observe: readonly Step<LeaderElectionPresetId>[] = [
     preset: 'kill-the-coordinator',
     minutes: 5,
     sections: ['kill-the-coordinator'],
-    say: `Choosing who’s in charge is called [leader election](leader-election). In production, the lock service that decides is often **etcd**, **Consul** or **ZooKeeper**.
+    say: `Choosing who’s in charge is called [leader election](leader-election). In production, the lock service that decides is often **etcd**, **Consul** or **ZooKeeper**, which need a [quorum](quorums) themselves.
 
 You’re about to kill the leader, whose lease lasts {leaseDurationMs}. Watch the rings around the two standbys: each is a timer on that standby’s own clock.`,
     notes:
@@ -143,7 +144,7 @@ You’re about to kill the leader, whose lease lasts {leaseDurationMs}. Watch th
 
 Compare the leader’s ring with the lease’s bar.`,
     notes:
-      'The old leader must have stopped before the new one starts. Ask: “Your clock is a minute off. Does that matter here?” The drift is exaggerated, so that you can see it.',
+      'The old leader must have stopped before the new one starts. Ask: “Your clock is a minute off. Does that matter here?” No, only the clock’s rate matters, because the leader measures a duration. The drift is exaggerated, so that you can see it.',
     mentions: [
       { of: ['lease', 'kill'], text: 'The lease lasts', otherwise: 'A [lease](leases), the right to lead, lasts' },
     ],

@@ -14,7 +14,8 @@ export const whyALeader: AskStep<LeaderElectionPresetId> = {
   misconception: 'Every distributed system needs a leader.',
   answer:
     'Often a queue is enough: if workers take jobs themselves and repeating a job is harmless, nobody needs to be in charge. A leader helps when one process must see everything to decide. A separate lock service chooses the leader by granting the right to lead for a limited time.',
-  notes: 'And who takes care of that lock service? Keep this question for the end of the day.',
+  notes:
+    'Someone will ask who takes care of that lock service. It’s a cluster that elects its own leader by majority. Keep this question for the end of the day.',
   mentions: [
     {
       of: ['break-it', 'recap'],
@@ -110,7 +111,7 @@ export const threeLockServices: AskStep<LeaderElectionPresetId> = {
   answer:
     'Only if they agree on who holds the lease. Otherwise a network partition could leave each one naming a different leader. Agreement among several machines is [consensus](consensus), the subject of Workshop 4.',
   notes:
-    'Ask also what happens if the only lock service restarts and has forgotten its last grant or its last token. That is why it writes to its disk before it answers.',
+    'Ask also what happens if the only lock service restarts and has forgotten its last grant or its last token. It could grant a second lease, or repeat a token. That is why it writes to its disk before it answers.',
 };
 
 export const deployCost: AskStep<LeaderElectionPresetId> = {

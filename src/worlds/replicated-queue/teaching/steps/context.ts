@@ -15,7 +15,7 @@ const serverStates: Step<ReplicatedQueuePresetId> = {
   after:
     'A follower that times out becomes a candidate, and a candidate that wins a majority becomes the leader. There’s no way to skip the election. Any server that sees a newer term goes back to being a follower.',
   notes:
-    'This run has no pre-vote, like the paper. With pre-vote the chart has one more state, the pre-candidate. *Down* is not in the paper’s figure: crashed servers wait there. Ask why no arrow leads from follower straight to leader.',
+    'This run has no pre-vote, like the paper. With pre-vote the chart has one more state, the pre-candidate. *Down* is not in the paper’s figure: crashed servers wait there. Ask why no arrow leads from follower straight to leader: only a majority’s votes make a leader.',
   sections: ['server-states'],
 };
 
@@ -28,7 +28,7 @@ const twoServers: Step<ReplicatedQueuePresetId> = {
   minutes: 3,
   say: 'One server is a single point of failure, and five are expensive, so let’s try two.\n\nBoth stay healthy, but the network between them fails. Watch the ends of their logs.',
   notes:
-    'Before the bet, ask what each server should do. If both continue, they may promise the same thing to different people. If both stop, two servers fail more often than one. Someone will say “a third one decides”: ask how that differs from voting. Someone will say “the later timestamp wins”: ask what you tell the client that got an OK.',
+    'Before the bet, ask what each server should do. If both continue, they may promise the same thing to different people. If both stop, two servers fail more often than one. Someone will say “a third one decides”: that is voting, with three servers. Someone will say “the later timestamp wins”: then one client’s confirmed write silently disappears.',
   sections: ['one-machine', 'two-copies'],
 };
 
@@ -40,7 +40,7 @@ const splitVote: RunStep<ReplicatedQueuePresetId> = {
   minutes: 3,
   say: 'So far, the election timeouts have been random. Now they’re all exactly {electionTimeoutMinMs}, and the leader crashes.\n\nA server has one vote per term. Watch the votes and the terms.',
   notes:
-    'If you let the run continue, the timeouts become random and one server times out first. Raft’s authors tried ranking the candidates, but randomness worked better ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). It’s the same idea as jitter in Workshop 1.',
+    'If you let the run continue, the timeouts become random and one server times out first. Raft’s authors tried ranking the candidates, but randomness worked better ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). It’s the same idea as jitter in retries.',
   sections: ['split-vote'],
 };
 
@@ -67,8 +67,7 @@ const whatIsATerm: Step<ReplicatedQueuePresetId> = {
   answer:
     'A term is a counter that goes up with every election, even one that nobody wins. It works like a [fencing token](fencing-tokens): a server that sees a higher term knows it’s out of date, and messages with a lower term are refused.',
   misconception: 'A term is a period of time, and every term has a leader.',
-  notes:
-    'Ask where they have met such a number: the fencing token of Workshop 3 (`paused-zombie-fenced`), a version column, an ETag.',
+  notes: 'Ask where they have met such a number: a fencing token, a version column, an ETag.',
   sections: ['split-vote'],
 };
 
@@ -81,7 +80,7 @@ const tuneElections: Step<ReplicatedQueuePresetId> = {
   say: 'The leader will crash. Set the range from which each server picks its election timeout. Servers vote once per term, and heartbeats come every {heartbeatIntervalMs}.',
   goal: failOverInOneElection,
   notes:
-    'Everyone tries it on their own phone. Most lower *Longest* first, which makes all timeouts equal. Run that on the screen, and count the elections of the split vote aloud. Raft’s authors tried ranking the candidates, but randomness worked better ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). It’s the same idea as jitter in Workshop 1.\n\nA round trip must be much shorter than the election timeout (section 5.6). etcd sends a heartbeat every 100 ms and waits at least a second. [Tune both](https://etcd.io/docs/latest/tuning) to your network’s round-trip time. Ask who knows the values in their own cluster, and who chose them.',
+    'Everyone tries it on their own phone. Most lower *Longest* first, which makes all timeouts equal. Run that on the screen, and count the elections of the split vote aloud. Raft’s authors tried ranking the candidates, but randomness worked better ([Raft paper, section 5.2](https://raft.github.io/raft.pdf)). It’s the same idea as jitter in retries.\n\nA round trip must be much shorter than the election timeout (section 5.6). etcd sends a heartbeat every 100 ms and waits at least a second. [Tune both](https://etcd.io/docs/latest/tuning) to your network’s round-trip time. Ask who knows the values in their own cluster, and who chose them.',
   ifRunningLate: 'Show the solution after two attempts.',
   replaces: [splitVote, shortTimeouts, 'your-timeouts'],
   more: [{ label: 'Terms and unnecessary elections', steps: [whatIsATerm, ...preVoteSteps] }],
@@ -96,7 +95,7 @@ export const context: readonly Step<ReplicatedQueuePresetId>[] = [
     preset: 'kill-the-leader',
     atMs: 600,
     minutes: 1.5,
-    say: 'Workshop 1’s queue ran on one machine. Here, {servers} servers replicate it with Raft, the [consensus](consensus) algorithm behind etcd and Consul.\n\nThe crown marks the leader. Each follower’s ring counts down its election timeout, which the leader’s [heartbeats](heartbeats) keep resetting.',
+    say: 'A queue on one machine fails with it. Here, {servers} servers replicate a queue with Raft, the [consensus](consensus) algorithm behind etcd and Consul.\n\nThe crown marks the leader. Each follower’s ring counts down its election timeout, which the leader’s [heartbeats](heartbeats) keep resetting.',
     notes:
       'Show the QR code, and wait until everyone is in. The next step explains the term at each server. The runs are twenty times slower than real time.',
     mentions: [{ of: ['kill-the-leader'], text: 'The next step explains the term at each server.' }],

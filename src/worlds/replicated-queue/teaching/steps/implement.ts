@@ -17,7 +17,7 @@ const youAreTheServers: Step<ReplicatedQueuePresetId> = {
   after:
     'Raft has two voting rules. **Vote only once per term**, or a term could have two leaders. **Never vote for a log that’s behind yours**, or the leader could be missing a committed write. Open *Details › Guarantees* to see what your votes violated, if anything.',
   notes:
-    'Each phone gets a server, and shows its number. If there are more people than servers, several share one, and the first answer counts. If there are fewer, the screen answers for the rest as Raft does. If somebody doesn’t answer, press the answer on the screen. Ask “Why did you say no?”. Then play it again, and let them try to elect two leaders. See the [Raft paper, sections 5.2 and 5.4.1](https://raft.github.io/raft.pdf).',
+    'Each phone gets a server, and shows its number. If there are more people than servers, several share one, and the first answer counts. If there are fewer, the screen answers for the rest as Raft does. If somebody doesn’t answer, press the answer on the screen. Ask “Why did you say no?”. Raft’s reasons are an older term, a vote that’s already cast, or a log that’s behind. Then play it again, and let them try to elect two leaders. See the [Raft paper, sections 5.2 and 5.4.1](https://raft.github.io/raft.pdf).',
   sections: ['you-are-the-servers'],
 };
 
@@ -56,7 +56,7 @@ export const implement: readonly Step<ReplicatedQueuePresetId>[] = [
 - **Old leader:** no read is stale.`,
     notes: `Work in pairs: one types, and before each change the other says which check will turn green. Swap after each green check. Read the first hint aloud after 5 minutes. The time is for the rule alone: the sliders and the stress test are for quick pairs.
 
-The rule has two halves: one vote per term, and no vote for a server that lacks what you have. If a pair is stuck on the second, ask why server 2 lost in “Five different logs”. *The longer log wins* is the wrong answer that sounds right.
+The rule has two halves: one vote per term, and no vote for a server that lacks what you have. If a pair is stuck on the second, ask why server 2 lost in “Five different logs”: its last entry had an older term. *The longer log wins* is the wrong answer that sounds right.
 
 With the sliders these settings work: an election timeout from 150 to 300 ms, as the paper recommends; a heartbeat every 50 ms; pre-vote on; exactly-once; ReadIndex.
 
@@ -69,7 +69,7 @@ Over 100 seeds, *liveness* (a new leader soon) depends on luck. *Safety* (no ack
     mentions: [
       {
         of: ['who-can-win'],
-        text: 'If a pair is stuck on the second, ask why server 2 lost in “Five different logs”.',
+        text: 'If a pair is stuck on the second, ask why server 2 lost in “Five different logs”: its last entry had an older term.',
       },
       {
         of: ['stale-read'],

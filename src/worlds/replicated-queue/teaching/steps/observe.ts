@@ -48,7 +48,7 @@ export const observe: readonly Step<ReplicatedQueuePresetId>[] = [
     say: 'Kill servers one by one, and watch whether new cells still fill in. A log can hold any write: `x=1005` is client 1 setting a key, as in etcd.',
     goal: stopTheCluster,
     notes:
-      'Everyone tries it on their own phone. Then show a solution, and count the copies aloud as an entry fills: three of five. Without a quorum a leader still appends, but no client gets an OK. Ask whether they’d rather get no answer or a wrong one. Let the solution play on: one server returns, and the waiting entries commit. However the network splits, at most one side has a quorum. In a live room, then press *Tools* and *Keep playing*, and switch on “Everyone may break it” for two minutes. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
+      'Everyone tries it on their own phone. Then show a solution, and count the copies aloud as an entry fills: three of five. Without a quorum a leader still appends, but no client gets an OK. Ask whether they’d rather get no answer or a wrong one. Raft chooses no answer. Let the solution play on: one server returns, and the waiting entries commit. However the network splits, at most one side has a quorum. In a live room, then press *Tools* and *Keep playing*, and switch on “Everyone may break it” for two minutes. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
     ifRunningLate: 'Leave out “Everyone may break it”.',
     sections: ['two-copies', 'kill-two-kill-three'],
     needs: ['log'],

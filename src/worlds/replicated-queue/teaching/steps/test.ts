@@ -5,7 +5,7 @@ import { readAnOldValue } from '../goals.ts';
 import { writeRaft } from './writeRaft.ts';
 
 const capNotes =
-  'The misconception: you choose two of consistency, availability and partition tolerance for the whole system. See [CAP Twelve Years Later](https://www.infoq.com/articles/cap-twelve-years-later-how-the-rules-have-changed/), by Eric Brewer, the author of CAP. Let people choose a read mode for a bank balance, a dashboard and a lock. If all three get the same answer, ask again.';
+  'The misconception: you choose two of consistency, availability and partition tolerance for the whole system. See [CAP Twelve Years Later](https://www.infoq.com/articles/cap-twelve-years-later-how-the-rules-have-changed/), by Eric Brewer, the author of CAP. Let people choose a read mode for a bank balance, a dashboard and a lock. A lock and a balance that decides a payment need ReadIndex, but a dashboard can use stale reads.';
 
 const cap: RunStep<ReplicatedQueuePresetId> = {
   kind: 'run',

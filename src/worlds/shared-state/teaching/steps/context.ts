@@ -41,7 +41,7 @@ const isolation: Step<SharedStatePresetId> = {
     },
   ],
   notes:
-    'Ask: *does your code retry a failed transaction?* At this level, even the atomic update needs that. This is PostgreSQL’s behaviour: check what the level means in your own database. Serializable is not simulated.',
+    'Ask: *does your code retry a failed transaction?* It has to, from the first read on. At this level, even the atomic update can fail. This is PostgreSQL’s behaviour: check what the level means in your own database. Serializable is not simulated.',
 };
 
 export const context: readonly Step<SharedStatePresetId>[] = [
@@ -55,7 +55,7 @@ export const context: readonly Step<SharedStatePresetId>[] = [
     sections: ['by-hand'],
     goal: loseALike,
     notes:
-      'Show the QR code, and ask: *who runs more than one instance against one database?* Everyone tries it on their own phone. In the solution, the primary button steps the apps in turn. Stop after the second read, and ask: *what will each app write?*',
+      'Show the QR code, and ask: *who runs more than one instance against one database?* Even one instance has this race, if it serves two requests at the same time. Everyone tries it on their own phone. In the solution, the primary button steps the apps in turn. Stop after the second read, and ask: *what will each app write?* The same number, because both have read the same count.',
   },
   {
     kind: 'fix',
@@ -76,9 +76,9 @@ export const context: readonly Step<SharedStatePresetId>[] = [
     minutes: 3,
     sections: ['two-likes'],
     replaces: [twoLikes],
-    say: 'When the result depends on the order of the steps, you have a [race condition](race-conditions). To avoid one, the apps now let the database add the like. Each update **locks** the row until its app commits. Watch the second update.',
+    say: 'When the result depends on the order of the steps, you have a [race condition](race-conditions). Instead of reading first, the apps now let the database add the like. Watch the second update.',
     notes:
-      'Ask: *the first run had that lock too, so why didn’t it help?* The read came before it. Prefer this for counters and stock. Use a version when your code or a person decides the new value, as in an edit form.',
+      'Ask: *the first run had a row lock too, so why didn’t it help?* The read came before it. An update locks its row until the commit. Prefer this for counters and stock. Use a version when your code or a person decides the new value, as in an edit form.',
     ifRunningLate: 'Take the bet by a show of hands.',
     mentions: [
       {
@@ -88,7 +88,7 @@ export const context: readonly Step<SharedStatePresetId>[] = [
       },
       {
         of: ['lose-a-like'],
-        text: 'Ask: *the first run had that lock too, so why didn’t it help?* The read came before it.',
+        text: 'Ask: *the first run had a row lock too, so why didn’t it help?* The read came before it.',
       },
     ],
   },

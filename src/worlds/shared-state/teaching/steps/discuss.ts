@@ -28,7 +28,7 @@ export const discuss: readonly Step<SharedStatePresetId>[] = [
       },
     ],
     notes:
-      'First take a vote: *do you send before the commit, or after it?* In production this bug is a rare “not found” for a row that is there when you look.',
+      'First take a vote: *do you send before the commit, or after it?* Neither order is safe. In production, sending first shows up as a rare “not found” for a row that is there when you look.',
   },
   {
     kind: 'ask',
@@ -44,7 +44,7 @@ export const discuss: readonly Step<SharedStatePresetId>[] = [
     misconception: 'A rollback also takes back the message.',
     minutes: 4,
     notes:
-      'Two minutes in pairs. Put one example of each order on the screen, and ask: *who would notice if only one half happened?* Keep the outbox for the Test stage.',
+      'Two minutes in pairs. Put one example of each order on the screen, and ask: *who would notice if only one half happened?* Usually a customer, because neither system reports an error. Keep the outbox for the Test stage.',
     mentions: [{ of: ['outbox'], text: 'Keep the outbox for the Test stage.' }],
   },
 ];

@@ -51,7 +51,7 @@ export const discuss: readonly Step<StreamsPresetId>[] = [
             question:
               'Your service makes thumbnails, and their order doesn’t matter. Would you choose a log or a queue?',
             answer:
-              'A queue gives each job to any free worker and retries jobs individually. A log gives you ordering and replay, but one slow record delays its whole partition. If you don’t need ordering or replay, a queue like Workshop 1’s is simpler.',
+              'A queue gives each job to any free worker and retries jobs individually. A log gives you ordering and replay, but one slow record delays its whole partition. If you don’t need ordering or replay, a queue is simpler.',
             misconception: 'A log can do everything that a queue can.',
             minutes: 3,
             notes: 'Ask why their team chose what it has.',

@@ -21,7 +21,7 @@ export const implement: readonly Step<StreamsPresetId>[] = [
     minutes: 13,
     replaces: ['hundred-crashes'],
     sections: ['rule', 'attack'],
-    notes: `Work in pairs: one types, and before each change the other says which check will turn green. They swap after each green check. Ask: *where does the next owner start?* Quick pairs run the stress test, or write the assignor.
+    notes: `Work in pairs: one types, and before each change the other says which check will turn green. They swap after each green check. Ask: *where does the next owner start?* At the committed offset. Quick pairs run the stress test, or write the assignor.
 
 The starter commits the last processed offset. So each new owner repeats a record, because a commit names the **next** record to read. Many pairs then commit the end of the batch, and lose the record that failed. You want to hear someone say: “the first one that isn’t done, or else the last plus one”.
 

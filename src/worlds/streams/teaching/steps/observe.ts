@@ -39,7 +39,7 @@ const moreConsumers: Step<StreamsPresetId> = {
   id: 'more-consumers',
   title: 'More consumers',
   preset: 'six-consumers',
-  say: 'Records arrive faster than they can be processed, so the lag grows. Adding workers helped in Workshop 2, so let’s try {consumers} consumers.',
+  say: 'Records arrive faster than they can be processed, so the lag grows. With a queue, you’d add workers, so let’s try {consumers} consumers.',
   minutes: 2.5,
   sections: ['six-consumers'],
   more: [
@@ -95,7 +95,7 @@ export const observe: readonly Step<StreamsPresetId>[] = [
               'A short timeout mistakes a briefly frozen consumer for a crashed one. A rebalance moves its partitions, but it wakes up and keeps working on its old batch. Kafka’s default timeout is 45 seconds, but the group doesn’t wait for it when a consumer stops cleanly.',
             misconception: 'A shorter timeout only makes recovery faster.',
             minutes: 3,
-            notes: 'It is the timeout trade-off of Workshop 3. A consumer that stops cleanly tells the coordinator.',
+            notes: 'Every failure detector has this trade-off. A consumer that stops cleanly tells the coordinator.',
           },
           {
             kind: 'run',
@@ -130,7 +130,8 @@ export const observe: readonly Step<StreamsPresetId>[] = [
       {
         of: ['idempotent-consumer'],
         text: 'This run and the next step’s options each add a row.',
-        otherwise: 'This run is its first row. Ask what committing after processing would add.',
+        otherwise:
+          'This run is its first row. Ask what committing after processing would add: no loss, but duplicates.',
       },
     ],
   },
@@ -142,7 +143,7 @@ export const observe: readonly Step<StreamsPresetId>[] = [
     minutes: 4.5,
     sections: ['commit-modes', 'commit-outcomes'],
     notes:
-      'The check and the write must be one atomic step, such as an insert with a unique key. Ask: *which id would you use at work?* Kafka’s `enable.idempotence` doesn’t do this: it only stops a producer’s retries from writing a record twice.',
+      'The check and the write must be one atomic step, such as an insert with a unique key. Ask: *which id would you use at work?* Use one that the producer sets, such as an order’s id, so that it survives a resend. Kafka’s `enable.idempotence` doesn’t do this: it only stops a producer’s retries from writing a record twice.',
     choice: loseAndRepeatNothing,
     replaces: [commitAfter],
     more: [
@@ -186,7 +187,7 @@ export const observe: readonly Step<StreamsPresetId>[] = [
     minutes: 3.5,
     sections: ['hot-key'],
     notes:
-      'Ask: *does an album need that order? Does a bank account?* In a live room with time to spare, press *Tools* and *Keep playing*, and switch on “Everyone may break it” for a minute. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
+      'Ask: *does an album need that order? Does a bank account?* An album doesn’t, but an account’s transactions do. In a live room with time to spare, press *Tools* and *Keep playing*, and switch on “Everyone may break it” for a minute. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
     ifRunningLate: 'Run only the right option.',
     choice: spreadAHotKey,
     more: [

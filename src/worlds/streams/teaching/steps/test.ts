@@ -64,7 +64,7 @@ export const test: readonly Step<StreamsPresetId>[] = [
     sections: ['zombie'],
     goal: wakeAZombie,
     notes:
-      'These consumers commit only processed records, as the exercise’s rule does. Point at the generation above them, and ask: *who checks that number?* Then say that the database needs a check of its own. To show that, press *Tools* and *Try the fix*.',
+      'These consumers commit only processed records, as the exercise’s rule does. Point at the generation above them, and ask: *who checks that number?* Only Kafka does, and only for commits. Then say that the database needs a check of its own. To show that, press *Tools* and *Try the fix*.',
     mentions: [{ of: ['which-offset'], text: ', as the exercise’s rule does' }],
     more: [{ label: 'Try the fix', steps: [storageChecksOffsets] }],
   },

@@ -126,7 +126,7 @@ export const context: readonly Step<WorkQueuePresetId>[] = [
       },
     ],
     notes:
-      'If someone says “so use a lock”, that’s a good start. Ask what happens when the worker that holds the lock crashes. The next run gives the queue’s answer, and Workshop 3 is all about it.',
+      'If someone says “so use a lock”, that’s a good start. Ask what happens when the worker that holds the lock crashes: nobody releases it. The next run gives the queue’s answer, and Workshop 3 is all about it.',
     sections: ['two-grab-one'],
   },
   {

@@ -65,7 +65,7 @@ const deliveryLimit: Step<WorkQueuePresetId> = {
             'The queue counts deliveries, not failures. An error, a crash and a slow worker each use up a delivery. In SQS, so does viewing the message in the console. The job only becomes a dead letter when its fourth delivery is due.',
           misconception: 'The queue counts failures.',
           notes:
-            'If the third worker crashed, the job moves when its visibility timeout ends. Ask what happens to a valid job whose worker is restarted three times by deploys. RabbitMQ’s `delivery-limit` counts only redeliveries, so three allows four attempts there.',
+            'If the third worker crashed, the job moves when its visibility timeout ends. Ask what happens to a valid job whose worker is restarted three times by deploys: it becomes a dead letter too. RabbitMQ’s `delivery-limit` counts only redeliveries, so three allows four attempts there.',
         },
       ],
     },
@@ -87,7 +87,7 @@ export const discuss: readonly Step<WorkQueuePresetId>[] = [
       'In the picture, job 1 exists only in its worker’s memory, so a crash would lose it. The same goes for an in-memory channel or a fire-and-forget task. In SQS, the job stays in the queue, hidden, until it’s deleted.',
     misconception: 'Taking a job removes it from the queue, and a failure puts it back.',
     notes:
-      'Have everyone write before they talk, because a guess that isn’t written down soon turns into “I knew that”. Let them talk in pairs, then hear two or three answers without judging them. Ask: *and if the worker crashes?* If they disagree, go back to the first run and to the crash. If nobody makes the common mistake, move on.',
+      'Have everyone write before they talk, because a guess that isn’t written down soon turns into “I knew that”. Let them talk in pairs, then hear two or three answers without judging them. Ask: *and if the worker crashes?* A job that was only in its memory is lost, and one that is still in the queue comes back. If they disagree, go back to the first run and to the crash. If nobody makes the common mistake, move on.',
     sections: ['discuss'],
     mentions: [
       { of: ['recap'], text: 'You’ll see your answer again later.' },
@@ -124,7 +124,8 @@ export const discuss: readonly Step<WorkQueuePresetId>[] = [
     preset: 'poison',
     minutes: 3,
     say: 'Backoff helps with **transient** (temporary) failures. But job 3, `passport-3.jpg`, is corrupt and fails every time. This queue keeps jobs in order, so a failed job returns to the front.\n\nWatch jobs 3 and 4.',
-    notes: 'Ask: *what would you do with passport-3.jpg?* They will write that fix themselves, in the level *Poison*.',
+    notes:
+      'Ask: *what would you do with passport-3.jpg?* Set it aside after a few deliveries, and alert someone. They will write that fix themselves, in the level *Poison*.',
     sections: ['poison'],
     mentions: [
       { of: ['exponential', 'herd-with-jitter'], text: 'Backoff helps with', otherwise: 'Retries help with' },

@@ -92,7 +92,7 @@ People often try these first. *50 immediate attempts*: survives nothing and keep
 
 With the sliders these settings work: backoff from a base of about half a second, doubled each time, with a cap above the length of the outage; one or two more attempts than in the scenario *Retry with backoff*; full jitter; and as many deliveries as attempts.
 
-After the stress test, ask: *would you ship 97 of 100?*`,
+After the stress test, ask: *would you ship 97 of 100?* Not if the other three lose jobs, because production runs far more than a hundred days.`,
   ifRunningLate: 'After ten minutes, read the first hint aloud.',
   sections: ['your-turn', 'rule', 'designed', 'attack'],
   replaces: ['your-turn', 'designed', 'stress-test', 'stress-test-sliders'],

@@ -22,7 +22,7 @@ const requeue: Step<WorkQueuePresetId> = {
   minutes: 2,
   say: 'Would another worker help? A failed job now joins the end of the queue, where any worker can pick it up. It still gets {maxAttempts} attempts.\n\nThe photo store goes down for {script.outage..recover}. Watch the jobs that fail.',
   notes:
-    'Ask for a show of hands before the run: all jobs saved, some, or none? RabbitMQ usually requeues at the front instead, so a job uses up its attempts sooner.',
+    'Ask for a show of hands before the run: all jobs saved, some, or none? Only some are. RabbitMQ usually requeues at the front instead, so a job uses up its attempts sooner.',
   sections: ['requeue'],
 };
 
@@ -96,7 +96,7 @@ export const observe: readonly Step<WorkQueuePresetId>[] = [
     minutes: 4,
     say: '',
     notes:
-      'All the jobs use the same backoff. The chart counts the calls to the store, which serves {dependencyConcurrency} at a time and refuses the rest. Before the vote, ask why it is idle between the waves. Afterwards, say that the average wait halves, so jitter needs one or two extra attempts.',
+      'All the jobs use the same backoff. The chart counts the calls to the store, which serves {dependencyConcurrency} at a time and refuses the rest. Before the vote, ask why it is idle between the waves: every job is waiting out the same delay. Afterwards, say that the average wait halves, so jitter needs one or two extra attempts.',
     sections: ['herd-with-jitter'],
     choice: breakUpAHerd,
     replaces: [herd],

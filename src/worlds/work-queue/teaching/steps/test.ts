@@ -66,7 +66,7 @@ export const test: readonly Step<WorkQueuePresetId>[] = [
     replaces: ['queue-deduplicates'],
     removedFields: { 'queue-deduplicates': 'The queue removes duplicates. Can a job still be done twice?' },
     notes:
-      'No timeout can rule out a second delivery, so the last protection has to be where the result is stored. Checking the key and storing the result must be one atomic step: with a lookup and then an insert, both workers can pass the lookup. Ask what the key would be for resizing a photo, charging a card or sending an email. The sentence to remember: “exactly once” usually means at-least-once delivery plus an idempotent effect.',
+      'No timeout can rule out a second delivery, so the last protection has to be where the result is stored. Checking the key and storing the result must be one atomic step: with a lookup and then an insert, both workers can pass the lookup. Ask what the key would be for resizing a photo, charging a card or sending an email: the photo’s id, the order’s id, and the id of the event that the email is about. The sentence to remember: “exactly once” usually means at-least-once delivery plus an idempotent effect.',
     sections: ['idempotent'],
     more: [{ label: 'Exactly once, deploys and batches', steps: [exactlyOnce] }],
   },

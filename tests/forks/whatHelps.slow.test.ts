@@ -94,6 +94,13 @@ it('tries an earlier fix before the fault, and not before its repair', () => {
 
 it('does not claim that nothing helps if it had to drop trials', () => {
   const { help, lines } = askWhatHelps(limitForks(openLink(FAILURES), 10, /set/));
-  expect(help).toEqual({ groups: [], hasTroubleAhead: true, isOver: false, isComplete: false });
+  expect(help).toEqual({
+    groups: [],
+    helpful: [],
+    endMicros: expect.any(Number),
+    hasTroubleAhead: true,
+    isOver: false,
+    isComplete: false,
+  });
   expect(lines).toEqual([expect.stringMatching(/too busy/)]);
 });

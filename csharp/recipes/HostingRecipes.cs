@@ -20,8 +20,8 @@ public abstract class HostingRecipes(WebApplicationBuilder builder)
         #region load-shedding-limiter
         builder.Services.AddRateLimiter(o => o.AddConcurrencyLimiter("work", limit =>
         {
-            limit.PermitLimit = 8; // at a time, in this process
-            limit.QueueLimit = 16; // waiting; the rest get 503
+            limit.PermitLimit = 4; // at a time, in this process
+            limit.QueueLimit = 4; // waiting; the rest get 503
         }));
         var app = builder.Build();
         app.UseRateLimiter();

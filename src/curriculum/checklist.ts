@@ -1,3 +1,8 @@
-/** A recap's `say`. Its items are also its `mentions`, so that a plan keeps only those that it teaches. */
-export const formatChecklist = (items: readonly { readonly text: string }[]): string =>
-  items.map(({ text }) => `- ${text}`).join('\n');
+import type { Check, ReadStep } from './step.ts';
+
+/** A recap's `say`, which has only the questions, so that it fits a wall. */
+export const formatChecklist = (checks: readonly Check[]): string => checks.map(({ text }) => `- ${text}`).join('\n');
+
+/** The checklist for someone's own device, and for their take-home. */
+export const formatFullChecklist = ({ checks = [] }: ReadStep): string =>
+  checks.map(({ text, whereToLook }) => `- ${text} ${whereToLook}`).join('\n');

@@ -2,6 +2,7 @@ import { describeDotnetSdk, NODE_REQUIREMENT } from '../package/requirements.ts'
 import { type Contingency, PLAYGROUND_STEP_ID } from './lesson.ts';
 import type { Plan } from './plan.ts';
 import { isExercise, type Step } from './step.ts';
+import { SAVE_TAKE_HOME } from './takeHome.ts';
 
 /** The SDK that people need to do these steps in C#. Undefined if nobody writes code. */
 export function findDotnetSdk(steps: readonly Step[]): string | undefined {
@@ -31,8 +32,8 @@ export const getPreparationSteps = (steps: readonly Step[], plan: Plan): readonl
   'At a goal, each phone tries by itself until you press “Show a solution”. At a choice, the room votes, and the screen runs the options by their votes.',
 ];
 
-/** For the notes of a workshop's last step. */
-export const TAKE_HOME_NOTES = 'Before people leave, ask them to press *Download my work* on their own devices.';
+/** For the notes of each step that offers the take-home. */
+export const TAKE_HOME_NOTES = `Before people leave, ask them to press *${SAVE_TAKE_HOME}* on their own devices, and wait until they have the file.`;
 
 /** Opens the notes of a workshop's first step with the editor. */
 export const PAIRING_NOTES =

@@ -90,6 +90,7 @@ function createPlannedContent(content: WorkshopContent, planned: readonly Placed
       ...step,
       ...Object.fromEntries(texts),
       ...(more && { more }),
+      ...(step.kind === 'read' && step.checks && { checks: step.checks.filter(isKept) }),
       ...(step.kind === 'read' && step.moreFixes && { moreFixes: step.moreFixes.filter(isKept) }),
     };
   }

@@ -90,6 +90,13 @@ type OperatorSection = {
   readonly page: { readonly id: PageId; readonly title: string };
 };
 
+/** An item of a recap's checklist. It is also one of the step's `mentions`, so a plan keeps only what it teaches. */
+export type Check = Mention & {
+  /** A question about the reader's own system. */
+  readonly text: string;
+  readonly whereToLook: string;
+};
+
 export type ReadStep<Id extends string = string> = StillStep<Id> & {
   readonly kind: 'read';
   readonly say: string;
@@ -97,6 +104,8 @@ export type ReadStep<Id extends string = string> = StillStep<Id> & {
   readonly isContinuation?: true;
   /** A figure or table below the text. `takeaways` ends a workshop. */
   readonly part?: 'photo' | 'names' | 'ladder' | 'policies' | 'takeaways';
+  /** For `takeaways`. */
+  readonly checks?: readonly Check[];
   /** For `takeaways`: fixes to list although the main path doesn't play them. */
   readonly moreFixes?: readonly (TaughtFix & AboutSteps)[];
   /** For `takeaways`. */

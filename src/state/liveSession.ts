@@ -61,8 +61,6 @@ export type ParticipantSession = LiveSessionBase & {
   readonly Vote: ComponentType;
   /** Makes sending a text field to the presenter the step's task. */
   readonly SendTask: ComponentType<{ readonly field: string; readonly text: string }>;
-  /** Offers to save the workshop's runs and the participant's own work as one page. */
-  readonly TakeHome: ComponentType;
 };
 
 /** What a live session adds to the page. The components are passed in, so that a static site never loads their code. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { formatChecklist } from '../../src/curriculum/checklist.ts';
 import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
 import { resolvePlan } from '../../src/curriculum/resolvePlan.ts';
 import type { ReadStep, Step } from '../../src/curriculum/step.ts';
@@ -34,6 +35,17 @@ describe.each(workshops)('the plans of $lesson.id', ({ content, path, main, plac
     ];
     const ids = [...steps.flatMap((step) => step.needs ?? []), ...marked.flatMap(({ of }) => of ?? [])];
     expect(ids.filter((id) => !path.all.has(id))).toEqual([]);
+  });
+
+  it('check the reader’s own system with questions, and say where to look', () => {
+    for (const { text, whereToLook } of recap.checks!) {
+      expect.soft(text).toMatch(/\byour?\b.*\?$/);
+      expect.soft(whereToLook).toMatch(/^Look for /);
+    }
+    for (const ids of [content.shortPlans![45], content.shortPlans![20]]) {
+      const { say, checks } = getPlannedSteps(content, ids).at(-1) as ReadStep;
+      expect(formatChecklist(checks!)).toBe(say);
+    }
   });
 
   it('find each mention once in its step', () => {
@@ -87,9 +99,9 @@ describe.each(workshops)('the plans of $lesson.id', ({ content, path, main, plac
       }
   });
 
-  it('recommend nothing in a recap that stands alone, except homework', () => {
+  it('recommend nothing in a recap that stands alone', () => {
     expect(getPlannedSteps(content, ['recap'])).toHaveLength(1);
-    expect(getChecklist(content, ['recap']).replace(/^- \*\*Homework.*/, '')).toBe('');
+    expect(getChecklist(content, ['recap'])).toBe('');
     expect(getTaughtFixes(resolvePlan(content, { steps: ['recap'] }).content)).toEqual([]);
   });
 

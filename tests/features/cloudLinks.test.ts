@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest';
 import { getCloudLinks } from '../../src/features/lessons/takeaways/cloudLinks.ts';
 
+it('a plan links only the services that behave like a run that it plays', () => {
+  const links = getCloudLinks(2, ['one-slow-worker', 'more-than-they-can-do']).flatMap((provider) => provider.links);
+  expect(links.map(({ title }) => title)).toEqual(['Application Gateway', 'Cloud Load Balancing']);
+  expect(getCloudLinks(1, ['naive'])).toEqual([]);
+});
+
 it.each([
   [1, 'SQS', 's=defaults-sqs'],
   [2, 'Auto Scaling groups', 's=busy-scale-in'],

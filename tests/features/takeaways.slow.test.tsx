@@ -3,6 +3,7 @@ import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
 import type { ReadStep } from '../../src/curriculum/step.ts';
 import { collectTakeaways } from '../../src/features/lessons/takeaways/collect.ts';
 import { toMarkdown } from '../../src/features/lessons/takeaways/markdown.ts';
+import { createTakeHome } from '../../src/features/lessons/takeaways/takeHome.ts';
 import { TECH_STACKS, type TechStack } from '../../src/recipes/techStack.ts';
 import { loadCatalogue } from '../../src/state/catalogues.ts';
 import { failureNames } from '../../src/worlds/registry/failureNames.prepared.ts';
@@ -17,7 +18,7 @@ async function getNotes(world: string, stack: TechStack): Promise<string> {
   const steps = getLessonPath(content).main.map(({ step }) => step);
   const step = steps.find((other): other is ReadStep => other.kind === 'read' && other.part === 'takeaways')!;
   const takeaways = collectTakeaways({ title: 'Notes', step, content }, true);
-  return toMarkdown(takeaways, { stack, siteUrl: 'https://example.org/lockstep/' });
+  return toMarkdown(createTakeHome(takeaways, { stacks: [stack], hasLinks: true }), 'https://example.org/lockstep/');
 }
 
 describe.each(WORLD_IDS)('the notes of %s', (world) => {
@@ -28,6 +29,16 @@ describe.each(WORLD_IDS)('the notes of %s', (world) => {
     expect(headings.filter((heading) => notes.includes(`\n- ${heading}.`))).toEqual([]);
     expect(notes).not.toMatch(/Run against|Accepted by|Names checked|not observed/);
   });
+});
+
+test.each(TECH_STACKS)('the code for %s says where its token comes from, and how to size its limit', async (stack) => {
+  const election = await getNotes('leader-election', stack);
+  expect(election).toMatch(/`@?token` is the fencing token.*`leaseTransitions`/);
+  expect(election).not.toContain('simulation');
+  const balancing = await getNotes('distribution', stack);
+  expect(balancing).toMatch(/rate at which you finish them, times how long a client will wait.*fewer than 10/);
+  const limits = [...balancing.matchAll(/(?:PermitLimit = |limit\.QueueLimit = |maxConcurrentCalls\()(\d+)/g)];
+  expect(limits.reduce((sum, [, limit]) => sum + Number(limit), 0)).toBeLessThan(10);
 });
 
 test('only code that was not run is marked', async () => {

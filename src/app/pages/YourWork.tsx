@@ -14,7 +14,7 @@ export function YourWork() {
         Take your programs, progress, answers, dares and lessons to another browser or address, in one file. Opening the
         file adds to what’s already there, and doesn’t replace or run anything.
       </p>
-      <WorkButtons canOpen />
+      <WorkButtons />
       {dialog}
     </section>
   );

@@ -18,7 +18,6 @@ import {
   ParticipantClientContext,
   ProgramBar,
   SendTask,
-  TakeHome,
   Vote,
   WaitingScreen,
 } from './participantComponents.tsx';
@@ -92,7 +91,6 @@ function createParticipantSession(client: ParticipantClient): ParticipantSession
     Badge: FollowButton,
     FollowingBar,
     SendTask,
-    TakeHome,
     Vote,
   };
 }

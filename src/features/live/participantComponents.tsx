@@ -208,28 +208,3 @@ export function SendTask({ field, text }: { readonly field: string; readonly tex
   });
   return null;
 }
-
-const loadTakeHome = () => import('./participantSummary.ts');
-
-export function TakeHome() {
-  const client = useClient();
-  const [hasFailed, setFailed] = useState(false);
-  // Preload, because the live server may be gone by the time of the click.
-  useEffect(() => void loadTakeHome().catch(() => {}), []);
-  const save = async () => {
-    const module = await loadTakeHome().catch(() => undefined);
-    setFailed(module === undefined);
-    module?.saveParticipantSummary(client);
-  };
-  return (
-    <p className={styles.summaryDownload}>
-      Today’s runs, your written answers and your code, on one page:{' '}
-      <Button size="small" onClick={save}>
-        Save it
-      </Button>
-      <span role="status">
-        {hasFailed && ' This needs a connection to the screen. Try again in a moment, or reload the page.'}
-      </span>
-    </p>
-  );
-}

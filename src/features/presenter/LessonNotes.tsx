@@ -5,6 +5,7 @@ import { findStep, getLessonPath, type PlacedStep } from '../../curriculum/lesso
 import { BREAK_MINUTES, getSchedule, type ScheduledStep } from '../../curriculum/schedule.ts';
 import { getStages } from '../../curriculum/stages.ts';
 import { isPlayed } from '../../curriculum/step.ts';
+import { offersTakeHome } from '../../curriculum/takeHome.ts';
 import type { WorkshopContent } from '../../curriculum/workshop.ts';
 import { getLiveUrl } from '../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
@@ -96,7 +97,7 @@ export function LessonNotes(props: LessonNotesProps) {
           <strong>{`After this step, take a break of ${BREAK_MINUTES} minutes.`}</strong>
         </p>
       )}
-      {placed === main.at(-1) && <StepMarkup step={step}>{TAKE_HOME_NOTES}</StepMarkup>}
+      {offersTakeHome(main, step) && <StepMarkup step={step}>{TAKE_HOME_NOTES}</StepMarkup>}
       <nav className={styles.ways} aria-label="Other steps">
         {next && (
           <Button kind="plain" size="small" onClick={() => goTo(next.step.id)}>

@@ -107,7 +107,7 @@ export function RecipePreview({ source }: { readonly source: FixCode }) {
 type StackProps = { readonly source: RecipeSource; readonly stack: TechStack; readonly checks: CheckDetail };
 
 /** The blocks that a stack needs, without any control but their own. */
-export function RecipeCode({ source, stack, checks, tools }: StackProps & { readonly tools?: ReactNode }) {
+function RecipeCode({ source, stack, checks, tools }: StackProps & { readonly tools?: ReactNode }) {
   const { main, note } = getRecipe(source, stack);
   return (
     <div className={styles.recipe}>

@@ -1,13 +1,13 @@
 import { useEffect, useRef, useState } from 'react';
-import { getOtherSiteUrl, isServedLive } from '../../state/absoluteUrl.ts';
+import { isServedLive } from '../../state/absoluteUrl.ts';
 import { Button, DownloadIcon, OpenIcon, StatusLine } from '../../ui/index.ts';
 import { openWorkFile, WORK_LOAD_FAILED, workActions } from './lazyWork.ts';
 import styles from './Work.module.css';
 
-export const EVICTION_WARNING = 'Safari deletes your work after seven days of browsing without a visit to this site.';
+const EVICTION_WARNING = 'Safari deletes your work after seven days of browsing without a visit to this site.';
 
 /** Returns the function that downloads the work, and resolves to a sentence about the result. */
-export function useWorkDownload(): () => Promise<string> {
+function useWorkDownload(): () => Promise<string> {
   useEffect(() => {
     // Preload, because a room's server may be gone by the time of the click. The click reports a failure.
     if (isServedLive()) workActions.load().catch(() => {});
@@ -18,8 +18,8 @@ export function useWorkDownload(): () => Promise<string> {
   };
 }
 
-/** *Download my work*, and *Open my work* if `canOpen` is set. */
-export function WorkButtons({ canOpen = false }: { readonly canOpen?: boolean }) {
+/** *Download my work* and *Open my work*. */
+export function WorkButtons() {
   const input = useRef<HTMLInputElement>(null);
   const [status, setStatus] = useState<string>();
   const download = useWorkDownload();
@@ -29,48 +29,21 @@ export function WorkButtons({ canOpen = false }: { readonly canOpen?: boolean })
       <Button icon={<DownloadIcon />} onClick={() => void download().then(setStatus)}>
         Download my work
       </Button>
-      {canOpen && (
-        <>
-          <Button icon={<OpenIcon />} onClick={() => input.current?.click()}>
-            Open my work …
-          </Button>
-          <input
-            ref={input}
-            type="file"
-            aria-label="Work file"
-            hidden
-            onChange={({ target }) => {
-              const file = target.files?.[0];
-              if (file !== undefined) void openWorkFile(file).then(setStatus);
-              target.value = '';
-            }}
-          />
-        </>
-      )}
+      <Button icon={<OpenIcon />} onClick={() => input.current?.click()}>
+        Open my work …
+      </Button>
+      <input
+        ref={input}
+        type="file"
+        aria-label="Work file"
+        hidden
+        onChange={({ target }) => {
+          const file = target.files?.[0];
+          if (file !== undefined) void openWorkFile(file).then(setStatus);
+          target.value = '';
+        }}
+      />
       <StatusLine>{status}</StatusLine>
-    </div>
-  );
-}
-
-/** For the end of a workshop. */
-export function WorkOffer() {
-  const site = getOtherSiteUrl();
-  return (
-    <div className={styles.offer}>
-      <p>
-        {isServedLive()
-          ? 'Your work is saved under this room’s address, so download it before you leave.'
-          : 'Your work is saved only in this browser.'}{' '}
-        To continue elsewhere, open the downloaded file on the Workshops page
-        {site && (
-          <>
-            {' '}
-            of <span translate="no">{site}</span>
-          </>
-        )}
-        .
-      </p>
-      <WorkButtons />
     </div>
   );
 }

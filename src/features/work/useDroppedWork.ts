@@ -7,7 +7,7 @@ export function useDroppedWork(): void {
     function onDrag(event: DragEvent): void {
       if (!event.dataTransfer?.types.includes('Files')) return;
       const file = event.dataTransfer.files[0];
-      const isInEditor = event.defaultPrevented && !/\.json$/i.test(file?.name ?? '');
+      const isInEditor = event.defaultPrevented && !/\.(?:json|html?)$/i.test(file?.name ?? '');
       event.preventDefault();
       if (event.type === 'drop' && file !== undefined && !isInEditor) void openWorkFile(file);
     }

@@ -5,6 +5,7 @@ import { accept, describeValue, refuse } from '../../simulation/scenarios/valida
 import { isWorkFile, WORK_FORMAT } from '../../simulation/scenarios/workFileFormat.ts';
 import { isObject, tryParseJson } from '../../utils/values.ts';
 import { ENTRY_KINDS, type Entry, type EntryKind, findEntryKind, parseEntry } from './entries.ts';
+import { extractWorkFile } from './workPage.ts';
 
 /** Raise it for a new kind of entry or a new program, which an older page would call damage. Keep reading the old ones. */
 const WORK_VERSION = 3;
@@ -53,8 +54,22 @@ export async function readWorkFile(file: InputFile): Promise<Checked<readonly En
   const buffer = await file.arrayBuffer().catch(() => undefined);
   if (buffer === undefined) return refuse('file', `${name} could not be read: choose it again`);
   const text = decodeText(new Uint8Array(buffer), name);
-  return text.ok ? parseWork(text.value, name) : text;
+  if (!text.ok) return text;
+  if (!text.value.trimStart().startsWith('<')) return parseWork(text.value, name);
+  const work = extractWorkFile(text.value);
+  if (work !== undefined) return parseWork(work, name);
+  if (!isWorkFile(text.value)) return refuseFormat(text.value, name);
+  return refuse(
+    'syntax',
+    `${name} is a take-home whose progress is missing or damaged. Try the copy that you first saved`,
+  );
 }
+
+const refuseFormat = (text: string, name: string) =>
+  refuse(
+    'format',
+    `${name} ${text.trim() === '' ? 'is empty' : 'isn’t saved work'}: expected a file from “Download my work” or “Save my take-home”`,
+  );
 
 function refuseSyntax(text: string, name: string) {
   // The scenarios' parser finds the line, but its limits are too low for the largest work files.
@@ -66,11 +81,7 @@ function refuseSyntax(text: string, name: string) {
 function parseWork(text: string, name: string): Checked<readonly Entry[]> {
   const content = tryParseJson(text);
   if (content === undefined && isWorkFile(text)) return refuseSyntax(text, name);
-  if (!isObject(content) || content.format !== WORK_FORMAT)
-    return refuse(
-      'format',
-      `${name} ${text.trim() === '' ? 'is empty' : 'isn’t saved work'}: expected a file from “Download my work”`,
-    );
+  if (!isObject(content) || content.format !== WORK_FORMAT) return refuseFormat(text, name);
 
   const refuseDamage = (where: string, detail: string) => refuse(where, `${name} is damaged. ${detail}`);
   const { version, work } = content;

@@ -5,7 +5,10 @@ import { DOTNET } from '../techStack.ts';
 
 /** Source: the renewal loop of `LeaderElector` in kubernetes/client-go, kubernetes-client/csharp and /java. */
 const MARGIN_TRAP =
-  'Your margin for clock drift is 3 s, not the simulation’s 5 s: the Go, C# and Java clients wait one retry period before the renew deadline starts (15 − 2 − 10).';
+  'With these values, your margin for clock drift is 3 s: the 15 s lease, minus the 10 s renew deadline, minus one 2 s retry period, which the Go, C# and Java clients wait before that deadline starts.';
+
+const describeToken = (name: string): string =>
+  `\`${name}\` is the fencing token, a number that rises with each new leader. Get it from your lease once, when you start to lead. A Kubernetes Lease counts it in \`leaseTransitions\`; check in the same read that you’re the holder. In a lease table, add 1 to a column whenever the holder changes.`;
 
 export const leaderElectionRecipes = {
   lease: {
@@ -18,7 +21,7 @@ export const leaderElectionRecipes = {
         language: 'csharp',
         code: getRegion('lease'),
         excerpts: [['new LeaderElector', 'OnStartedLeading', 'LeadAsync', 'OnStoppedLeading']],
-        trap: `The elector only raises events; your work must stop on the token. The pod’s role needs \`get\`, \`create\` and \`update\` on \`leases\`. ${MARGIN_TRAP} This client doesn’t check it.`,
+        trap: `The elector only raises events; your work must stop when its cancellation token fires. The pod’s role needs \`get\`, \`create\` and \`update\` on \`leases\`. ${MARGIN_TRAP} This client doesn’t check it.`,
       },
       {
         stacks: ['java'],
@@ -88,6 +91,7 @@ UPDATE leases SET expires = '-infinity' WHERE name = 'scheduler' AND holder = @m
         language: 'csharp',
         code: getRegion('fencing-ef-core'),
         excerpts: [['db.Assignments', '.Where', '.ExecuteUpdateAsync']],
+        note: describeToken('token'),
         trap: 'The check must be inside the write. Use `<=`, or the leader’s own second write fails. A missing row also gives 0 rows, so create it first or upsert. A row is protected only after the new leader has written to it.',
       },
       {
@@ -100,7 +104,7 @@ INSERT INTO assignments (id, worker, token) VALUES (@id, @worker, @token)
 ON CONFLICT (id) DO UPDATE SET worker = excluded.worker, token = excluded.token
 WHERE assignments.token <= excluded.token; -- 0 rows: step down`,
         excerpts: [['INSERT', 'ON CONFLICT', 'WHERE']],
-        note: '`@token` is the number that the lease’s `UPDATE` returns.',
+        note: describeToken('@token'),
         trap: 'The check must be inside the write. Use `<=`, or the leader’s own second write fails. A row is protected only after the new leader has written to it.',
       },
       {
@@ -109,6 +113,7 @@ WHERE assignments.token <= excluded.token; -- 0 rows: step down`,
         check: compiled('AWSSDK.DynamoDBv2 4.1'),
         language: 'csharp',
         code: getRegion('fencing-dynamodb'),
+        note: describeToken('token'),
         trap: 'The check must be inside the write. Use `<=`, or the leader’s own second write fails. Without `attribute_not_exists`, the first write is refused. An item is protected only after the new leader has written to it.',
       },
       {

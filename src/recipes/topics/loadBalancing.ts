@@ -4,6 +4,10 @@ import { POLLY_FEE } from '../notes.ts';
 import type { Recipes } from '../recipe.ts';
 import { DOTNET, TECH_STACKS } from '../techStack.ts';
 
+/** Little's law. */
+const SIZING_RULE =
+  'Size the limit for your own service: admit fewer jobs than the rate at which you finish them, times how long a client will wait. At 5 jobs/s and a 2 s timeout, that’s fewer than 10.';
+
 export const loadBalancingRecipes = {
   'least-requests': {
     title: 'Send each job to the worker with the fewest outstanding requests',
@@ -226,6 +230,7 @@ outlier_detection: # in the cluster
         excerpts: [
           ['AddConcurrencyLimiter', '{', 'PermitLimit', 'QueueLimit', '}', 'UseRateLimiter', 'RequireRateLimiting'],
         ],
+        note: `${SIZING_RULE} That covers \`PermitLimit\` and \`QueueLimit\` together.`,
         trap: 'The policy does nothing without both `UseRateLimiter` and `RequireRateLimiting`, and nothing warns you.',
       },
       {
@@ -248,6 +253,7 @@ var bulkhead = Bulkhead.of("work", BulkheadConfig.custom()
     .maxConcurrentCalls(8).maxWaitDuration(Duration.ofMillis(100)).build());
 var result = bulkhead.executeCallable(() -> store(photo)); // answer BulkheadFullException with 503`,
         excerpts: [['Bulkhead.of', 'maxConcurrentCalls', 'executeCallable']],
+        note: SIZING_RULE,
         trap: 'Share one bulkhead between all requests. Defaults: 25 calls, no wait.',
       },
     ],

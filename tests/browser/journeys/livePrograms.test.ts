@@ -81,8 +81,10 @@ test('the wall counts typed and chosen programs across a restart, and both summa
   const kept = await download(wall, 'Keep this workshop');
   expect(kept).toContain(`${first.title}: passed by 2 of 2`);
   expect(kept).toContain('regressed');
-  const saved = await download(laptop, 'Save it');
-  expect(saved).toContain(`${first.title}: passed`);
+  await laptop.getByRole('link', { name: `${first.title}: fails` }).waitFor();
+  await button(laptop, 'Save my take-home').click();
+  const saved = await download(laptop, '.NET on AWS');
+  expect(saved).toContain(`${first.title}: fails`);
   expect(saved).toContain('// never run');
   for (const text of [MARK, 'Otter', 'never run', 'The runs']) expect(kept).not.toContain(text);
 });
@@ -102,8 +104,11 @@ test('a file from the learner’s own editor counts across reloads, beside their
   writeFileSync(file, `// from my editor\n${second.solution}`);
   const report = laptop.getByRole('region', { name: 'Your worker in mine.ts' });
   await report.getByRole('link', { name: `${second.title}: passes` }).waitFor();
-  const saved = await download(laptop, 'Save it');
-  for (const text of ['from my editor', 'from the laptop']) expect(saved).toContain(text);
+  await button(laptop, 'Save my take-home').click();
+  const saved = await download(laptop, '.NET on AWS');
+  expect(saved).toContain('from my editor');
+  const [, work] = /-data" content="\w+\.([^"]+)/.exec(saved)!;
+  expect(Buffer.from(work!, 'base64url').toString()).toContain('from the laptop');
 
   await openStep(wall, 'build');
   await wall.getByRole('region', { name: 'Levels passed' }).getByText(`${second.title} 1 of 1`).waitFor();

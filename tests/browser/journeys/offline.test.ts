@@ -50,11 +50,17 @@ test('a tour works offline', async ({ page, host }) => {
   await clickThrough(page);
 });
 
-test('a workshop’s last page works offline, and prints only itself, with its code wrapped', async ({ page, host }) => {
+test('a workshop’s last page works offline, and saves a file that prints with its code wrapped', async ({
+  page,
+  host,
+}) => {
   await cacheAndDisconnect(page, host);
   await page.goto(`${host.url}#/learn/06-shared-state?step=recap`);
   await reloadWhenIdle(page);
-  await button(page, '.NET on Azure').click();
+  await button(page, 'Save my take-home').click();
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, '.NET on Azure').click()]);
+  await page.goto('about:blank');
+  await page.setContent(readFileSync(await download.path(), 'utf8'));
   await page.emulateMedia({ media: 'print' });
   await page.setViewportSize({ width: 500, height: 800 });
   const blocks = page.locator('pre:visible');

@@ -122,7 +122,7 @@ liveTest('in a room, each phone plays the last step by itself, and the wall show
   await wall.getByRole('dialog').getByText('1 here').waitFor();
   await wall.keyboard.press('Escape');
   await wall.evaluate((hash) => location.assign(hash), RECAP);
-  await button(first, 'Save it').waitFor();
+  await button(first, 'Save my take-home').waitFor();
 
   await wall.keyboard.press('PageDown');
   await panel(wall).getByRole('heading', { name: 'Playground' }).waitFor();
@@ -148,7 +148,7 @@ liveTest('in a room, each phone plays the last step by itself, and the wall show
   await dare(first).waitFor();
 
   await button(wall, 'Previous step').click();
-  for (const phone of [first, latecomer]) await button(phone, 'Save it').waitFor();
+  for (const phone of [first, latecomer]) await button(phone, 'Save my take-home').waitFor();
 });
 
 liveTest('the wall counts a solved dare, and a following phone arms a button in another set-up', async ({ room }) => {

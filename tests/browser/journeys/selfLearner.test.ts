@@ -157,6 +157,8 @@ test.for(Object.entries(CORE_IDEAS))(
         await expect.poll(async () => (await readScreen(page)).label).not.toBe(label);
       } else if (label === 'Run checks') await solveExercise(page);
       else if (label.startsWith('Step ')) await stepToVerdict(page);
+      else if (label === 'Save my take-home')
+        await panel(page).getByRole('button', { name: 'Next', exact: true }).tap();
       else if (label === 'Play the game') await playGame(page);
       else if (/^(Next|Try the fix|Choose a fix|Try another fix)$/.test(label)) {
         if (hasRun) await fastForwardTo(panel(page).locator('[data-verdict]'));

@@ -35,15 +35,17 @@ test('a participant downloads their work offline, and opens it at another, plain
   await wall.getByRole('dialog').press('Escape');
   await goTo(wall, `${WORKSHOP}?step=recap`);
   const phone = await room.openParticipant({ ...PHONE, ...STILL });
-  await button(phone, 'Download my work').waitFor();
+  await button(phone, 'Copy as Markdown').waitFor();
   await waitForIdle(phone);
   const key = await phone.evaluate(() => {
-    localStorage.setItem('lockstep.build.client.code', '"// mine"');
+    localStorage.setItem('lockstep.build.worker.code', '"// mine"');
     return JSON.parse(localStorage.getItem('lockstep.phone')!);
   });
   await phone.context().setOffline(true);
-  const [download] = await Promise.all([phone.waitForEvent('download'), button(phone, 'Download my work').tap()]);
-  expect(readFileSync(await download.path(), 'utf8')).not.toContain(key);
+  await button(phone, 'Save my take-home').tap();
+  const [download] = await Promise.all([phone.waitForEvent('download'), button(phone, '.NET on AWS').tap()]);
+  const html = readFileSync(await download.path(), 'utf8');
+  for (const text of [key, 'href=', new URL(phone.url()).host]) expect(html).not.toContain(text);
 
   // Unlike localhost, this mocked address is no secure context.
   const home = await newDevice(browser, PHONE);

@@ -88,9 +88,10 @@ test('a trainer leads Workshop 1 from the first step to the last, with six phone
 
   await skipTo(notes, new RegExp(`^Reflect · ${RECAP.index + 1} `));
   const participantDownload = first.waitForEvent('download');
-  await first.getByRole('button', { name: 'Save it' }).click();
+  await press(first, 'Save my take-home');
+  await press(first, '.NET on AWS');
   const own = readFileSync(await (await participantDownload).path(), 'utf8');
-  expect(own).toContain('You bet on it.');
+  expect(own).toMatch(/Where you were (right|wrong)/);
   expect(own).toContain(ANSWER);
   const presenterDownload = presenter.waitForEvent('download');
   await notes.getByRole('button', { name: 'Keep this workshop' }).click();

@@ -77,7 +77,7 @@ test('the notes of a projected plan have its steps', async ({ open }) => {
   await button(notes, 'Next step: Check these on Monday').click();
   await expectPlace(page, '2 of 2');
   await notes.getByRole('heading', { name: '2 of 2' }).waitFor();
-  await notes.getByText('Download my work').first().waitFor();
+  await notes.getByText('Save my take-home').first().waitFor();
 });
 
 liveTest('a plan that is pasted into the join dialog reaches the phones and the remote', async ({ room }) => {

@@ -157,7 +157,7 @@ describe('the primary button', () => {
     ['06-shared-state', 'All scenarios', '#/scenarios'],
   ])('leads from the end of %s to %s', async (id, label, hash) => {
     open(`lesson=${id}&step=recap`);
-    await pressPrimary('Next');
+    await press('Next');
     await userEvent.click(await screen.findByRole('button', { name: label }));
     expect(location.hash.split('?')[0]).toBe(hash);
   });

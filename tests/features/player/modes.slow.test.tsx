@@ -24,7 +24,7 @@ describe('changing the mode', () => {
     for (const [query, mode, primary] of [
       ['s=sandbox-queue', 'playground'],
       ['lesson=01-work-queues&step=naive', 'scenario', 'Place your bet'],
-      ['lesson=01-work-queues&step=recap', 'text', 'Next'],
+      ['lesson=01-work-queues&step=recap', 'text', 'Save my take-home'],
       ['s=poison', 'scenario', 'Run it'],
     ] as const) {
       await follow(query);

@@ -30,6 +30,8 @@ async function openGraded() {
 
 it('grades the current draft, whatever has passed before, and copies it with the recipes and the rules', async () => {
   userEvent.setup();
+  document.documentElement.dataset.site = 'https://example.org/';
+  onTestFinished(() => void delete document.documentElement.dataset.site);
   store('stack', 'aws');
   store('build.worker.code', program.starter);
   store('build.worker.passed', ['failures', 'poison']);
@@ -40,7 +42,7 @@ it('grades the current draft, whatever has passed before, and copies it with the
   const markdown = await navigator.clipboard.readText();
   expect(markdown).toContain(program.starter.trimEnd());
   expect(markdown).toMatch(/^- \[Failures\]\(<http.*#\/build\/worker\?level=failures&r=1&.*&d=.*>\) — [Jj]ob \d/m);
-  expect(markdown).toMatch(/## Your worker.*## The fixes, for \.NET on AWS.*## Your rules.*\/\/ My rule/s);
+  expect(markdown).toMatch(/## The fixes, for \.NET on AWS.*## Your worker.*## Your rules.*\/\/ My rule/s);
 });
 
 /** An outage that never ends leaves the jobs in the queue. */

@@ -87,7 +87,7 @@ describe('a workshop’s last page', () => {
     expect(mistakes).toContain('Answer Wait longer after each failure');
     expect((await getSection('Your notes')).getByRole('blockquote').textContent).toBe(NOTE);
     expect(screen.queryByRole('img', { name: '' })).toBeNull();
-    expect(getPrimary()).toHaveTextContent('Next');
+    expect(getPrimary()).toHaveTextContent('Save my take-home');
   });
 
   it('leaves out a bet on a question that has changed its meaning, and has one on the new question', async () => {
@@ -117,7 +117,8 @@ describe('a workshop’s last page', () => {
     expect(markdown).toMatch(
       /The cost: .*\n\nSQS, in CloudFormation\. Run only against Moto, an AWS emulator\.\n\n```yaml\nJobs:/,
     );
-    expect(markdown).not.toMatch(/ServiceBus|Where you were wrong|\{\w+\}(?!["`])/);
-    expect(markdown.endsWith(`\n\n\`\`\`\`text\n${NOTE}\n\`\`\`\`\n`)).toBe(true);
+    const [notes] = markdown.split('\n## Our complete worker');
+    expect(notes).not.toMatch(/ServiceBus|Where you were wrong|\{\w+\}(?!["`])/);
+    expect(notes!.endsWith(`\n\n\`\`\`\`text\n${NOTE}\n\`\`\`\`\n`)).toBe(true);
   });
 });

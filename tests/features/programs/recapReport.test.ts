@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
+import { toMarkdown } from '../../../src/features/lessons/takeaways/markdown.ts';
 import { type DraftGrade, UNGRADED } from '../../../src/features/programs/recap/gradeDraft.ts';
-import { createReport } from '../../../src/features/programs/recap/report.ts';
-import { formatReport } from '../../../src/features/programs/recap/reportMarkdown.ts';
+import { createReport, type ProgramReport } from '../../../src/features/programs/recap/report.ts';
+import { createReportSection } from '../../../src/features/programs/recap/reportSections.ts';
+import { getCountedLevels } from '../../../src/state/fileReports.ts';
 import { workerProgram as program } from '../../../src/worlds/work-queue/teaching/program/program.ts';
 
 const { levels, starter } = program;
@@ -9,6 +11,17 @@ const poison = levels[1]!;
 const failure = { level: poison, sentence: 'Job 3 is lost.', hasOwnFaults: false, links: undefined };
 const PASSED: DraftGrade = { passed: levels, failures: [], isOver: true };
 const FAILED: DraftGrade = { passed: levels.slice(0, 1), failures: [failure], isOver: true };
+
+const formatReport = (report: ProgramReport) => toMarkdown(createReportSection(report), undefined);
+
+test('counts the same levels as a room’s record, when a later level passes after a failure', () => {
+  const passed = [levels[0]!, levels[2]!];
+  const report = createReport(program, [], 'code', { ...FAILED, passed });
+  const results = { failures: 'passed', poison: 1, outage: 'passed' } as const;
+  expect(getCountedLevels({ program: program.id, results })).toHaveLength(1);
+  expect(report.summary).toContain('1 of 5');
+  expect(report.levels.slice(0, 3).map(({ status }) => status)).toEqual(['passed', 'failed', 'uncounted']);
+});
 
 test.each<[string, string, DraftGrade, RegExp]>([
   ['the starter', `${starter}\n\n`, FAILED, /^This is still the starter/],
@@ -33,13 +46,13 @@ test.each([PASSED, FAILED, UNGRADED])('lists a level that the workshop leaves ou
 test('without a draft, offers every level and reports no result', () => {
   const report = createReport(program, [], undefined, UNGRADED);
   expect(report.offered).toHaveLength(levels.length);
-  expect(formatReport(report, '')).not.toMatch(/```|Grading|passes|Your worker/);
+  expect(formatReport(report)).not.toMatch(/```|Grading|passes|Your worker/);
 });
 
 test('neither the code nor an error that quotes it becomes markup', () => {
   const code = '/*\n```\n<img src=x>\n*/';
   const grade = { ...FAILED, mistake: { sentence: '<b>\n# a' }, failures: [{ ...failure, sentence: '<i>' }] };
-  const markdown = formatReport(createReport(program, [], code, grade), '');
+  const markdown = formatReport(createReport(program, [], code, grade));
   expect(markdown).toContain(`\n\`\`\`\`ts\n${code}\n\`\`\`\`\n`);
   expect(markdown).not.toMatch(/<b>|<i>|^# a/m);
   expect(markdown).toContain('- Failures: passes\n- Poison: fails\n- Outage: not graded');

@@ -13,6 +13,7 @@ import { findUnknownLanguage, parsePlan } from '../../../curriculum/plan.ts';
 import { listPlanProblems } from '../../../curriculum/planNotices.ts';
 import { resolvePlan } from '../../../curriculum/resolvePlan.ts';
 import { BREAK_MINUTES, getSchedule, type ScheduledStep } from '../../../curriculum/schedule.ts';
+import { offersTakeHome } from '../../../curriculum/takeHome.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { getLessonSteps } from '../../../features/lessons/lessonSteps.ts';
 import { InlineMarkup } from '../../../features/lessons/parts/LessonMarkup.tsx';
@@ -184,7 +185,7 @@ function ScheduleTable({ lesson, steps }: { readonly lesson: Lesson; readonly st
       <tbody>
         {getSchedule(steps).map((row) => (
           <Fragment key={row.step.id}>
-            <StepRow lesson={lesson} row={row} />
+            <StepRow lesson={lesson} row={row} hasTakeHome={offersTakeHome(steps, row.step)} />
             {row.isBeforeBreak && (
               <tr>
                 <th scope="row">{`${row.toMinute}–${row.toMinute + BREAK_MINUTES}`}</th>
@@ -200,17 +201,18 @@ function ScheduleTable({ lesson, steps }: { readonly lesson: Lesson; readonly st
   );
 }
 
-function StepRow({ lesson, row }: { readonly lesson: Lesson; readonly row: ScheduledStep }) {
+type StepRowProps = { readonly lesson: Lesson; readonly row: ScheduledStep; readonly hasTakeHome: boolean };
+
+function StepRow({ lesson, row, hasTakeHome }: StepRowProps) {
   const { step, fromMinute, toMinute } = row;
   const key = useAnswerKey(step);
-  const isLast = row.next === undefined;
   return (
     <tr>
       <th scope="row">{`${fromMinute}–${toMinute}`}</th>
       <td data-head="On the screen">
         <StepLink lesson={lesson} placed={row} />
       </td>
-      <td data-head={key || step.notes || step.ifRunningLate || isLast ? 'Notes' : undefined}>
+      <td data-head={key || step.notes || step.ifRunningLate || hasTakeHome ? 'Notes' : undefined}>
         {step.kind === 'run' && step.goal && <StepMarkup step={step}>{step.say}</StepMarkup>}
         {key && (
           <p>
@@ -225,7 +227,7 @@ function StepRow({ lesson, row }: { readonly lesson: Lesson; readonly row: Sched
         )}
         <StepMarkup step={step}>{step.notes}</StepMarkup>
         <StepMarkup step={step}>{step.ifRunningLate && `**Running late?** ${step.ifRunningLate}`}</StepMarkup>
-        {isLast && <StepMarkup step={step}>{TAKE_HOME_NOTES}</StepMarkup>}
+        {hasTakeHome && <StepMarkup step={step}>{TAKE_HOME_NOTES}</StepMarkup>}
       </td>
     </tr>
   );

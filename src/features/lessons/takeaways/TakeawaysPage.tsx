@@ -1,125 +1,68 @@
 import { Children, type ReactNode } from 'react';
-import { createPortal } from 'react-dom';
-import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
-import { useLiveSession } from '../../../state/liveSession.ts';
-import { CopyButton } from '../../../ui/CopyButton.tsx';
 import { Button, DownloadIcon } from '../../../ui/index.ts';
 import { Label } from '../../../ui/Label.tsx';
 import { Fold } from '../../recipes/Fold.tsx';
-import { RecipeCode, RecipeView } from '../../recipes/RecipeView.tsx';
-import { StackSwitch } from '../../recipes/StackSwitch.tsx';
-import { useTechStack } from '../../recipes/techStackStore.ts';
+import { RecipeView } from '../../recipes/RecipeView.tsx';
 import { useIsPlainWall } from '../wallContext.ts';
 import { collectTakeaways, type FixSection, type Mistake, type Takeaways, type TakeawaysSource } from './collect.ts';
-import { getFixesHeading, HEADINGS, LAB_LABEL, LINK_LABEL, toMarkdown } from './markdown.ts';
+import type { Link } from './document.ts';
 import styles from './Takeaways.module.css';
-
-/** The learner's program. It is passed in, so that a workshop without one loads none. */
-type ProgramPart = {
-  readonly view: ReactNode;
-  readonly printout?: ReactNode;
-  readonly markdown?: string;
-  readonly isGrading?: boolean;
-};
+import { type ProgramSections, TakeHomeCard } from './TakeHomeCard.tsx';
+import { HEADINGS, LAB_LABEL, LINK_LABEL } from './takeHome.ts';
 
 export type TakeawaysPageProps = TakeawaysSource & {
-  readonly programPart?: ProgramPart;
+  /** The learner's program is passed in, so that a workshop without one loads none. */
+  readonly programView?: ReactNode;
+  readonly programSections?: ProgramSections;
   /** False on the wall, which must not show the trainer's own bets and notes. */
   readonly isPrivate: boolean;
+  /** Only offers the take-home. */
+  readonly isCardOnly?: boolean;
   /** Saves the room's record. Only a wall has one. */
   readonly onKeep?: (() => void) | undefined;
 };
 
 /** The rest of a workshop's last page, below its checklist. */
-export default function TakeawaysPage({ isPrivate, onKeep, programPart, ...source }: TakeawaysPageProps) {
-  const stack = useTechStack();
-  const siteUrl = getPermanentUrl('', useLiveSession());
+export default function TakeawaysPage(props: TakeawaysPageProps) {
+  const { isPrivate, isCardOnly, onKeep, programView, programSections, ...source } = props;
   const isPlainWall = useIsPlainWall();
   const takeaways = collectTakeaways(source, isPrivate);
-  const { title, checklist, lab, sections } = takeaways;
-  const hasCode = sections.some(({ code }) => code !== undefined);
+  const { lab, sections } = takeaways;
+  const card = <TakeHomeCard source={source} takeaways={takeaways} programSections={programSections} />;
+  if (isCardOnly) return card;
   const labLink = lab && <LinkLine label={LAB_LABEL} link={lab} />;
   const keepButton = onKeep && (
-    <Button size={isPlainWall ? undefined : 'small'} icon={<DownloadIcon />} onClick={onKeep}>
-      Keep this workshop
-    </Button>
+    <div>
+      <Button icon={<DownloadIcon />} onClick={onKeep}>
+        Keep this workshop
+      </Button>
+    </div>
   );
-  // The player fills one screen and scrolls inside, so the printer gets a plain copy instead.
-  const printout = (
-    <article className={styles.printout}>
-      <h1>{title}</h1>
-      <Section heading={HEADINGS.checklist}>
-        {checklist.length > 0 && (
-          <ul>
-            {checklist.map((line) => (
-              <li key={line}>{line}</li>
-            ))}
-          </ul>
-        )}
-      </Section>
-      {lab && <LinkLine label={LAB_LABEL} link={lab} siteUrl={siteUrl} />}
-      {programPart?.printout}
-      <Section heading={getFixesHeading(stack)}>
-        {sections.map((section) => (
-          <Fixes key={section.title} section={section} siteUrl={siteUrl}>
-            {section.code && stack && <RecipeCode source={section.code} stack={stack} checks="brief" />}
-          </Fixes>
-        ))}
-      </Section>
-      <PersonalSections {...takeaways} />
-    </article>
-  );
-  // The checklist names the fixes already, and their costs would not fit the wall.
+  // The fixes and their costs would not fit the wall.
   if (isPlainWall)
     return (
       <>
         <div className={styles.pointers}>
-          {sections.length > 0 && <p>You’ll find the fixes there too, with what each one costs.</p>}
-          {programPart?.view}
+          {sections.length > 0 && <p>It says where to look for each check, and has the fixes with their costs.</p>}
+          {programView}
           {labLink}
         </div>
-        <div>{keepButton}</div>
-        {createPortal(printout, document.body)}
+        {keepButton}
       </>
     );
   return (
     <div className={styles.page}>
+      {isPrivate && card}
+      {keepButton}
       {labLink}
-      {programPart?.view}
-      <div className={styles.tools}>
-        {hasCode && <StackSwitch stack={stack} />}
-        <div className={styles.buttons}>
-          <Button size="small" icon={<DownloadIcon />} onClick={() => window.print()}>
-            Save or print
-          </Button>
-          <CopyButton size="small" text={toMarkdown(takeaways, { stack, siteUrl, program: programPart?.markdown })}>
-            Copy as Markdown
-          </CopyButton>
-          {keepButton}
-        </div>
-        {hasCode && stack === undefined && (
-          <p className={styles.muted}>Choose a stack first, or your copy won’t include code for the fixes.</p>
-        )}
-        {programPart?.isGrading && (
-          <p className={styles.muted}>
-            Grading is still running, so a copy made now will only have the results so far.
-          </p>
-        )}
-      </div>
+      {programView}
       <Section heading={HEADINGS.fixes}>
         {sections.map((section) => (
-          <Fixes key={section.title} section={section}>
-            {section.code && (
-              <Fold summary="The code for your stack">
-                <RecipeView source={section.code} checks="brief" />
-              </Fold>
-            )}
-          </Fixes>
+          <Fixes key={section.title} {...section} />
         ))}
       </Section>
       <CloudLinks {...takeaways} />
       <PersonalSections {...takeaways} />
-      {createPortal(printout, document.body)}
     </div>
   );
 }
@@ -135,14 +78,7 @@ function Section({ heading, children }: { readonly heading: string; readonly chi
   );
 }
 
-type FixesProps = {
-  readonly section: FixSection;
-  /** Set on paper, where a link needs its whole URL. */
-  readonly siteUrl?: string;
-  readonly children: ReactNode;
-};
-
-function Fixes({ section: { title, fixes, link }, siteUrl = '', children }: FixesProps) {
+function Fixes({ title, fixes, code, link }: FixSection) {
   return (
     <div className={styles.item}>
       {link && <h4>{title}</h4>}
@@ -154,22 +90,20 @@ function Fixes({ section: { title, fixes, link }, siteUrl = '', children }: Fixe
           </span>
         </p>
       ))}
-      {children}
-      {link && <LinkLine label={LINK_LABEL} link={link} siteUrl={siteUrl} />}
+      {code && (
+        <Fold summary="The code for your stack">
+          <RecipeView source={code} checks="brief" />
+        </Fold>
+      )}
+      {link && <LinkLine label={LINK_LABEL} link={link} />}
     </div>
   );
 }
 
-type LinkLineProps = Pick<FixesProps, 'siteUrl'> & {
-  readonly label: string;
-  readonly link: NonNullable<FixSection['link']>;
-};
-
-function LinkLine({ label, link, siteUrl = '' }: LinkLineProps) {
+function LinkLine({ label, link }: { readonly label: string; readonly link: Link }) {
   return (
     <p>
-      {label} <a href={siteUrl + link.address}>{link.title}</a>
-      {siteUrl ? `: ${siteUrl}${link.address}` : '.'}
+      {label} <a href={link.address}>{link.title}</a>.
     </p>
   );
 }

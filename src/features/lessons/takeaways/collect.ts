@@ -1,6 +1,8 @@
+import { formatFullChecklist } from '../../../curriculum/checklist.ts';
 import { getOptions, type WrongFix } from '../../../curriculum/choice.ts';
+import type { Lesson } from '../../../curriculum/lesson.ts';
 import { getLessonPath } from '../../../curriculum/lessonPath.ts';
-import { markupToPlainText, parseMarkup } from '../../../curriculum/markup.ts';
+import { type InlineNode, markupToPlainText, parseMarkup } from '../../../curriculum/markup.ts';
 import { fillPlaceholder } from '../../../curriculum/placeholders.ts';
 import { getReplacedRuns, getTextFields, isPlayed, type ReadStep, type Step } from '../../../curriculum/step.ts';
 import { getTaughtFixes, type ListedFix } from '../../../curriculum/takeaways.ts';
@@ -15,11 +17,14 @@ import { readChoice } from '../../../state/choices.ts';
 import { isString, readStored } from '../../../state/storage.ts';
 import { isObject } from '../../../utils/values.ts';
 import { lessons } from '../../../worlds/registry/lessons.ts';
+import { getLessonSteps } from '../lessonSteps.ts';
 import { readGuess } from '../parts/Guess.tsx';
 import { getCloudLinks, type ProviderLinks } from './cloudLinks.ts';
+import type { Line } from './document.ts';
 
-type Answer = { readonly text: string; readonly because?: string | undefined };
+export type Answer = { readonly text: string; readonly because?: string | undefined };
 
+/** `wrong` is empty if the user was right at the first attempt. */
 export type Mistake = { readonly question: string; readonly wrong: readonly Answer[]; readonly right: Answer };
 export type Note = { readonly question: string; readonly text: string };
 export type Rule = { readonly title: string; readonly code: string };
@@ -33,15 +38,16 @@ export type FixSection = {
   readonly link?: { readonly title: string; readonly address: string };
 };
 
-/** What a learner takes home from a workshop. All text is plain. */
+/** What a learner takes home from a workshop. */
 export type Takeaways = {
   readonly title: string;
-  readonly checklist: readonly string[];
+  readonly checklist: readonly Line[];
   readonly lab: ReadStep['lab'];
   readonly sections: readonly FixSection[];
   readonly cloud: readonly ProviderLinks[];
   readonly rules: readonly Rule[];
   readonly mistakes: readonly Mistake[];
+  readonly rightAnswers: readonly Mistake[];
   readonly notes: readonly Note[];
 };
 
@@ -55,11 +61,24 @@ function toPlainLines(markup: string, scenario: Scenario | undefined): readonly 
 
 const toPlainText = (markup: string, preset: string): string => toPlainLines(markup, getLoadedPreset(preset)).join(' ');
 
+/** A link to a concept opens a popover, which only the page has. */
+function toLine(node: InlineNode): Line {
+  const text = markupToPlainText([node], (_, typed) => typed);
+  if (typeof node === 'string') return [text];
+  if (node.is === 'link' && node.to.startsWith('#/')) return [{ title: text, address: node.to }];
+  return [node.is === 'strong' ? { strong: text } : node.is === 'code' ? { code: text } : text];
+}
+
+const getChecklist = (step: ReadStep): readonly Line[] =>
+  parseMarkup(formatFullChecklist(step))
+    .flatMap((block) => (block.is === 'list' ? block.items : []))
+    .map((item) => item.flatMap(toLine));
+
 /** Fixes share a section if every stack gets the same code for them. */
 const getSectionKey = ({ code, say }: ListedFix): string =>
   code ? [code.recipe, ...getStacksWithCode(code)].join(' ') : say;
 
-function toSection(group: readonly ListedFix[], { operatorSection }: ReadStep): FixSection {
+function toSection(group: readonly ListedFix[], operatorSection: ReadStep['operatorSection']): FixSection {
   const { code } = group[0]!;
   const fixes = group.map(({ say, price, fullPrice = price, preset }) => ({
     say: toPlainText(say, preset),
@@ -74,19 +93,19 @@ function toSection(group: readonly ListedFix[], { operatorSection }: ReadStep): 
   return { title, fixes, code };
 }
 
-function getSections(content: WorkshopContent, step: ReadStep): readonly FixSection[] {
+function getSections(content: WorkshopContent, step: ReadStep | undefined): readonly FixSection[] {
   const fixes = getTaughtFixes(content);
   const keys = [...new Set(fixes.map(getSectionKey))];
   const groups = keys.map((key) => fixes.filter((fix) => getSectionKey(fix) === key));
-  return groups.map((group) => toSection(group, step));
+  return groups.map((group) => toSection(group, step?.operatorSection));
 }
 
-function findWrongBet(preset: string): readonly Mistake[] {
+function findBet(preset: string): readonly Mistake[] {
   const scenario = getLoadedPreset(preset);
   const { question, answers = [] } = scenario ?? {};
   const chosen = scenario && answers[readBet(scenario) ?? -1];
   const right = answers.find((answer) => answer.right);
-  return question && chosen && right && !chosen.right ? [{ question, wrong: [chosen], right }] : [];
+  return question && chosen && right ? [{ question, wrong: chosen.right ? [] : [chosen], right }] : [];
 }
 
 /** Its placeholders refer to its own run, which is the step's preset with other settings. */
@@ -96,22 +115,24 @@ function explainWrongFix({ say, set, because }: WrongFix, preset: string): Answe
   return { text: say, because: toPlainLines(because, scenario).join(' ') };
 }
 
-function findWrongChoice(step: Step): readonly Mistake[] {
+function findChoice(step: Step): readonly Mistake[] {
   if (!isPlayed(step) || step.choice === undefined) return [];
   const { choice, preset } = step;
   const options = getOptions(choice);
-  const tried = readChoice(preset).flatMap((index) => options[index]?.wrong ?? []);
-  const wrong = tried.map((fix) => explainWrongFix(fix, preset));
-  return wrong.length === 0 ? [] : [{ question: choice.question, wrong, right: { text: choice.say } }];
+  const tried = readChoice(preset).flatMap((index) => options[index] ?? []);
+  const wrong = tried.flatMap((option) => (option.wrong ? explainWrongFix(option.wrong, preset) : []));
+  return tried.length === 0 ? [] : [{ question: choice.question, wrong, right: { text: choice.say } }];
 }
 
 /** A step that is now a goal or a choice, or has been merged, may have a bet from an earlier version. */
-function getMistakes(steps: readonly Step[]): readonly Mistake[] {
-  const mistakes = steps
+function getAnswers(steps: readonly Step[]): readonly Mistake[] {
+  const answers = steps
     .flatMap((step) => [...getReplacedRuns(step), step])
     .filter(isPlayed)
-    .flatMap((step) => [...findWrongBet(step.preset), ...findWrongChoice(step)]);
-  return [...new Map(mistakes.map((mistake) => [mistake.question, mistake])).values()];
+    .flatMap((step) => [...findBet(step.preset), ...findChoice(step)]);
+  // Two runs may ask the same question, and a right answer mustn't hide a wrong one.
+  const getKey = ({ question, wrong }: Mistake) => `${wrong.length === 0} ${question}`;
+  return [...new Map(answers.map((answer) => [getKey(answer), answer])).values()];
 }
 
 const getNotes = (steps: readonly Step[]): readonly Note[] =>
@@ -130,20 +151,38 @@ const getRules = (steps: readonly Step[]): readonly Rule[] =>
     return isString(code) && code.trim() !== '' ? { title: step.title, code: code.trimEnd() } : [];
   });
 
-export type TakeawaysSource = { readonly title: string; readonly step: ReadStep; readonly content: WorkshopContent };
+/** `step` is the recap, which a custom lesson may lack. */
+export type TakeawaysSource = {
+  readonly title: string;
+  readonly step: ReadStep | undefined;
+  readonly content: WorkshopContent;
+};
+
+export const findWorkshop = ({ step }: TakeawaysSource): Lesson | undefined =>
+  step && lessons.find(({ world }) => world === getLoadedPreset(step.preset)?.world);
+
+function getCloud(workshop: Lesson, content: WorkshopContent): readonly ProviderLinks[] {
+  const steps = getLessonPath(content).main.map(({ step }) => step);
+  const isWhole = content === getLessonSteps(workshop).get();
+  return getCloudLinks(workshop.number, isWhole ? undefined : steps.filter(isPlayed).map(({ preset }) => preset));
+}
 
 /** Reads this device's storage, unless the page is shown to a room. The workshop's world must be loaded. */
-export function collectTakeaways({ title, step, content }: TakeawaysSource, isPrivate: boolean): Takeaways {
+export function collectTakeaways(source: TakeawaysSource, isPrivate: boolean): Takeaways {
+  const { title, step, content } = source;
   const steps = isPrivate ? [...getLessonPath(content).all.values()].map((placed) => placed.step) : [];
-  const workshop = lessons.find(({ world }) => world === getLoadedPreset(step.preset)?.world);
+  const workshop = findWorkshop(source);
+  const checklist = step ? getChecklist(step) : [];
+  const answers = getAnswers(steps);
   return {
     title,
-    checklist: toPlainLines(step.say, getLoadedPreset(step.preset)),
-    lab: step.lab,
+    checklist,
+    lab: checklist.length > 0 ? step?.lab : undefined,
     sections: getSections(content, step),
-    cloud: workshop ? getCloudLinks(workshop.number) : [],
+    cloud: workshop ? getCloud(workshop, content) : [],
     rules: getRules(steps),
-    mistakes: getMistakes(steps),
+    mistakes: answers.filter(({ wrong }) => wrong.length > 0),
+    rightAnswers: answers.filter(({ wrong }) => wrong.length === 0),
     notes: getNotes(steps),
   };
 }

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useMemo, us
 import type { Lesson } from '../../../curriculum/lesson.ts';
 import { getLessonPath, type PlacedStep } from '../../../curriculum/lessonPath.ts';
 import { getReplacedRuns, isPlayed, type Phase } from '../../../curriculum/step.ts';
+import { isRecap, offersTakeHome } from '../../../curriculum/takeHome.ts';
 import { getStepPicture, type WorkshopContent } from '../../../curriculum/workshop.ts';
 import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
@@ -22,7 +23,6 @@ import { ProgramSlot } from '../../session/layout/ProgramSlot.tsx';
 import { useIsProjected } from '../../session/layout/useIsProjected.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { setStepPicture } from '../../stage/stepPictureStore.ts';
-import { WorkOffer } from '../../work/WorkButtons.tsx';
 import { useNavigationContext } from '../navigationContext.ts';
 import type { StepOwner } from '../useNavigation.ts';
 import { ChoiceStep } from './ChoiceStep.tsx';
@@ -37,7 +37,7 @@ import { StepMenu } from './StepMenu.tsx';
 import { StepPreview } from './StepPreview.tsx';
 import { StillStep } from './StillStep.tsx';
 import { getFirstRun, withStepSide } from './stepOpening.ts';
-import { DownloadReminder, DownloadWorkButton } from './TakeWorkHome.tsx';
+import { TakeHomeButton, TakeHomeReminder } from './TakeWorkHome.tsx';
 import { forgetOtherGoal } from './useGoalProgress.ts';
 import { useStepMoves } from './useStepMoves.tsx';
 
@@ -108,15 +108,14 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
   const onPhase = (phase: Phase) => setShownPlace({ lesson: lesson.id, stage, step: step.id, phase, plan });
   const host = useMemo<LessonHost>(() => ({ onOpen: openScenario }), [openScenario]);
 
-  const isLast = placed.next === undefined && placed.detour === undefined;
+  // The recap has its own offer, and its own reminder.
+  const endsWithTakeHome = offersTakeHome(path.main, step) && !isRecap(step);
   // A program's levels fill a phone's top bar, but its page scrolls.
-  const offersWorkBelow = isLast && step.kind === 'program' && isPhone && !isProjected;
-  /** A still step offers the download in its text, and the recap has its own reminder. */
+  const isOfferBelow = endsWithTakeHome && step.kind === 'program' && isPhone && !isProjected;
   function getEnding(): ReactNode {
-    if (!isLast || offersWorkBelow) return undefined;
-    if (!isProjected) return (isPlayground || isPlayed(step) || step.kind === 'program') && <DownloadWorkButton />;
-    const isRecap = step.kind === 'read' && step.part === 'takeaways';
-    return !isRecap && (isPlainWall || step.kind === 'program') && <DownloadReminder />;
+    if (!endsWithTakeHome || isOfferBelow) return undefined;
+    if (!isProjected) return <TakeHomeButton lesson={lesson} content={content} isInBar />;
+    return (isPlainWall || step.kind === 'program') && <TakeHomeReminder />;
   }
 
   const menu = { lesson, path, placed, moves, interlude, ending: getEnding() };
@@ -150,7 +149,7 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
     <LessonHostContext value={host}>
       <StepMenu {...menu} next={(interlude ?? step.kind) === 'program' ? <ProgramSlot name="bar" /> : undefined} />
       {getContent()}
-      {offersWorkBelow && <WorkOffer />}
+      {isOfferBelow && <TakeHomeButton lesson={lesson} content={content} />}
       {scenario && step.preview && !interlude && (
         <StepPreview key={`preview-${step.id}`} step={step} scenario={scenario} preview={step.preview} />
       )}

@@ -23,7 +23,7 @@ type StepMenuProps = {
   readonly interlude: Interlude | undefined;
   /** For a step without a guide: the way on, or a program's levels. The menu then stands beside it in the top bar. */
   readonly next?: ReactNode;
-  /** For the top bar of the last step: *Download my work*, or the wall's reminder of it. */
+  /** For the top bar of the last step: *Save my take-home*, or the wall's reminder of it. */
   readonly ending?: ReactNode;
 };
 

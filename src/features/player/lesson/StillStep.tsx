@@ -1,12 +1,14 @@
-import { type ComponentProps, useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { formatFullChecklist } from '../../../curriculum/checklist.ts';
 import { PLAYGROUND_STEP_ID } from '../../../curriculum/lesson.ts';
 import type { AskStep, CodeStep, ReadStep } from '../../../curriculum/step.ts';
+import { isRecap, SAVE_TAKE_HOME } from '../../../curriculum/takeHome.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { isPlaygroundPreset } from '../../../simulation/scenarios/playgroundPreset.ts';
 import { setPastStepText, updateStepState, useStepState } from '../../../state/lessonPosition.ts';
 import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
-import { Button, lazyComponent, useIsPhone } from '../../../ui/index.ts';
+import { Button, useIsPhone } from '../../../ui/index.ts';
 import type { ProgramId } from '../../../worlds/registry/programIds.ts';
 import { Exercise } from '../../exercises/lazyExercises.ts';
 import { LessonHostContext, useLessonHost } from '../../lessons/lessonContext.ts';
@@ -17,25 +19,15 @@ import { RUN_CHECKS_LABEL, type StepTask, StepTaskContext } from '../../lessons/
 import { useDiffersFromStep } from '../../lessons/stepVersion.ts';
 import { useIsProjected } from '../../session/layout/useIsProjected.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
-import { WorkOffer } from '../../work/WorkButtons.tsx';
 import { PanelRecipe } from '../guide/PanelRecipe.tsx';
 import styles from '../guide/text.module.css';
 import { useRunKey } from '../guide/useRunKey.ts';
 import { OtherRun } from './OtherRun.tsx';
 import { StepFigure } from './StepFigure.tsx';
 import { DetourLinks, type StepProps, StepText } from './stepParts.tsx';
-import { DownloadReminder } from './TakeWorkHome.tsx';
+import { Takeaways, TakeHomeReminder } from './TakeWorkHome.tsx';
 import { BACK_TO_STEP } from './useStepMoves.tsx';
 import { WallDares } from './WallDares.tsx';
-
-const TakeawaysPage = lazyComponent('the fixes', () => import('../../lessons/takeaways/TakeawaysPage.tsx'));
-const ProgramTakeaways = lazyComponent('your program', () => import('../../programs/recap/ProgramTakeaways.tsx'));
-
-type TakeawaysProps = ComponentProps<typeof TakeawaysPage> & { readonly programId: ProgramId | undefined };
-
-function Takeaways({ programId, ...page }: TakeawaysProps) {
-  return programId ? <ProgramTakeaways {...page} id={programId} /> : <TakeawaysPage {...page} />;
-}
 
 type StillStepProps = StepProps<ReadStep | AskStep | CodeStep> & {
   readonly content: WorkshopContent;
@@ -46,6 +38,8 @@ type StillStepProps = StepProps<ReadStep | AskStep | CodeStep> & {
 
 /** The task of an exercise whose code is still loading. */
 const PENDING_TASK: StepTask = { label: RUN_CHECKS_LABEL, isDisabled: true, isDone: false, onPress: () => {} };
+
+const PENDING_TAKE_HOME: StepTask = { ...PENDING_TASK, label: SAVE_TAKE_HOME, isOptional: true };
 
 /** A step that doesn't play its run: a text, a question or an exercise. */
 export function StillStep(props: StillStepProps) {
@@ -73,8 +67,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
   const { isFollowing } = useFollowing();
   const participant = useParticipant();
   const isPresenter = usePresenter() !== undefined;
-  const isRecap = step.kind === 'read' && step.part === 'takeaways';
-  const isLast = placed.next === undefined && placed.detour === undefined;
+  const isOwnRecap = isRecap(step) && !isProjected;
 
   const answer = step.kind === 'ask' ? step.answer : undefined;
   const stepState = useStepState();
@@ -107,7 +100,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
 
   const isExercise = step.kind === 'code';
   const [offeredTask, setTask] = useState<StepTask>();
-  const task = offeredTask ?? (isExercise ? PENDING_TASK : undefined);
+  const task = offeredTask ?? (isExercise ? PENDING_TASK : isOwnRecap ? PENDING_TAKE_HOME : undefined);
   // The wall doesn't wait for the trainer's own solution.
   const isTaskPrimary = task !== undefined && (isFollowing || !(task.isDone || isProjected));
 
@@ -149,7 +142,7 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
         <div className={styles.step} hidden={showsRun} data-exercise={isExercise || undefined}>
           {!('isContinuation' in step) && <h2 className={styles.title}>{step.title}</h2>}
           <div className={styles.prose}>
-            {!showsAnswer && text(step.say)}
+            {!showsAnswer && text(isOwnRecap ? formatFullChecklist(step) : step.say)}
             {step.kind === 'read' && step.part && <StepFigure part={step.part} content={content} />}
             {step.kind === 'ask' && step.recalls && <RecalledGuess id={step.recalls} />}
             {step.kind === 'ask' &&
@@ -169,9 +162,8 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
                 {text(step.sliders)}
               </Exercise>
             )}
-            {(isRecap || isLast) && !isProjected && <WorkOffer />}
-            {isRecap && isProjected && <DownloadReminder />}
-            {isRecap && scenario && (
+            {isRecap(step) && isProjected && <TakeHomeReminder />}
+            {isRecap(step) && scenario && (
               <Takeaways
                 programId={programId}
                 step={step}
@@ -192,7 +184,6 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
           <div className={styles.links}>
             {(answer === undefined || showsAnswer) && <DetourLinks placed={placed} moves={moves} />}
           </div>
-          {participant && (isRecap || isLast) && <participant.TakeHome />}
         </div>
       </StepTaskContext>
     </LessonHostContext>

@@ -1,17 +1,16 @@
 import { useEffect, useMemo, useState } from 'react';
-import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { readFileReport } from '../../../state/fileReports.ts';
 import { releaseCode, useIsCodeHeld } from '../../../state/heldCode.ts';
-import { useLiveSession } from '../../../state/liveSession.ts';
 import { to } from '../../../state/route.ts';
 import { hasUnsavedCode, readSavedCode } from '../../../state/savedCode.ts';
-import { saveFile } from '../../../state/saveFile.ts';
 import { useStored } from '../../../state/storage.ts';
-import { Button, DownloadIcon, Lazy, LinkButton } from '../../../ui/index.ts';
+import { Button, Lazy, LinkButton, lazyModule } from '../../../ui/index.ts';
 import { formatList } from '../../../utils/text.ts';
 import type { ProgramId } from '../../../worlds/registry/programIds.ts';
 import type { Program } from '../../../worlds/shared/programs/program.ts';
 import { Editor } from '../../exercises/lazyEditor.ts';
+import { usePlan } from '../../lessons/planContext.ts';
+import type { Block } from '../../lessons/takeaways/document.ts';
 import TakeawaysPage, { type TakeawaysPageProps } from '../../lessons/takeaways/TakeawaysPage.tsx';
 import { useConnectedFileKey } from '../connectedStore.ts';
 import { programModules } from '../programModules.ts';
@@ -19,7 +18,9 @@ import { type DraftGrade, gradeDraft, UNGRADED } from './gradeDraft.ts';
 import styles from './Report.module.css';
 import { ReportView } from './ReportView.tsx';
 import { createFileReport, createReport, getExtraLevels, isGrading } from './report.ts';
-import { formatReport } from './reportMarkdown.ts';
+import { createReportSection, createSolutionSection } from './reportSections.ts';
+
+const csharpPrograms = lazyModule(() => import('../../presenter/csharpPrograms.ts'));
 
 type PageProps = TakeawaysPageProps & { readonly program: Program };
 
@@ -42,7 +43,7 @@ function WallPage({ program, ...page }: PageProps) {
       {extra.length > 0 && ` At home, try the ${extra.length === 1 ? 'level' : 'levels'} ${formatList(extra)}.`}
     </p>
   );
-  return <TakeawaysPage {...page} programPart={{ view }} />;
+  return <TakeawaysPage {...page} programView={view} />;
 }
 
 /** Another tab can change the draft, so a grade counts only for the request that it answers. */
@@ -59,7 +60,7 @@ function useDraftGrade(program: Program, code: string | undefined) {
 
 function LearnerPage({ program, ...page }: PageProps) {
   const { id } = program;
-  const siteUrl = getPermanentUrl('', useLiveSession());
+  const isCSharpPlan = usePlan().language === 'csharp';
   const draft = useStored(() => readSavedCode(id).code);
   const file = useStored(() => readFileReport(id));
   // While a file is connected, it is the user's program, and the links to the levels open it.
@@ -93,9 +94,6 @@ function LearnerPage({ program, ...page }: PageProps) {
             <LinkButton size="small" href={to.build(id)}>
               Keep building
             </LinkButton>
-            <Button size="small" icon={<DownloadIcon />} onClick={() => saveFile(`${id}.ts`, code, 'text/plain')}>
-              Download {id}.ts
-            </Button>
             {grade.mistake && errorLine === undefined && (
               <Button size="small" onClick={retry}>
                 Grade again
@@ -103,7 +101,7 @@ function LearnerPage({ program, ...page }: PageProps) {
             )}
           </div>
           {hasUnsavedCode(id) && (
-            <p role="alert">Your browser can’t save this code. Download it before you close this tab.</p>
+            <p role="alert">Your browser can’t save this code. Save your take-home before you close this tab.</p>
           )}
         </>
       )}
@@ -119,18 +117,28 @@ function LearnerPage({ program, ...page }: PageProps) {
       {showsDraft && draftView}
     </>
   );
-  // The editor renders only the lines in view.
-  const printout = reports.map((shown) => (
-    <ReportView key={shown.title} report={shown} siteUrl={siteUrl}>
-      <pre translate="no">{shown.code}</pre>
-      <p>Keep building: {siteUrl + to.build(id)}</p>
-    </ReportView>
-  ));
-  const markdown = reports.map((shown) => formatReport(shown, siteUrl)).join('\n\n');
-  return (
+  const isCSharp = file?.language === 'csharp';
+  const renderPage = (solution: readonly Block[]) => (
     <TakeawaysPage
       {...page}
-      programPart={{ view, printout, markdown, isGrading: code !== undefined && isGrading({ ...grade, isHeld }) }}
+      programView={view}
+      programSections={{
+        program: reports.flatMap(createReportSection),
+        solution,
+        isGrading: code !== undefined && isGrading({ ...grade, isHeld }),
+        isCSharp,
+      }}
     />
+  );
+  if (!isCSharpPlan && !isCSharp) return renderPage(createSolutionSection(program, 'typescript'));
+  return (
+    <Lazy name="the solution in C#" module={csharpPrograms}>
+      {({ toCSharpProgram }) =>
+        renderPage([
+          ...(isCSharpPlan ? [] : createSolutionSection(program, 'typescript')),
+          ...createSolutionSection(toCSharpProgram(program), 'csharp'),
+        ])
+      }
+    </Lazy>
   );
 }

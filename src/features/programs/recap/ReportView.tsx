@@ -7,20 +7,23 @@ import { HEADINGS, type ProgramReport, type ReportItem, STATUS_TEXTS } from './r
 
 type ReportViewProps = {
   readonly report: ProgramReport;
-  /** Set on paper, where a link needs its whole URL. */
-  readonly siteUrl?: string;
   /** The code. */
   readonly children: ReactNode;
 };
 
+const ICONS: { readonly [status in keyof typeof STATUS_TEXTS]?: ReactNode } = {
+  passed: <CheckIcon size={12} />,
+  failed: <CrossIcon size={12} />,
+  grading: '…',
+};
+
 const renderSentence = (sentence: string) => renderInlineCode(keepUnitsAttached(sentence));
 
-export function ReportView({ report, siteUrl = '', children }: ReportViewProps) {
+export function ReportView({ report, children }: ReportViewProps) {
   const { title, summary, code, levels, failures, offered, limitations } = report;
   const renderItem = (item: ReportItem) => (
     <li key={item.title}>
-      <a href={siteUrl ? siteUrl + item.portableAddress : item.address}>{item.title}</a>:{' '}
-      {renderSentence(item.sentence)}
+      <a href={item.address}>{item.title}</a>: {renderSentence(item.sentence)}
     </li>
   );
   return (
@@ -30,14 +33,8 @@ export function ReportView({ report, siteUrl = '', children }: ReportViewProps) 
         <p role="status">{renderSentence(summary)}</p>
         <div className={styles.levels}>
           {levels.map(({ title, address, status }, index) => (
-            <a key={title} href={siteUrl + address} aria-label={`${title}: ${STATUS_TEXTS[status]}`}>
-              <i data-status={status}>
-                {
-                  { passed: <CheckIcon size={12} />, failed: <CrossIcon size={12} />, grading: '…', open: index + 1 }[
-                    status
-                  ]
-                }
-              </i>
+            <a key={title} href={address} aria-label={`${title}: ${STATUS_TEXTS[status]}`}>
+              <i data-status={status}>{ICONS[status] ?? index + 1}</i>
               {title}
             </a>
           ))}

@@ -18,7 +18,13 @@ export const HEADINGS = {
 
 const OWN_FAULTS_CAVEAT = 'We don’t know whether any code could survive these faults.';
 
-export const STATUS_TEXTS = { passed: 'passes', failed: 'fails', grading: 'being graded', open: 'not graded' };
+export const STATUS_TEXTS = {
+  passed: 'passes',
+  uncounted: 'counts only once the levels before it pass',
+  failed: 'fails',
+  grading: 'being graded',
+  open: 'not graded',
+};
 
 /** Both addresses are fragments. */
 export type ReportItem = {
@@ -31,7 +37,7 @@ export type ReportItem = {
 
 type LevelStatus = { readonly title: string; readonly address: string; readonly status: keyof typeof STATUS_TEXTS };
 
-/** What a workshop's last page, its printout and its Markdown say about the learner's program. */
+/** What a workshop's last page and its take-home say about the learner's program. */
 export type ProgramReport = {
   readonly title: string;
   readonly summary: string;
@@ -67,8 +73,14 @@ const describeMistake = ({ line, sentence }: CodeError, code: string): string =>
 export const isGrading = ({ isOver, isHeld, isInterrupted, mistake }: DraftGrade): boolean =>
   !isOver && !isHeld && !isInterrupted && mistake === undefined;
 
-function describeGrade({ levels }: Program, grade: DraftGrade, code: string): string {
-  const { passed, failures, mistake, isOver, isHeld, warnings = [] } = grade;
+/** As in the editor and in a room's record, a level counts only together with all before it. */
+const listCountedLevels = ({ levels }: Program, { passed }: DraftGrade): readonly Level[] =>
+  levels.filter((_, index) => levels.slice(0, index + 1).every((level) => passed.includes(level)));
+
+function describeGrade(program: Program, grade: DraftGrade, code: string): string {
+  const { levels } = program;
+  const passed = listCountedLevels(program, grade);
+  const { failures, mistake, isOver, isHeld, warnings = [] } = grade;
   if (isHeld) return 'This code comes from a work file, so it isn’t graded until you run it.';
   if (mistake !== undefined) return `Grading has stopped. ${describeMistake(mistake, code)}`;
   if (isGrading(grade)) return 'Grading is under way, so these results are incomplete.';
@@ -106,7 +118,7 @@ export function createReport(
   }
 
   function getStatus(level: Level): LevelStatus['status'] {
-    if (grade.passed.includes(level)) return 'passed';
+    if (grade.passed.includes(level)) return listCountedLevels(program, grade).includes(level) ? 'passed' : 'uncounted';
     if (grade.failures.some((failure) => failure.level === level)) return 'failed';
     return isGrading(grade) ? 'grading' : 'open';
   }

@@ -1,5 +1,5 @@
 import { formatChecklist } from '../../../../curriculum/checklist.ts';
-import type { Detour, Step } from '../../../../curriculum/step.ts';
+import type { Check, Detour, Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
 import type { DistributionPresetId } from '../../library/index.ts';
@@ -53,7 +53,7 @@ const deploy: Step<DistributionPresetId> = {
           minutes: 3,
           sections: ['scale-in'],
           notes:
-            'Ask: *would your dashboard show this?* It happens when the load falls, while nobody is watching. A longer grace period costs little, because a worker exits as soon as it is done. [In the cloud](#/cloud) has the usual defaults.',
+            'Ask: *would your dashboard show this?* Often not, because it happens when the load falls, while nobody is watching. A longer grace period costs little, because a worker exits as soon as it is done. [In the cloud](#/cloud) has the usual defaults.',
         },
       ],
     },
@@ -90,12 +90,36 @@ const furtherReading: Detour<DistributionPresetId> = {
 
 const { getFix } = createFixLookup(fixTexts);
 
-const checklist = [
-  { of: ['slow-worker', 'build'], text: '**Uneven load:** use least outstanding requests.' },
-  { of: ['circuit-breaker', 'last-level'], text: '**Fast errors:** add a circuit breaker.' },
-  { of: ['build-failures'], text: '**Crashes:** time out and retry on another worker.' },
-  { of: ['overload', 'backpressure', 'build-overload'], text: '**Overload:** shed load or apply backpressure.' },
-  { of: ['retries'], text: '**Metastable failure:** set a retry budget.' },
+const checklist: readonly Check[] = [
+  {
+    of: ['slow-worker', 'build'],
+    text: '**Uneven load:** does your slowest worker get fewer requests?',
+    whereToLook:
+      'Look for your load balancer’s policy. Round robin gives every worker the same share, but least outstanding requests doesn’t.',
+  },
+  {
+    of: ['circuit-breaker', 'last-level'],
+    text: '**Fast errors:** what takes your failing worker out of rotation?',
+    whereToLook:
+      'Look for a circuit breaker, passive health checks or outlier detection, and check that it counts a 500 as a failure.',
+  },
+  {
+    of: ['build-failures'],
+    text: '**Crashes:** do your calls time out and try another worker?',
+    whereToLook: 'Look for the timeout and the retry policy in your client or proxy.',
+  },
+  {
+    of: ['overload', 'backpressure', 'build-overload'],
+    text: '**Overload:** does your queue have a limit?',
+    whereToLook:
+      'Look for a queue length or a concurrency limit. Keep it below the rate at which you finish jobs, times how long a client will wait.',
+  },
+  {
+    of: ['retries'],
+    text: '**Metastable failure:** do your retries have a budget?',
+    whereToLook:
+      'Look for every layer that retries, such as the SDK, your code and the proxy. Without a budget, their attempts multiply.',
+  },
 ];
 
 export const reflect: readonly Step<DistributionPresetId>[] = [
@@ -106,6 +130,7 @@ export const reflect: readonly Step<DistributionPresetId>[] = [
     ...OVERLOADED,
     hidesRun: true,
     part: 'takeaways',
+    checks: checklist,
     moreFixes: [
       { ...getFix('least-outstanding'), of: ['build'] },
       { ...getFix('client-retries'), of: ['build-failures'] },
@@ -118,12 +143,8 @@ export const reflect: readonly Step<DistributionPresetId>[] = [
     minutes: 3,
     sections: ['this-week'],
     notes:
-      'Ask one pair what their program still gets wrong. Everyone names the setting that they will check first. The link of a run replays exactly what they saw and did, so they can show it to their team. Then press “Keep this workshop”.',
-    mentions: [
-      ...checklist,
-      { of: ['backpressure'], text: ' or apply backpressure' },
-      { of: ['build'], text: 'Ask one pair what their program still gets wrong.' },
-    ],
+      'Ask one pair what their program still gets wrong. Everyone names the setting that they will check first. Then press “Keep this workshop”.',
+    mentions: [...checklist, { of: ['build'], text: 'Ask one pair what their program still gets wrong.' }],
     more: [
       { label: 'Errors at every deploy', steps: [deploy] },
       { label: 'All policies in one table', steps: [policies] },

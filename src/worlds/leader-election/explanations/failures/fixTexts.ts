@@ -16,7 +16,7 @@ export const fixTexts = {
   lease: {
     name: 'Elect with a lease, and check fencing tokens',
     price:
-      'You have to run a lock service, and nobody leads while it is unreachable. Storage must check the token in every write.',
+      'You have to run a lock service, and nobody leads while it is unreachable. To stop a frozen leader, storage must also check a fencing token in every write.',
     recipe: 'lease',
     shows: ['new LeaderElector'],
   },

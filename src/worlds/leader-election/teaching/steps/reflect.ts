@@ -1,5 +1,5 @@
 import { formatChecklist } from '../../../../curriculum/checklist.ts';
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Check, Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
 import type { LeaderElectionPresetId } from '../../library/index.ts';
@@ -34,17 +34,36 @@ const thisWeek: Step<LeaderElectionPresetId> = {
 
 const { getFix } = createFixLookup(fixTexts);
 
-const checklist = [
-  { of: ['cut-off', 'lease'], text: 'Heartbeats alone allow **split brain**, so use a **lease**.' },
+const checklist: readonly Check[] = [
   {
-    of: ['kill', 'slow-clock', 'build'],
-    text: 'The lease’s length is a **timeout trade-off**. Leave a margin for **clock drift**.',
+    of: ['cut-off', 'lease'],
+    text: '**Split brain:** does your leader need a **lease** to act?',
+    whereToLook:
+      'Look for the code that picks the leader. If a standby takes over just because heartbeats have stopped, you can get two leaders.',
+  },
+  {
+    of: ['kill', 'build'],
+    text: '**Timeout trade-off:** how long can you go without a leader?',
+    whereToLook:
+      'Look for the length of your lease, such as `leaseDuration` in Kubernetes. A failover after a crash takes about that long, but a shorter lease expires by mistake more often.',
+  },
+  {
+    of: ['slow-clock', 'build-deadline'],
+    text: '**Clock drift:** does your leader stop before its lease ends?',
+    whereToLook:
+      'Look for the gap between the renew deadline and the lease. In Kubernetes, those are `renewDeadline` and `leaseDuration`.',
   },
   {
     of: ['fencing', 'last-level'],
-    text: 'A **zombie leader** can write long after checking its lease (the **check-then-write race**), so check **fencing tokens** in storage. They work once the new leader has written.',
+    text: '**Zombie leader:** would your storage refuse its late write?',
+    whereToLook:
+      'Look for a **fencing token** in the write’s own condition. That’s a number that rises with each new leader, and it works once the new leader has written. Checking the lease first isn’t enough (the **check-then-write race**).',
   },
-  { of: ['deploy'], text: '**Release the lease** on shutdown.' },
+  {
+    of: ['deploy'],
+    text: '**Deploys:** does your leader release its lease on shutdown?',
+    whereToLook: 'Look for the release in your shutdown code, or for `ReleaseOnCancel` in Kubernetes’ client-go.',
+  },
 ];
 
 export const reflect: readonly Step<LeaderElectionPresetId>[] = [
@@ -58,7 +77,8 @@ export const reflect: readonly Step<LeaderElectionPresetId>[] = [
     say: `Leaders are restarted for a deploy more often than they crash.
 
 This leader releases its lease and shuts down at {script.stop.atMs}. Its successor crashes at {script.crash.atMs}. Compare how long there’s no leader each time.`,
-    notes: 'If there is time, ask: what do twenty deploys a day cost?',
+    notes:
+      'If there is time, ask: *what do twenty deploys a day cost?* With a 15-second lease that isn’t released, about five minutes a day without a leader.',
     more: [{ label: 'What do your deploys cost?', steps: [deployCost] }],
   },
   {
@@ -88,6 +108,7 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
     sections: ['this-week'],
     hidesRun: true,
     part: 'takeaways',
+    checks: checklist,
     moreFixes: [
       { ...getFix('lease'), of: ['cut-off', 'build'] },
       { ...getFix('renew-in-time'), of: ['build'] },
@@ -97,13 +118,8 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
     ],
     say: formatChecklist(checklist),
     notes:
-      'Ask one pair what their program still gets wrong. Everyone copies the link of a run that they want to keep: it replays exactly what they saw, including what they did. Press “Keep this workshop”.',
-    mentions: [
-      ...checklist,
-      { of: ['kill', 'build'], text: 'The lease’s length is a **timeout trade-off**.' },
-      { of: ['slow-clock'], text: 'Leave a margin for **clock drift**.' },
-      { of: ['build'], text: 'Ask one pair what their program still gets wrong.' },
-    ],
+      'Ask one pair what their program still gets wrong. Everyone names the check that they will do first. Then press “Keep this workshop”.',
+    mentions: [...checklist, { of: ['build'], text: 'Ask one pair what their program still gets wrong.' }],
     more: [
       {
         label: 'What to check this week',
@@ -137,7 +153,7 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
             minutes: 1,
             say: `While the lock service is down, nobody is elected and the leader steps down. If the service’s disk loses track of who holds the lease, there may be two leaders.
 
-Several lock services would have to agree with each other. That’s [consensus](consensus), the subject of Workshop 4.`,
+So a real lock service runs on several servers, and needs a quorum of them to agree. That’s [consensus](consensus), the subject of Workshop 4.`,
           },
           {
             kind: 'read',

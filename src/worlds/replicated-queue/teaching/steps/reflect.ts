@@ -1,5 +1,5 @@
 import { formatChecklist } from '../../../../curriculum/checklist.ts';
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Check, Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
 import type { ReplicatedQueuePresetId } from '../../library/index.ts';
@@ -67,16 +67,32 @@ const nextLog: Step<ReplicatedQueuePresetId> = {
 
 const { getFix } = createFixLookup(fixTexts);
 
-const checklist = [
-  { of: ['quorum', 'partition', 'three-continents'], text: '**Quorum:** can you still commit if you lose a zone?' },
+const checklist: readonly Check[] = [
+  {
+    of: ['quorum', 'partition', 'three-continents'],
+    text: '**Quorum:** can you still commit if you lose a zone?',
+    whereToLook: 'Look for the zone of each server. More than half of the servers must be outside any one zone.',
+  },
   {
     of: ['kill-the-leader', 'partition', 'who-can-win', 'grant-vote'],
     text: '**Elections and terms:** do you monitor leader changes?',
+    whereToLook: 'Look for an alert on a metric such as `etcd_server_leader_changes_seen_total`.',
   },
-  { of: ['build'], text: '**Exactly-once:** do retries carry an [idempotency key](idempotency)?' },
+  {
+    of: ['build'],
+    text: '**Exactly-once:** do your retries carry an [idempotency key](idempotency)?',
+    whereToLook: 'Look for the code that handles a timeout. It must send the same key again, not a new one.',
+  },
   {
     of: ['read-index', 'last-level'],
-    text: '**Linearizability, CAP:** which reads need ReadIndex in a network partition, and which may be stale?',
+    text: '**Linearizability, CAP:** which of your reads may be stale?',
+    whereToLook:
+      'Look for each read’s consistency setting, such as `ConsistentRead` in DynamoDB. A read that must be current needs a quorum (ReadIndex), so it can fail in a network partition.',
+  },
+  {
+    of: ['grant-vote'],
+    text: '**Homework:** can you [write Raft yourself](#/build/raft)?',
+    whereToLook: 'Look for it on Lockstep’s Build page.',
   },
 ];
 
@@ -90,6 +106,7 @@ export const reflect: readonly Step<ReplicatedQueuePresetId>[] = [
     minutes: 3,
     hidesRun: true,
     part: 'takeaways',
+    checks: checklist,
     moreFixes: [
       { ...getFix('idempotency-key'), of: ['build'] },
       { ...getFix('read-index'), of: ['last-level'] },
@@ -110,9 +127,9 @@ export const reflect: readonly Step<ReplicatedQueuePresetId>[] = [
       title: 'If you run etcd',
       page: { id: 'replicated-queue/no-quorum', title: 'Quorum loss' },
     },
-    say: formatChecklist([...checklist, { text: '**Homework:** can you [write Raft yourself](#/build/raft)?' }]),
+    say: formatChecklist(checklist),
     notes:
-      'Ask one pair what their program still gets wrong. Everyone copies the link of a run that they want to keep: it replays exactly what they saw and did. Open one from a phone on the screen. Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “Which of your state needs consensus?”.',
+      'Ask one pair what their program still gets wrong. Everyone names the check that they will do first. Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “Which of your state needs consensus?”.',
     mentions: [...checklist, { of: ['build'], text: 'Ask one pair what their program still gets wrong.' }],
     more: [
       { label: 'Which of your state needs consensus?', steps: [yourState] },

@@ -1,5 +1,5 @@
 import { formatChecklist } from '../../../../curriculum/checklist.ts';
-import type { Step } from '../../../../curriculum/step.ts';
+import type { Check, Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
 import type { SharedStatePresetId } from '../../library/index.ts';
@@ -22,13 +22,41 @@ const yourCode: Step<SharedStatePresetId> = {
   mentions: [{ of: ['lose-a-like'], text: 'step them as in the first run', otherwise: 'run their statements in turn' }],
 };
 
-const checklist = [
-  { of: ['lose-a-like', 'atomic-update', 'save'], text: '**Lost update:** update atomically or check a version.' },
-  { of: ['version-check', 'conditional-claim', 'save'], text: '**Conditional write:** check the row count.' },
-  { of: ['lock-convoy'], text: '**Lock convoy:** use `SKIP LOCKED`.' },
-  { of: ['unique-key'], text: '**Check, then insert:** add a unique key.' },
-  { of: ['dual-write'], text: '**Dual write:** use an outbox.' },
-  { of: ['relay-crashes'], text: '**Duplicates:** add an inbox.' },
+const checklist: readonly Check[] = [
+  {
+    of: ['lose-a-like', 'atomic-update', 'save'],
+    text: '**Lost update:** where do you read a row and then write it?',
+    whereToLook:
+      'Look for an `UPDATE` with a value that your code computed. It needs a version check, unless the database can compute the value.',
+  },
+  {
+    of: ['version-check', 'conditional-claim', 'save'],
+    text: '**Conditional write:** does your code check the row count?',
+    whereToLook:
+      'Look for each `UPDATE` with a version or a status in its `WHERE`. If it changes 0 rows, another writer came first.',
+  },
+  {
+    of: ['lock-convoy'],
+    text: '**Lock convoy:** do your workers wait for the same row?',
+    whereToLook: 'Look for `FOR UPDATE` without `SKIP LOCKED` in the query that picks the next job.',
+  },
+  {
+    of: ['unique-key'],
+    text: '**Check, then insert:** what stops your second insert?',
+    whereToLook:
+      'Look for code that asks whether a row exists before inserting it, and check that the table has a unique key.',
+  },
+  {
+    of: ['dual-write'],
+    text: '**Dual write:** do you commit and send a message separately?',
+    whereToLook:
+      'Look for a send just before or after a commit. A crash between the two leaves only one done, unless you use an outbox.',
+  },
+  {
+    of: ['relay-crashes'],
+    text: '**Duplicates:** what if you receive a message twice?',
+    whereToLook: 'Look for an inbox, a table that stores each message’s id in the same transaction as its effect.',
+  },
 ];
 
 export const reflect: readonly Step<SharedStatePresetId>[] = [
@@ -39,6 +67,7 @@ export const reflect: readonly Step<SharedStatePresetId>[] = [
     ...BOTH_COUNTED,
     hidesRun: true,
     part: 'takeaways',
+    checks: checklist,
     moreFixes: [
       // The prices of the conditional write and of SKIP LOCKED both point to it.
       { ...createFixLookup(fixTexts).getFix('expiring-claim'), of: ['conditional-claim', 'skip-locked'] },
@@ -46,7 +75,7 @@ export const reflect: readonly Step<SharedStatePresetId>[] = [
     say: formatChecklist(checklist),
     minutes: 2,
     notes:
-      'Ask: *which of these will you check first?* Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “Your own service”.',
+      'Everyone names the check that they will do first. Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “Your own service”.',
     mentions: checklist,
     more: [{ label: 'Your own service', steps: [yourCode] }],
   },

@@ -1,5 +1,5 @@
 import { formatChecklist } from '../../../../curriculum/checklist.ts';
-import type { Detour, Step } from '../../../../curriculum/step.ts';
+import type { Check, Detour, Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
 import type { StreamsPresetId } from '../../library/index.ts';
@@ -141,13 +141,42 @@ const rollingDeploy: Detour<StreamsPresetId> = {
   ],
 };
 
-const checklist = [
-  { of: ['crash', 'commit-first', 'which-offset', 'dotnet'], text: '**At-least-once:** commit after processing.' },
-  { of: ['idempotent-consumer'], text: '**Idempotent consumer:** make it safe to repeat a record.' },
-  { of: ['hot-key'], text: '**Hot partition:** monitor lag per partition.' },
-  { of: ['poison-message'], text: '**Poison message:** limit the attempts.' },
-  { of: ['zombie'], text: '**Fencing:** make your database reject stale writes.' },
-  { of: ['rebalance-loop'], text: '**Rebalance loop:** keep batches short.' },
+const checklist: readonly Check[] = [
+  {
+    of: ['crash', 'commit-first', 'which-offset', 'dotnet'],
+    text: '**At-least-once:** do you commit only after processing?',
+    whereToLook:
+      'Look for `enable.auto.commit`, and for the line that stores or commits the offset. It must come after the work.',
+  },
+  {
+    of: ['idempotent-consumer'],
+    text: '**Idempotent consumer:** can you safely repeat a record?',
+    whereToLook: 'Look for a stable id that is saved in the same transaction as the record’s effect.',
+  },
+  {
+    of: ['hot-key'],
+    text: '**Hot partition:** do you monitor lag for each partition?',
+    whereToLook:
+      'Look for the query behind your lag alert. A sum or an average can hide one partition that falls behind.',
+  },
+  {
+    of: ['poison-message'],
+    text: '**Poison message:** does your consumer ever give up on a record?',
+    whereToLook:
+      'Look for a limit on the attempts in your error handler, and for the topic that gets the failed record.',
+  },
+  {
+    of: ['zombie'],
+    text: '**Fencing:** would your database reject a zombie’s write?',
+    whereToLook:
+      'Look for an offset or a version in the write’s own condition. Kafka only rejects a replaced consumer’s commit.',
+  },
+  {
+    of: ['rebalance-loop'],
+    text: '**Rebalance loop:** can your slowest batch miss the next poll?',
+    whereToLook:
+      'Look for `max.poll.interval.ms`, and compare it with the batch size times your slowest record’s duration.',
+  },
 ];
 
 export const reflect: readonly Step<StreamsPresetId>[] = [
@@ -158,6 +187,7 @@ export const reflect: readonly Step<StreamsPresetId>[] = [
     ...HEALTHY,
     hidesRun: true,
     part: 'takeaways',
+    checks: checklist,
     moreFixes: [
       // A .NET consumer has no batch to shrink.
       { ...getFix('longer-poll-interval'), of: ['rebalance-loop'] },
@@ -167,7 +197,7 @@ export const reflect: readonly Step<StreamsPresetId>[] = [
     say: formatChecklist(checklist),
     minutes: 2.5,
     notes:
-      'Ask: *which of these will you check first?* Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “A rolling deploy”.',
+      'Everyone names the check that they will do first. Then press “Keep this workshop”. With five minutes to spare, press *Tools* and open “A rolling deploy”.',
     mentions: checklist,
     more: [rollingDeploy, retention, furtherReading],
   },

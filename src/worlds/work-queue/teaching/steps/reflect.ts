@@ -1,5 +1,5 @@
 import { formatChecklist } from '../../../../curriculum/checklist.ts';
-import type { Detour, Step } from '../../../../curriculum/step.ts';
+import type { Check, Detour, Step } from '../../../../curriculum/step.ts';
 import { createFixLookup } from '../../../../curriculum/verdict.ts';
 import { fixTexts } from '../../explanations/failures/fixTexts.ts';
 import type { WorkQueuePresetId } from '../../library/index.ts';
@@ -66,7 +66,8 @@ const stillBroken: Detour<WorkQueuePresetId> = {
       atMs: 26_000,
       minutes: 1,
       say: 'This queue recovered its jobs from disk, but most uploads during the outage never became jobs. If you add a second queue, the two must agree on which worker has which job. That takes [consensus](consensus), the topic of Workshop 4.',
-      notes: 'Ask: *what does your queue keep on disk?*',
+      notes:
+        'Ask: *what does your queue keep on disk?* It has to keep every job that it has accepted and that nobody has deleted yet, or a crash loses jobs.',
       sections: ['broker-dies'],
     },
   ],
@@ -111,7 +112,7 @@ const strategies: Step<WorkQueuePresetId> = {
   minutes: 3,
   say: 'Each row of the table runs the same jobs, with a fix for a problem in the row above. Backoff and jitter cost time, a dead-letter queue needs someone to check it, and idempotency needs a key for each job.',
   notes:
-    'Ask: where do the losses end? Where do duplicates appear, and what makes them harmless? How much longer does a job take?',
+    'Ask: *which fix ends the losses?* Backoff saves the valid jobs, and a dead-letter queue keeps the poison message. Then ask: *what makes a duplicate harmless?* Idempotency does. The last column shows what each fix costs in time.',
   sections: ['strategies'],
   part: 'ladder',
   replaces: ['ladder'],
@@ -149,7 +150,7 @@ const deadLetters: Step<WorkQueuePresetId> = {
   minutes: 3.5,
   say: 'You’re on call, and a bug has sent jobs {poisonItems} to the dead-letter queue. Sending them back to the main queue is called a **redrive**.',
   notes:
-    'Many people press *Redrive* first and see the jobs fail again. Ask who gets an alert when a dead letter arrives.',
+    'Many people press *Redrive* first and see the jobs fail again. Ask who gets an alert when a dead letter arrives. If nobody does, those jobs are as good as lost.',
   sections: ['dead-letters'],
   goal: rescueDeadLetters,
   more: [
@@ -186,15 +187,40 @@ const deadLetters: Step<WorkQueuePresetId> = {
 
 const { getFix } = createFixLookup(fixTexts);
 
-const checklist = [
+const checklist: readonly Check[] = [
   {
     of: ['naive', 'worker-dies', 'starter', 'build'],
-    text: 'Delete a job after the work, so delivery is **at-least-once**, not **at-most-once**.',
+    text: '**At-least-once:** do you delete a job only after the work?',
+    whereToLook:
+      'Look for the call that deletes or acknowledges it, such as `DeleteMessage` or `CompleteMessageAsync`. If that comes first, delivery is **at-most-once**, and a crash loses the job.',
   },
-  { of: ['race', 'visibility-too-short'], text: 'Make the **visibility timeout** longer than the work.' },
-  { of: ['exponential', 'herd-with-jitter', 'build'], text: 'Retry with **backoff** and **jitter**.' },
-  { of: ['poison', 'build', 'dead-letters'], text: 'Send **poison messages** to a monitored **dead-letter queue**.' },
-  { of: ['idempotent', 'last-level'], text: 'Expect duplicates, and use **idempotency** to make them harmless.' },
+  {
+    of: ['race', 'visibility-too-short'],
+    text: '**Visibility timeout:** does yours outlast your slowest job?',
+    whereToLook:
+      'Look for `VisibilityTimeout` in SQS or `lockDuration` in Service Bus, and compare it with the longest job in your logs.',
+  },
+  {
+    of: ['exponential', 'herd-with-jitter', 'build'],
+    text: '**Backoff:** does each of your retries wait longer than the last?',
+    whereToLook: 'Look for the delay in your retry policy, and in any loop around a call.',
+  },
+  {
+    of: ['herd-with-jitter', 'rule'],
+    text: '**Jitter:** are your retry delays random?',
+    whereToLook: 'Look for a random factor in the delay, such as Polly’s `UseJitter`.',
+  },
+  {
+    of: ['poison', 'build', 'dead-letters'],
+    text: '**Poison messages:** does your queue ever give up on a job?',
+    whereToLook:
+      'Look for `maxReceiveCount` in SQS or `maxDeliveryCount` in Service Bus, and for an alert on the **dead-letter queue**.',
+  },
+  {
+    of: ['idempotent', 'last-level'],
+    text: '**Idempotency:** what happens if one of your jobs runs twice?',
+    whereToLook: 'Look for a unique key that is saved in the same transaction as the job’s effect.',
+  },
 ];
 
 export const reflect: readonly Step<WorkQueuePresetId>[] = [
@@ -226,6 +252,7 @@ export const reflect: readonly Step<WorkQueuePresetId>[] = [
     minutes: 3,
     hidesRun: true,
     part: 'takeaways',
+    checks: checklist,
     moreFixes: [
       { ...getFix('ack-after-work'), of: ['naive', 'starter', 'build'] },
       { ...getFix('backoff'), of: ['build'] },
@@ -236,12 +263,8 @@ export const reflect: readonly Step<WorkQueuePresetId>[] = [
     ],
     say: formatChecklist(checklist),
     notes:
-      'Ask one pair what their program still gets wrong. Then ask: *who counts the jobs in your system?* Everyone copies the link of the run that they want to keep. It replays exactly what they saw, including what they did. Press “Keep this workshop”. With ten minutes to spare, press *Tools* and open “All fixes compared, and your own queue”.',
-    mentions: [
-      ...checklist,
-      { of: ['herd-with-jitter', 'rule'], text: ' and **jitter**' },
-      { of: ['build'], text: 'Ask one pair what their program still gets wrong. Then ask:', otherwise: 'Ask:' },
-    ],
+      'Ask one pair what their program still gets wrong. Everyone names the check that they will do first. Then press “Keep this workshop”. With ten minutes to spare, press *Tools* and open “All fixes compared, and your own queue”.',
+    mentions: [...checklist, { of: ['build'], text: 'Ask one pair what their program still gets wrong.' }],
     more: [
       { label: 'All fixes compared, and your own queue', steps: [strategies, thisWeek] },
       stillBroken,

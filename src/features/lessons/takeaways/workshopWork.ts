@@ -1,0 +1,37 @@
+import type { Lesson } from '../../../curriculum/lesson.ts';
+import { getLessonPath } from '../../../curriculum/lessonPath.ts';
+import { getReplacedRuns, getTextFields, isPlayed, type Step } from '../../../curriculum/step.ts';
+import type { WorkshopContent } from '../../../curriculum/workshop.ts';
+import { getAnswerKey } from '../../../state/answerKeys.ts';
+import { getForWorld } from '../../../worlds/registry/ids.ts';
+import { PLAYGROUNDS } from '../../../worlds/registry/playgrounds.ts';
+import type { Entry } from '../../work/entries.ts';
+
+function listStepKeys(step: Step): readonly string[] {
+  if (isPlayed(step)) return [getAnswerKey('bet', step.preset), getAnswerKey('choice', step.preset)];
+  return step.kind === 'code' ? [`lockstep.rule.${step.exercise}`] : [];
+}
+
+/** The entries that the steps of `content` can have stored. A custom lesson has no `workshop`. */
+export function selectWorkshopWork(
+  entries: readonly Entry[],
+  content: WorkshopContent,
+  workshop: Lesson | undefined,
+): readonly Entry[] {
+  const steps = [...getLessonPath(content).all.values()].flatMap(({ step }) => [...getReplacedRuns(step), step]);
+  const keys = new Set([
+    ...steps.flatMap(listStepKeys),
+    ...steps.flatMap((step) => Object.keys(getTextFields(step)).map((field) => `lockstep.guess.${field}`)),
+    ...(workshop ? ['place', 'progress', 'chosen'].map((kind) => `lockstep.${kind}.${workshop.id}`) : []),
+  ]);
+  const programPrefixes = steps.flatMap((step) => (step.kind === 'program' ? `lockstep.build.${step.program}.` : []));
+  const setups = workshop ? getForWorld(PLAYGROUNDS, workshop.world).setups : [];
+  const isOwnKey = (key: string) => keys.has(key) || programPrefixes.some((prefix) => key.startsWith(prefix));
+  const isOwnDare = (id: string) => setups.some(({ preset }) => id.startsWith(`${preset}/`));
+  return entries.flatMap((entry) => {
+    if (entry.kind !== 'dares' && entry.kind !== 'outsideWorkshops') return isOwnKey(entry.key) ? entry : [];
+    // All workshops share these two lists.
+    const value = entry.value.filter(entry.kind === 'dares' ? isOwnDare : isOwnKey);
+    return value.length === 0 ? [] : { ...entry, value };
+  });
+}

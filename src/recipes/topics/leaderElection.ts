@@ -8,7 +8,7 @@ const MARGIN_TRAP =
   'With these values, your margin for clock drift is 3 s: the 15 s lease, minus the 10 s renew deadline, minus one 2 s retry period, which the Go, C# and Java clients wait before that deadline starts.';
 
 const describeToken = (name: string): string =>
-  `\`${name}\` is the fencing token, a number that rises with each new leader. Get it from your lease once, when you start to lead. A Kubernetes Lease counts it in \`leaseTransitions\`; check in the same read that you’re the holder. In a lease table, add 1 to a column whenever the holder changes.`;
+  `\`${name}\` is the fencing token, a number that rises with each new leader. Get it from your lease once, when you start to lead. A Kubernetes Lease counts it in \`leaseTransitions\` (\`LeaderTransitions\` in the C# client). Check in the same read that you’re the holder. In a lease table, add 1 to a column whenever the holder changes.`;
 
 export const leaderElectionRecipes = {
   lease: {

@@ -36,7 +36,9 @@ async function save(...labels: readonly string[]): Promise<string> {
     await userEvent.click(scope.getByRole('button', { name }));
   }
   expect(files).toHaveLength(1);
-  return files[0]!.text();
+  const reader = new FileReader();
+  reader.readAsText(files[0]!);
+  return new Promise((resolve) => reader.addEventListener('load', () => resolve(String(reader.result))));
 }
 
 const parse = (html: string) => new DOMParser().parseFromString(html, 'text/html');

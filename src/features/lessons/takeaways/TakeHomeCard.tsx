@@ -1,13 +1,12 @@
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { SAVE_TAKE_HOME } from '../../../curriculum/takeHome.ts';
 import { DOTNET, TECH_STACK_NAMES, TECH_STACKS, type TechStack } from '../../../recipes/techStack.ts';
 import { findPublishedUrl } from '../../../state/publishedUrl.ts';
 import { saveFile } from '../../../state/saveFile.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { Button, Dialog } from '../../../ui/index.ts';
+import { Button, Dialog, StatusLine } from '../../../ui/index.ts';
 import { formatList } from '../../../utils/text.ts';
 import { saveTechStack, useTechStack } from '../../recipes/techStackStore.ts';
-import { useSessionStore } from '../../session/useSession.ts';
 import { usePlan } from '../planContext.ts';
 import { useStepTask } from '../stepTask.ts';
 import type { Takeaways, TakeawaysSource } from './collect.ts';
@@ -34,9 +33,14 @@ type TakeHomeCardProps = {
 
 /** Says what the take-home holds, and makes saving it the step's task. */
 export function TakeHomeCard({ source, takeaways, programSections }: TakeHomeCardProps) {
-  const session = useSessionStore();
+  const card = useRef<HTMLElement>(null);
   const [isAsking, setAsking] = useState(false);
-  const [isSaved, setSaved] = useState(false);
+  const [savedName, setSavedName] = useState<string>();
+  const isSaved = savedName !== undefined;
+  // The panel's button saves from anywhere on the page, so bring the result into view.
+  useEffect(() => {
+    if (isSaved) card.current?.scrollIntoView?.({ block: 'nearest' });
+  }, [isSaved]);
   const chosenStack = useTechStack();
   const writesCSharp = usePlan().language === 'csharp' || programSections?.isCSharp === true;
   // C# doesn't tell us the cloud, so it gets the code for both.
@@ -49,9 +53,8 @@ export function TakeHomeCard({ source, takeaways, programSections }: TakeHomeCar
   function save(stacks: readonly TechStack[] | undefined): void {
     const { name, html } = createTakeHomeFile(source, createBlocks(stacks), siteUrl);
     saveFile(name, html, 'text/html');
-    session.setState({ notice: `Look for ${name} in your downloads.` });
     setAsking(false);
-    setSaved(true);
+    setSavedName(name);
   }
 
   function chooseStack(stack: TechStack): void {
@@ -70,7 +73,7 @@ export function TakeHomeCard({ source, takeaways, programSections }: TakeHomeCar
     'your answers',
   ].filter((part) => typeof part === 'string');
   return (
-    <section className={styles.tools} aria-label="Your take-home">
+    <section ref={card} className={styles.tools} aria-label="Your take-home">
       <p>
         <strong>Your take-home</strong> is one page with {formatList(contents)}. You can read it offline, print it, or
         use it to continue in another browser.
@@ -79,6 +82,7 @@ export function TakeHomeCard({ source, takeaways, programSections }: TakeHomeCar
       {programSections?.isGrading && (
         <p className={styles.muted}>Grading is still running, so a copy made now will only have the results so far.</p>
       )}
+      <StatusLine>{isSaved && `Look for ${savedName} in your downloads.`}</StatusLine>
       <div className={styles.buttons}>
         {isSaved && (
           <Button size="small" onClick={onPress}>

@@ -43,7 +43,9 @@ export default function TakeawaysPage(props: TakeawaysPageProps) {
     return (
       <>
         <div className={styles.pointers}>
-          {sections.length > 0 && <p>It says where to look for each check, and has the fixes with their costs.</p>}
+          {sections.length > 0 && (
+            <p>That file says where to look for each check, and has the fixes with their costs.</p>
+          )}
           {programView}
           {labLink}
         </div>

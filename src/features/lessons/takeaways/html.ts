@@ -16,9 +16,9 @@ pre { padding: .75em; border-radius: .375em; background: #8882; overflow: auto; 
 blockquote { margin: 1em 0; padding-left: .75em; border-left: 3px solid #888; white-space: pre-wrap }
 @media print {
   :root { color-scheme: light }
-  body { max-width: none; margin: 0; font-size: 10pt }
+  body { max-width: none; margin: 0; padding: 0; font-size: 10pt }
   p:has(+ pre), p:has(+ ul), p:has(+ blockquote) { break-after: avoid }
-  pre { border: 1px solid #999; background: none; white-space: pre-wrap; overflow-wrap: anywhere; orphans: 6; widows: 6 }
+  pre { border: 1px solid #999; background: none; white-space: pre-wrap; overflow-wrap: anywhere; break-inside: avoid }
 }`;
 
 /** An HTML parser drops NUL, and tools take a file that has one for binary. */

@@ -116,7 +116,8 @@ function StillStepContent({ step, placed, scenario, moves, onPhase, content, les
     if (isFollowing) return undefined;
     if (answer !== undefined && !showsAnswer)
       return { label: 'Show an answer', leadsOn: true, onPress: () => showAnswer(true) };
-    return moves.next;
+    // A plan that ends here ends with the take-home, not with an offer of the next workshop.
+    return isRecap(step) && moves.next.leavesLesson ? { ...moves.next, isQuiet: true } : moves.next;
   }
   const back = showsAnswer ? { label: 'Back to the question', onPress: () => showAnswer(false) } : moves.back;
   const canSkipTask = isTaskPrimary && task.isOptional && !isFollowing && !showsRun;

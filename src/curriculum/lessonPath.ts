@@ -87,11 +87,11 @@ export function getLessonPath(content: Content): LessonPath {
             addDetour(fixDetour ?? { label: FIX_LABEL, steps: [createFixStep(step, fix)] }))),
       links: more
         .filter((detour) => detour === choiceDetour || detour !== fixDetour)
-        .map((detour) => ({
-          label: detour.label,
-          step: addDetour(detour),
-          ...(detour.isInVerdict && { isInVerdict: true }),
-        })),
+        .flatMap((detour) => {
+          const { label, isInVerdict, isPlanOnly } = detour;
+          const first = addDetour(detour);
+          return isPlanOnly ? [] : { label, step: first, ...(isInVerdict && { isInVerdict }) };
+        }),
     };
   }
 

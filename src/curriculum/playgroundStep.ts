@@ -2,6 +2,7 @@ import type { PlaygroundId } from '../simulation/scenarios/playgroundPreset.ts';
 import type { Setup } from '../worlds/shared/picture/setup.ts';
 import { PLAYGROUND_STEP_ID } from './lesson.ts';
 import type { ReadStep } from './step.ts';
+import type { CSharpEstimate } from './workshop.ts';
 
 /**
  * A workshop's last step. A learner gets the playground, and only a wall shows this text, above the dares.
@@ -27,3 +28,9 @@ export const createShortPlaygroundStep = (setup: Setup): ReadStep<PlaygroundId> 
   notes:
     'There’s time for one dare, so leave the others as homework. Everyone plays on their own phone. In a live room, the screen counts how many phones have solved each dare. After four minutes, ask one person how they did it. To show their solution, press *Play on the screen*.',
 });
+
+/** For a C# plan that needs the playground's time. */
+export const PLAYGROUND_AS_HOMEWORK: CSharpEstimate = {
+  minutes: 1,
+  note: 'C# needs this step’s time, so only show the dares and leave them as homework. If the room is early, go on as follows.',
+};

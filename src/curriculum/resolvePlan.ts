@@ -1,8 +1,9 @@
+import { withEstimates } from './csharpEstimates.ts';
 import { stageIds } from './lesson.ts';
 import { findStep, getLessonPath, type PlacedStep } from './lessonPath.ts';
 import { type AboutSteps, PLAN_LENGTHS, type Plan, type PlanLength } from './plan.ts';
 import type { Detour, Step } from './step.ts';
-import { getNeeds, listPlannableSteps } from './stepNeeds.ts';
+import { findEarlierBuild, getNeeds, listPlannableSteps } from './stepNeeds.ts';
 import type { WorkshopContent } from './workshop.ts';
 
 /** A step that the plan didn't name, and the one that brought it along. */
@@ -18,7 +19,8 @@ export type ResolvedPlan = {
 };
 
 /** A plan that names no known step is the whole workshop. */
-export function resolvePlan(content: WorkshopContent, { steps: ids = [], language }: Plan): ResolvedPlan {
+export function resolvePlan(whole: WorkshopContent, { steps: ids = [], language }: Plan): ResolvedPlan {
+  const content = withEstimates(whole, language);
   const path = getLessonPath(content);
   const unknownIds = [...new Set(ids.filter((id) => findStep(path, id) === undefined))];
   const chosen = new Set(ids.flatMap((id) => findStep(path, id) ?? []));
@@ -61,6 +63,12 @@ function createPlannedContent(content: WorkshopContent, planned: readonly Placed
   const ids = new Set(planned.map(({ step }) => step.id));
   const isKept = ({ of }: AboutSteps) => of === undefined || of.some((id) => ids.has(id));
 
+  function skipsLevel({ id }: Step): boolean {
+    const path = getLessonPath(content);
+    const earlierBuild = findEarlierBuild(path, path.all.get(id)!);
+    return earlierBuild !== undefined && !ids.has(earlierBuild.step.id);
+  }
+
   /** `offered` has the steps that a learner has passed on the way to this detour. */
   function adaptDetour(detour: Detour, offered: readonly string[]): readonly Detour[] {
     const { steps } = detour;
@@ -90,6 +98,7 @@ function createPlannedContent(content: WorkshopContent, planned: readonly Placed
       ...step,
       ...Object.fromEntries(texts),
       ...(more && { more }),
+      ...(step.kind === 'program' && skipsLevel(step) && { isEarly: true }),
       ...(step.kind === 'read' && step.moreFixes && { moreFixes: step.moreFixes.filter(isKept) }),
     };
   }

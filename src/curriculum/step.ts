@@ -36,6 +36,8 @@ export type Detour<Id extends string = string> = {
   readonly steps: readonly Step<Id>[];
   /** The link follows the verdict's text, so a phone and the wall show it too. It takes the place of a `closerLook`. */
   readonly isInVerdict?: true;
+  /** Only a plan can have these steps, so there is no link. */
+  readonly isPlanOnly?: true;
 };
 
 /** A passage in one of a step's texts that refers to other steps. A plan without any of them replaces or removes it. */
@@ -55,7 +57,7 @@ type StepBase<Id extends string> = StepRun<Id> & {
   /** For a workshop's first step. */
   readonly preview?: Preview;
   readonly more?: readonly Detour<Id>[];
-  /** The ids of the steps that a plan brings along, besides those that `getNeeds` infers. */
+  /** The ids of the steps that a plan brings along, besides those that `getNeeds` infers. For a program, instead of those. */
   readonly needs?: readonly string[];
   readonly mentions?: readonly Mention[];
   /** The ids by which custom lessons import this step, instead of its own. They are stored, so they must not change. */
@@ -142,6 +144,10 @@ export type ProgramStep<Id extends string = string> = StepBase<Id> & {
   readonly levels: readonly [string, ...string[]];
   /** With `build`, it stands above the first level's brief. Otherwise it replaces the brief. */
   readonly say?: string;
+  /** Set by a plan that leaves out the level before this step's, so that the two change places. */
+  readonly isEarly?: true;
+  /** Set by a C# plan: the level whose solution people paste instead of writing it. */
+  readonly suppliedLevel?: string;
 };
 
 /** A link in a verdict, which opens a card on the step's run. Its texts are plain. */
@@ -191,6 +197,9 @@ export const isPlayed = (step: Step): step is RunStep | FixStep => step.kind ===
 /** Whether people write code at this step. */
 export const isExercise = (step: Step): boolean =>
   step.kind === 'code' || (step.kind === 'program' && step.task === 'build');
+
+export const buildsProgram = (step: Step, programId: string): boolean =>
+  step.kind === 'program' && step.task === 'build' && step.program === programId;
 
 /** Whether `next` is a choice of fixes for the problem that `step` shows. A choice may also bring a problem of its own. */
 export function isChoiceAfter(step: Step, next: Step | undefined): boolean {

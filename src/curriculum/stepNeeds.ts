@@ -1,5 +1,5 @@
 import { getLessonPath, type LessonPath, type PlacedStep } from './lessonPath.ts';
-import { isChoiceAfter, type Step } from './step.ts';
+import { buildsProgram, isChoiceAfter, type Step } from './step.ts';
 import type { WorkshopContent } from './workshop.ts';
 
 /** A workshop's steps in their fixed order. Optional ones follow the step that offers them, but never part a run from its fix. */
@@ -33,21 +33,23 @@ export function listPlannableSteps(content: WorkshopContent): readonly PlacedSte
 const continues = (previous: Step | undefined, step: Step): boolean =>
   previous !== undefined && (step.kind === 'fix' || 'isContinuation' in step);
 
+/** The main path's last step before this one that builds the same program. */
+export function findEarlierBuild({ main }: LessonPath, { step, index }: PlacedStep): PlacedStep | undefined {
+  if (step.kind !== 'program' || step.task === 'watch') return undefined;
+  return main.slice(0, index).findLast((other) => buildsProgram(other.step, step.program));
+}
+
 /** The ids of the steps that a plan must bring along with this one. */
-export function getNeeds({ main, all }: LessonPath, { step, index, previous, detour }: PlacedStep): readonly string[] {
+export function getNeeds(path: LessonPath, placed: PlacedStep): readonly string[] {
+  const { all } = path;
+  const { step, previous, detour } = placed;
+  if (step.kind === 'program' && step.needs !== undefined) return step.needs;
   const followsPrevious = detour !== undefined || continues(all.get(previous ?? '')?.step, step);
   const recalled =
     step.kind === 'ask' && step.recalls !== undefined
       ? [...all.values()].find((other) => other.step.kind === 'ask' && other.step.field === step.recalls)
       : undefined;
-  const earlierBuild =
-    step.kind === 'program' && step.task !== 'watch'
-      ? main
-          .slice(0, index)
-          .findLast(
-            ({ step: other }) => other.kind === 'program' && other.task === 'build' && other.program === step.program,
-          )
-      : undefined;
+  const earlierBuild = findEarlierBuild(path, placed);
   const implied = [followsPrevious ? (previous ?? detour?.from) : undefined, recalled?.step.id, earlierBuild?.step.id];
   return [...new Set([...implied.filter((id) => id !== undefined), ...(step.needs ?? [])])];
 }

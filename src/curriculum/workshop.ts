@@ -4,6 +4,16 @@ import type { Contingency, NamePair, StageId } from './lesson.ts';
 import type { Step } from './step.ts';
 import type { Verdicts } from './verdict.ts';
 
+/** A step's duration in a C# plan. */
+export type CSharpEstimate = {
+  /** A list has one number for each of the step's levels. */
+  readonly minutes: number | readonly number[];
+  /** Opens the step's notes. A step that gives up time says here what to leave out. */
+  readonly note?: string;
+  /** The level whose solution people paste instead of writing it. */
+  readonly suppliedLevel?: string;
+};
+
 /** A lesson's steps, and the data that they refer to. */
 export type WorkshopContent<Id extends string = string> = {
   /** The main path. */
@@ -19,6 +29,8 @@ export type WorkshopContent<Id extends string = string> = {
   readonly origins?: ReadonlyMap<string, WorkshopContent>;
   /** The ids of the steps for a slot of at most this many minutes. A custom lesson has none. */
   readonly shortPlans?: { readonly 45: readonly string[]; readonly 20: readonly string[] };
+  /** By step id. A C# plan has the same steps and the same slot, so other steps give up the time that its exercises need. */
+  readonly csharp?: { readonly [step: string]: CSharpEstimate };
   /** Specific to this workshop; `facilitating.ts` has the common ones. */
   readonly contingencies: readonly Contingency[];
 };

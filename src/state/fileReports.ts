@@ -16,8 +16,12 @@ const MAX_CODE_LENGTH = 100_000;
 const MAX_NAME_LENGTH = 255;
 const MAX_SENTENCE_LENGTH = 1_000;
 
-export const getLevelIds = (programId: unknown): readonly string[] =>
-  programList.find(({ id }) => id === programId)?.levels.map(({ id }) => id) ?? [];
+/** In the order in which they count. A plan's `earlyLevel` comes before the one that it skips. */
+export function getLevelIds(programId: unknown, earlyLevel = ''): readonly string[] {
+  const ids = programList.find(({ id }) => id === programId)?.levels.map(({ id }) => id) ?? [];
+  const index = ids.indexOf(earlyLevel);
+  return index > 0 ? ids.toSpliced(index - 1, 2, earlyLevel, ids[index - 1]!) : ids;
+}
 
 const isMistake = (value: unknown): boolean =>
   isObject(value) && isString(value.sentence) && (value.line === undefined || Number.isInteger(value.line));
@@ -42,8 +46,11 @@ export const readFileReport = (programId: string): FileReport | undefined =>
   readStored(getProgramKey(programId, 'file'), isFileReport);
 
 /** As in the browser, a level counts only together with all before it. */
-export function getCountedLevels({ program, results }: Pick<FileReport, 'program' | 'results'>): readonly string[] {
-  const ids = getLevelIds(program);
+export function getCountedLevels(
+  { program, results }: Pick<FileReport, 'program' | 'results'>,
+  earlyLevel?: string,
+): readonly string[] {
+  const ids = getLevelIds(program, earlyLevel);
   const firstOpen = ids.findIndex((id) => results[id] !== 'passed');
   return firstOpen < 0 ? ids : ids.slice(0, firstOpen);
 }

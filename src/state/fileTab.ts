@@ -43,6 +43,8 @@ type FileTabState = {
   readonly prefersDraft?: boolean;
   /** The last level that the workshop's steps have introduced. */
   readonly reachedLevel?: string | undefined;
+  /** The level that the workshop's plan takes before the previous one. */
+  readonly earlyLevel?: string | undefined;
 };
 
 const PROGRAM_KEY = 'lockstep.fileTab.program';

@@ -26,8 +26,8 @@ export type PresenterSession = LiveSessionBase & {
   readonly GoalCount: ComponentType;
   /** How many participants have solved a dare, whose `id` is `preset/dare`. */
   readonly DareCount: ComponentType<{ readonly id: string }>;
-  /** How many participants have passed each of a program's first `reachedCount` levels, and a way to show their code. */
-  readonly LevelCounts: ComponentType<{ readonly programId: string; readonly reachedCount: number }>;
+  /** How many participants have passed each of the `reached` levels of a program, and a way to show their code. */
+  readonly LevelCounts: ComponentType<{ readonly programId: string; readonly reached: readonly string[] }>;
   /** How many participants have voted on the step's choice. */
   readonly VoteCount: ComponentType;
   /** Replaces a lesson's text field with the participants' sentences that the presenter has chosen to show. */

@@ -52,8 +52,9 @@ describe.each(workshops)('the plans of $lesson.id', ({ content, path, main, plac
     expect(getChecklist(content, ids)).not.toBe('');
   });
 
-  it('have the starter and the first levels in 45 minutes', () => {
-    const coding = main.map(({ step }) => step.id).filter((id) => ['starter', 'build'].includes(id));
+  it('have the first levels in 45 minutes, and the starter unless a second step with levels needs its time', () => {
+    const required = content.shortPlans![45].includes('add-token') ? ['build'] : ['starter', 'build'];
+    const coding = main.map(({ step }) => step.id).filter((id) => required.includes(id));
     expect(content.shortPlans![45]).toEqual(expect.arrayContaining(coding));
   });
 
@@ -81,8 +82,8 @@ describe.each(workshops)('the plans of $lesson.id', ({ content, path, main, plac
         label,
         steps: [first],
       } of more) {
-        const step = getPlannedSteps(content, [first!.id]).find((one) => one.id === id)!;
-        const { contingencies } = resolvePlan(content, { steps: [first!.id] }).content;
+        const step = getPlannedSteps(content, [id, first!.id]).find((one) => one.id === id)!;
+        const { contingencies } = resolvePlan(content, { steps: [id, first!.id] }).content;
         expect.soft([step.notes, ...contingencies.map(({ then }) => then)].join(), id).not.toContain(`open “${label}”`);
       }
   });

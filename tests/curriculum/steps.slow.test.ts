@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { readPins } from '../../scripts/pins/store.ts';
 import { STACK_CHECKS } from '../../src/config-check/stacks.ts';
+import { withEstimates } from '../../src/curriculum/csharpEstimates.ts';
 import { stageIds } from '../../src/curriculum/lesson.ts';
+import { getLessonPath } from '../../src/curriculum/lessonPath.ts';
 import { concepts } from '../../src/curriculum/reference/concepts.ts';
 import { SERVICE_FACTS } from '../../src/curriculum/reference/services.ts';
 import { BREAK_MINUTES } from '../../src/curriculum/schedule.ts';
@@ -69,18 +71,24 @@ describe.each(workshops)('$lesson.id', ({ lesson, content, path, main, placed, s
     expect(total + BREAK_MINUTES).toBeLessThanOrEqual(90);
   });
 
-  it('gives each step time for its text, bet, run and question', () => {
-    const tight = mainSteps.flatMap((step) => {
-      const verdict = isPlayed(step) ? content.verdicts[step.preset] : undefined;
-      const texts = [...(step.kind === 'code' ? [] : getStepTexts(step)), ...(verdict ? getVerdictTexts(verdict) : [])];
-      const needed =
-        countWords(render(texts.join(' '))) / WORDS_PER_MINUTE +
-        (isPlayed(step) ? MINUTES_PER_BET + playToVerdict(step.preset).wallMs / 60_000 : 0) +
-        (step.kind === 'ask' ? MINUTES_PER_QUESTION - 1 : 0);
-      return needed > step.minutes ? `${step.id}: ${needed.toFixed(1)} of ${step.minutes}` : [];
-    });
-    expect(tight).toEqual([]);
-  });
+  it.each([undefined, 'csharp'] as const)(
+    'gives each step time for its text, bet, run and question (%s)',
+    (language) => {
+      const tight = getLessonPath(withEstimates(content, language)).main.flatMap(({ step }) => {
+        const verdict = isPlayed(step) ? content.verdicts[step.preset] : undefined;
+        const texts = [
+          ...(step.kind === 'code' ? [] : getStepTexts(step)),
+          ...(verdict ? getVerdictTexts(verdict) : []),
+        ];
+        const needed =
+          countWords(render(texts.join(' '))) / WORDS_PER_MINUTE +
+          (isPlayed(step) ? MINUTES_PER_BET + playToVerdict(step.preset).wallMs / 60_000 : 0) +
+          (step.kind === 'ask' ? MINUTES_PER_QUESTION - 1 : 0);
+        return needed > step.minutes ? `${step.id}: ${needed.toFixed(1)} of ${step.minutes}` : [];
+      });
+      expect(tight).toEqual([]);
+    },
+  );
 
   it.each([
     ['its core ideas on the main path', CORE_IDEAS, mainSteps],

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { getCSharpGuide } from '../../src/cli/build/csharpGuide.ts';
 import { getLevelScenario, runProgram } from '../../src/grader/programs/levels.ts';
 import { programs } from '../../src/worlds/registry/programs.ts';
+import { withEarlyLevel } from '../../src/worlds/shared/programs/earlyLevel.ts';
 import type { Level } from '../../src/worlds/shared/programs/program.ts';
 import { createRuleHost, setUpCompiler } from './support.ts';
 
@@ -13,11 +14,17 @@ describe.each(programs)('$id', (program) => {
   const guide = getCSharpGuide(program, createRuleHost(folder));
   const { levels } = program;
   const versions = [
-    { name: 'starter', code: guide.starter, passedCount: 0 },
-    ...levels.map(({ id }, index) => ({ name: id, code: guide.levels[id]!.solution, passedCount: index + 1 })),
+    { name: 'starter', code: guide.starter, levels, passedCount: 0 },
+    ...levels.map(({ id }, index) => ({ name: id, code: guide.levels[id]!.solution, levels, passedCount: index + 1 })),
+    ...levels.flatMap(({ id, early }, index) => {
+      if (early === undefined) return [];
+      const code = guide.levels[id]!.early!.solution;
+      return { name: `${id}-early`, code, levels: withEarlyLevel(program, id).levels, passedCount: index };
+    }),
   ];
 
-  test.each(versions)('$name passes its levels and fails the next, with no warning', async ({ code, passedCount }) => {
+  test.each(versions)('$name passes its levels and fails the next, with no warning', async (version) => {
+    const { code, levels, passedCount } = version;
     const open = await compile(code);
     const run = (level: Level, seed: number) =>
       runProgram(program, level, getLevelScenario(program, level, seed), open);

@@ -21,11 +21,13 @@ function describeRun(program: Program, run: ProgramRun): string {
   return descriptions.get(run)!;
 }
 
-/** Links to the levels' runs, up to the first that fails. A run whose recording doesn't fit is left out. */
+/** Links to the levels' runs, up to the first that fails, in either order of an `early` level. A run whose recording doesn't fit is left out. */
 export const toRecordingLinks = (program: Program, grade: Grade): LevelTexts =>
   Object.fromEntries(
     grade
-      .filter(({ status }, index) => status !== 'open' && passesAll(grade.slice(0, index)))
+      .filter(
+        ({ status, level }, index) => status !== 'open' && passesAll(grade.slice(0, level.early ? index - 1 : index)),
+      )
       .flatMap((entry) => {
         const links = createRunLinks(program, entry.level, entry.shownRun!.scenario);
         return links.ok && links.value.full !== links.value.short ? [[entry.level.id, links.value.full]] : [];

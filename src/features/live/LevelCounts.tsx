@@ -7,18 +7,20 @@ import { ProgramScores } from '../presenter/Scoreboard.tsx';
 import styles from './LevelCounts.module.css';
 import { useClient } from './presenterComponents.tsx';
 
-type LevelCountsProps = { readonly programId: string; readonly reachedCount: number };
+type LevelCountsProps = { readonly programId: string; readonly reached: readonly string[] };
 
 /** “Poison: 11 of 17”. A level that the workshop hasn't reached appears once somebody has passed it. */
-export function LevelCounts({ programId, reachedCount }: LevelCountsProps) {
+export function LevelCounts({ programId, reached }: LevelCountsProps) {
   const { store, notes } = useClient();
   const { totalCount, programs, programBoard } = useStore(store);
   const [isPicking, setPicking] = useState(false);
   const program = programList.find(({ id }) => id === programId)!;
   const total = Math.max(totalCount, programs.filter((entry) => entry.program === programId).length);
+  const getRank = (id: string) => (reached.includes(id) ? reached.indexOf(id) : reached.length);
   const levels = program.levels
+    .toSorted((a, b) => getRank(a.id) - getRank(b.id))
     .map((level) => ({ ...level, count: countPassed(programs, programId, level.id) }))
-    .filter(({ count }, index) => index < reachedCount || count > 0);
+    .filter(({ id, count }) => reached.includes(id) || count > 0);
   return (
     <section className={styles.counts} aria-label="Levels passed in the room">
       <header>

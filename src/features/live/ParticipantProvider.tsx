@@ -47,9 +47,10 @@ export function ParticipantProvider({ client, children }: ParticipantProviderPro
   const report = useStore(fileTabStore, (state) => state.report);
   const links = useStore(fileTabStore, (state) => state.file?.links);
   const reachedLevel = useStore(fileTabStore, (state) => state.reachedLevel);
+  const earlyLevel = useStore(fileTabStore, (state) => state.earlyLevel);
   useEffect(() => {
-    if (report) client.submitProgram(toSubmittedProgram({ ...report, links, reachedLevel }));
-  }, [client, report, links, reachedLevel]);
+    if (report) client.submitProgram(toSubmittedProgram({ ...report, links, reachedLevel, earlyLevel }));
+  }, [client, report, links, reachedLevel, earlyLevel]);
 
   // The waiting screen renders without the app, which normally applies the theme.
   const prefersDark = useMediaQuery('(prefers-color-scheme: dark)');

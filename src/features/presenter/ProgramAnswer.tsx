@@ -5,6 +5,7 @@ import { Lazy, lazyModule } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { lessons } from '../../worlds/registry/lessons.ts';
 import { programLoaders } from '../../worlds/registry/programLoaders.ts';
+import { withEarlyLevel } from '../../worlds/shared/programs/earlyLevel.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import { getLessonSteps } from '../lessons/lessonSteps.ts';
 import { usePlan } from '../lessons/planContext.ts';
@@ -56,7 +57,9 @@ function findLastLevel(program: Program, { steps: planned }: Plan): string | und
 function Answer({ step, program }: { readonly step: ProgramStep; readonly program: Program }) {
   const plan = usePlan();
   if (step.task === 'break') return program.limitations.map((text) => <p key={text}>{renderInlineCode(text)}</p>);
-  const levels = program.levels.filter(({ id }) => step.levels.includes(id));
+  const levels = withEarlyLevel(program, step.isEarly && step.levels[0]).levels.filter(({ id }) =>
+    step.levels.includes(id),
+  );
   if (step.task === 'watch') return <p>{renderInlineCode(levels[0]!.hint)}</p>;
   // The last solution passes every level before it, so a printed sheet needs no other.
   const lastLevel = findLastLevel(program, plan);

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { keepGuard } from '../../grader/programs/csharpGuard.ts';
+import type { LanguageId } from '../../grader/programs/servedFile.ts';
 import { CopyButton } from '../../ui/CopyButton.tsx';
 import { Button, Dialog, PopoverButton } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
@@ -73,14 +74,28 @@ export function FileHint({ store }: { readonly store: ProgramStore }) {
     <>
       <HintButton hint={hint} actions={actions} />
       {shown && (
-        <Dialog title={shown.title} size="wide" onClose={() => setShown(undefined)}>
-          <div className={styles.solution}>
-            <p>To use it, paste it into {getFileName(store)}.</p>
-            <CopyButton text={shown.code}>Copy the code</CopyButton>
-            <Editor label={shown.title} language={language} value={shown.code} />
-          </div>
-        </Dialog>
+        <CodeToPaste {...shown} language={language} fileName={getFileName(store)} onClose={() => setShown(undefined)} />
       )}
     </>
+  );
+}
+
+type CodeToPasteProps = {
+  readonly title: string;
+  readonly code: string;
+  readonly language: LanguageId;
+  readonly fileName: string;
+  readonly onClose: () => void;
+};
+
+export function CodeToPaste({ title, code, language, fileName, onClose }: CodeToPasteProps) {
+  return (
+    <Dialog title={title} size="wide" onClose={onClose}>
+      <div className={styles.solution}>
+        <p>To use it, paste it into {fileName}.</p>
+        <CopyButton text={code}>Copy the code</CopyButton>
+        <Editor label={title} language={language} value={code} />
+      </div>
+    </Dialog>
   );
 }

@@ -38,11 +38,13 @@ type Props = { readonly store: RunStore };
 type ProgramRunProps = Props & {
   /** A text that stands below the picture. */
   readonly intro?: ReactNode;
+  /** It stands right below the run's verdict. */
+  readonly afterVerdict?: ReactNode;
   readonly children: (parts: RunParts) => ReactNode;
 };
 
 /** Starts the store and plays its run. `children` places the run's parts, on a page or in a workshop's step. */
-export function ProgramRun({ store, intro, children }: ProgramRunProps) {
+export function ProgramRun({ store, intro, afterVerdict, children }: ProgramRunProps) {
   const stage = useRef<HTMLDivElement>(null);
   const session = useStore(store, (state) => state.session);
   const canAct = useStore(store, (state) => isRunCurrent(state) && !state.isDisconnected);
@@ -79,6 +81,7 @@ export function ProgramRun({ store, intro, children }: ProgramRunProps) {
         {intro}
         {session && (
           <Evidence store={store}>
+            {afterVerdict}
             {store.kind === 'browser' && !hasEditor && <ChosenEdit store={store} />}
             {store.kind === 'starter' && isPhone && <ProgramEditor store={store} onChange={undefined} />}
           </Evidence>

@@ -28,7 +28,10 @@ export function RoomBar({ store }: { readonly store: RunStore }) {
       if (!(hasNewGrade || hasNewMistake) || code === program.starter) return;
       // Each step runs the draft by itself, so only an edited draft replaces a file.
       if (code === openedCode && isWorkingOnFile(participant, program.id)) return;
-      participant.reportProgram(toSubmittedProgram({ program: program.id, code, results, failures, mistake }));
+      const { earlyLevel } = fileTabStore.getState();
+      participant.reportProgram(
+        toSubmittedProgram({ program: program.id, code, results, failures, mistake, earlyLevel }),
+      );
     });
   }, [participant, isDraft, store, program]);
   const isOwn = isDraft || store.kind === 'served';

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Step } from '../../curriculum/step.ts';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
 import { Button, Lazy, PlayIcon, VisuallyHidden } from '../../ui/index.ts';
+import { withEarlyLevel } from '../../worlds/shared/programs/earlyLevel.ts';
 import { getNoun, isFreePlay, type Level, type Program } from '../../worlds/shared/programs/program.ts';
 import type { PanelAction } from '../lessons/panelStore.ts';
 import type { ShownProgram } from '../presenter/shownProgram.ts';
@@ -14,7 +15,7 @@ import { Portal } from './Portal.tsx';
 import { ProgramRun } from './ProgramRun.tsx';
 import { programModules } from './programModules.ts';
 import styles from './SubmittedProgram.module.css';
-import { getStepLevels } from './stepLevels.ts';
+import { findEarlyLevel, getStepLevels } from './stepLevels.ts';
 import { createSubmittedStore } from './submittedStore.ts';
 
 type Props = { readonly shown: ShownProgram; readonly step: Step; readonly leave: PanelAction };
@@ -28,8 +29,9 @@ export default function SubmittedProgram(props: Props) {
   );
 }
 
-function LoadedProgram({ shown, step, leave, program }: Props & { readonly program: Program }) {
-  const isProgramsStep = step.kind === 'program' && step.program === program.id;
+function LoadedProgram({ shown, step, leave, program: original }: Props & { readonly program: Program }) {
+  const isProgramsStep = step.kind === 'program' && step.program === original.id;
+  const [program] = useState(() => withEarlyLevel(original, isProgramsStep ? findEarlyLevel(step) : undefined));
   const { own = [], reached: levels = program.levels } = isProgramsStep ? getStepLevels(program, step) : {};
   const isPassed = ({ id }: Level) => shown.passed.includes(id);
   const level = own.find(isFreePlay) ?? own.findLast(isPassed) ?? levels.findLast(isPassed) ?? levels[0]!;

@@ -4,7 +4,7 @@ import type { ProgramStep } from '../../curriculum/step.ts';
 import { readFileReport } from '../../state/fileReports.ts';
 import { fileTabStore } from '../../state/fileTab.ts';
 import { usePresenter } from '../../state/liveSession.ts';
-import { readOpenLevel, readPassedLevels } from '../../state/programProgress.ts';
+import { readDraft, readOpenLevel, readPassedLevels } from '../../state/programProgress.ts';
 import { useStored } from '../../state/storage.ts';
 import {
   ChevronDownIcon,
@@ -17,6 +17,7 @@ import {
   useIsPhone,
   VisuallyHidden,
 } from '../../ui/index.ts';
+import { withEarlyLevel } from '../../worlds/shared/programs/earlyLevel.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import type { PanelAction } from '../lessons/panelStore.ts';
 import { usePlan } from '../lessons/planContext.ts';
@@ -36,11 +37,13 @@ import { findLevel } from './programStore.ts';
 import { WriteCSharp, WriteCSharpDialog } from './RunCSharp.tsx';
 import { ShareButton } from './ShareButton.tsx';
 import { StarterNote } from './StarterNote.tsx';
+import { StillBreaks } from './StillBreaks.tsx';
+import { SuppliedSolution } from './SuppliedSolution.tsx';
 import { SearchOffer } from './search/SearchReport.tsx';
 import { listActionAndSearch, useFailingTestAction, useSearchAction } from './search/searchActions.tsx';
 import { type StarterRecording, starterRecordings } from './starterRecordings.ts';
 import { createStarterStore, type StarterStore } from './starterStore.ts';
-import { getStepLevels } from './stepLevels.ts';
+import { findEarlyLevel, getStepLevels } from './stepLevels.ts';
 import { useCanType } from './useCanType.ts';
 import { useMilestone } from './useMilestone.tsx';
 import { passesAllLevels } from './verdict.ts';
@@ -51,6 +54,8 @@ export type WorkshopProgramProps = {
   readonly text: ReactNode;
   /** The workshop's plan has a step in which this program is built. */
   readonly hasBuildStep: boolean;
+  /** No later step of the plan builds this program. */
+  readonly isLastBuildStep: boolean;
   /** Undefined for a participant who follows the wall. */
   readonly next: PanelAction | undefined;
   readonly back: PanelAction | undefined;
@@ -114,8 +119,16 @@ function Starter({
   );
 }
 
+/** A phone's edits replace the whole code, so someone who has our solution of the skipped level keeps the usual order. */
+function findOwnEarlyLevel({ program, step }: StepProps, isProjected: boolean): string | undefined {
+  const earlyLevel = findEarlyLevel(step);
+  const skipped = getStepLevels(program, step).earlier.at(-1);
+  return isProjected || readDraft(program.id) !== skipped?.solution ? earlyLevel : undefined;
+}
+
 /** A wall starts where the room does, because the trainer's own draft may have every solution. */
-function createStepStore({ program, step }: StepProps, isProjected: boolean): PageStore {
+function createStepStore({ program: original, step }: StepProps, isProjected: boolean, earlyLevel?: string): PageStore {
+  const program = withEarlyLevel(original, earlyLevel);
   const { own, earlier } = getStepLevels(program, step);
   const passed = isProjected ? [] : readPassedLevels(program.id);
   const openIndex = program.levels.findIndex(({ id }) => id === readOpenLevel(program.id));
@@ -124,7 +137,8 @@ function createStepStore({ program, step }: StepProps, isProjected: boolean): Pa
   const level = own.find((candidate) => !done.includes(candidate)) ?? own.at(-1)!;
   const wallCode = isProjected ? (earlier.at(-1)?.solution ?? program.starter) : undefined;
   const store =
-    createConnectedStore(program, program.levels[0]!.id) ?? createBrowserStore(program, null, undefined, wallCode);
+    createConnectedStore(original, program.levels[0]!.id, earlyLevel) ??
+    createBrowserStore(program, null, undefined, wallCode);
   // A file's program has its own copies of the levels, with texts in its language.
   store.setState({ level: findLevel(store.program, level.id) ?? level, waitsForStart: step.task === 'break' });
   return store;
@@ -138,7 +152,8 @@ function EditorStep(props: StepProps) {
   const { step, next, text, onNextLevel } = props;
   const isProjected = useIsProjected();
   const presenter = usePresenter();
-  const [store] = useState(() => createStepStore(props, isProjected));
+  const [earlyLevel] = useState(() => findOwnEarlyLevel(props, isProjected));
+  const [store] = useState(() => createStepStore(props, isProjected, earlyLevel));
   const { program } = store;
   const { level, code, ranCode, mistake, passedLevels, session, waitsForStart, isDisconnected, fileTab } =
     useStore(store);
@@ -147,7 +162,10 @@ function EditorStep(props: StepProps) {
   const { earlier, reached } = getStepLevels(program, step);
   // A quick pair goes on with the later levels until the wall moves.
   const isAhead = next === undefined && reached.every(({ id }) => passedLevels.includes(id));
-  const levels = isAhead ? program.levels : reached;
+  const upToOpenLevel = program.levels.slice(0, program.levels.indexOf(level) + 1);
+  const isBeyondStep = upToOpenLevel.length > reached.length;
+  const ownLevels = isBeyondStep ? upToOpenLevel : reached;
+  const levels = isAhead ? program.levels : ownLevels;
   const { action: levelAction, dialog } = useNextAction(store, levels);
   const milestone = useMilestone(store);
   const isAtEnding = useStore(store, (state) => passesAllLevels(program, state)) && levelAction === undefined;
@@ -155,13 +173,14 @@ function EditorStep(props: StepProps) {
   const failingTest = useFailingTestAction(store);
   const unconnectedFile = useStored(() => (isProjected || fileTab ? undefined : readFileReport(program.id)));
   const reachedLevel = reached.at(-1)!.id;
-  useEffect(() => fileTabStore.setState({ reachedLevel }), [reachedLevel]);
+  useEffect(() => fileTabStore.setState({ reachedLevel, earlyLevel }), [reachedLevel, earlyLevel]);
   const canPlay = !isDisconnected && fileTab?.relaysRuns !== false;
   const isBuilding = step.task === 'build';
   const canType = useCanType();
   const differsFromPlan = usePlan().language === 'csharp' && store.kind === 'browser';
   // Stop suggesting C# once the user has edited the TypeScript starter.
   const leadsToCSharp = differsFromPlan && isBuilding && canType && !isProjected && code === program.starter;
+  const mayWriteCSharp = leadsToCSharp || store.getState().file?.language === 'csharp';
   const [showsCSharpSetup, setShowsCSharpSetup] = useState(false);
   const writeCSharp: ProgramAction = { label: 'In C#', perform: () => setShowsCSharpSetup(true) };
   const action = leadsToCSharp ? writeCSharp : (milestone?.action ?? levelAction ?? failingTest);
@@ -186,8 +205,8 @@ function EditorStep(props: StepProps) {
   function getSecondary(): ProgramAction | undefined {
     if (task === undefined) return next && restart;
     if (isLeaveFirst) return task;
-    // While building, a phone has room for it only in the steps' menu.
-    return next && (!isPhone || task === start) ? { label: 'Skip', perform: next.onPress } : undefined;
+    // While building, a phone has room for it only in the steps' menu, unless the level is an extra.
+    return next && (!isPhone || task === start || isBeyondStep) ? { label: 'Skip', perform: next.onPress } : undefined;
   }
   const secondary = getSecondary();
   const isWaiting = primary === WAIT_FOR_WALL && search !== undefined;
@@ -213,17 +232,19 @@ function EditorStep(props: StepProps) {
         </>
       }
       ending={milestone?.banner}
+      afterVerdict={props.isLastBuildStep && <StillBreaks store={store} planned={reached} />}
       offersCSharp={canType && !leadsToCSharp}
       notice={
         <>
           {search && isAtEnding && level.plan === undefined && <SearchOffer store={store} />}
-          {presenter && <presenter.LevelCounts programId={program.id} reachedCount={reached.length} />}
+          {presenter && <presenter.LevelCounts programId={program.id} reached={reached.map(({ id }) => id)} />}
           {unconnectedFile && (
             <p role="status" className={styles.catchUp}>
               {`${unconnectedFile.name} isn’t connected, so this step runs the code below. To use your file, press “In C#”.`}
             </p>
           )}
           {differsFromPlan && !unconnectedFile && <TypeScriptNote />}
+          {mayWriteCSharp && step.suppliedLevel && <SuppliedSolution store={store} levelId={step.suppliedLevel} />}
           {store.kind === 'browser' && !leadsToCSharp && <CatchUp store={store} earlier={earlier} />}
         </>
       }
@@ -240,6 +261,7 @@ type StepLayoutProps = WorkshopProgramProps & {
   readonly bar?: ReactNode;
   readonly notice?: ReactNode;
   readonly ending?: ReactNode;
+  readonly afterVerdict?: ReactNode;
   readonly offersCSharp?: boolean;
   /** The buttons at the panel's foot. */
   readonly children: ReactNode;
@@ -254,6 +276,7 @@ function StepLayout({
   bar,
   notice,
   ending,
+  afterVerdict,
   offersCSharp,
   children,
 }: StepLayoutProps) {
@@ -278,7 +301,7 @@ function StepLayout({
     </>
   );
   return (
-    <ProgramRun store={store} intro={isIntroAtPicture && intro}>
+    <ProgramRun store={store} intro={isIntroAtPicture && intro} afterVerdict={afterVerdict}>
       {({ tools, stage, readout, time }) => (
         <>
           <Portal to="bar">

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { fileTabStore, requestPlan, requestRun } from '../../state/fileTab.ts';
-import { saveOpenLevel } from '../../state/programProgress.ts';
+import { addPassedLevels, saveOpenLevel } from '../../state/programProgress.ts';
 import { isFreePlay, type Program } from '../../worlds/shared/programs/program.ts';
 import { createServedStore, type ServedStore } from './servedStore.ts';
 
@@ -12,13 +12,20 @@ export const useConnectedFileKey = (programId: string): string | undefined =>
   useStore(fileTabStore, (state) => findFileKey(programId, state));
 
 /** Shows the connected file in the workshop's tab. It leaves the page's own draft alone. Undefined without such a file. */
-export function createConnectedStore(program: Program, levelId: string | null): ServedStore | undefined {
+export function createConnectedStore(
+  program: Program,
+  levelId: string | null,
+  earlyLevel?: string,
+): ServedStore | undefined {
   const key = findFileKey(program.id);
   if (key === undefined) return undefined;
   const first = fileTabStore.getState();
-  const store = createServedStore(program, levelId, first.file!, requestRun, requestPlan);
+  const store = createServedStore(program, levelId, first.file!, requestRun, requestPlan, earlyLevel);
   store.setState({ fileTab: first, isDisconnected: first.status !== 'connected' });
   const { start } = store;
+
+  /** The file's report counts its levels only in the program's own order. */
+  const savePassedLevels = () => addPassedLevels(program.id, store.getState().passedLevels);
 
   function follow(): void {
     const { file, status, relaysRuns } = fileTabStore.getState();
@@ -26,11 +33,13 @@ export function createConnectedStore(program: Program, levelId: string | null): 
     if (findFileKey(program.id) !== key || (file === shown.file && status === shown.fileTab?.status)) return;
     store.setState({ fileTab: { status, relaysRuns } });
     store.update(status === 'connected' ? file : undefined);
+    savePassedLevels();
   }
 
   return Object.assign(store, {
     start(): () => void {
       follow();
+      savePassedLevels();
       const stop = start();
       const stopFollowing = fileTabStore.subscribe(follow);
       const stopSaving = store.subscribe(({ level }, before) => {

@@ -3,6 +3,7 @@ import { allowCode } from '../../state/allowedCodeStore.ts';
 import { getProgramKey, readRevealedLevels } from '../../state/programProgress.ts';
 import { isString } from '../../state/storage.ts';
 import { readTabValue, writeTabValue } from '../../state/tabStorage.ts';
+import { withEarlyLevel } from '../../worlds/shared/programs/earlyLevel.ts';
 import type { Level, Program } from '../../worlds/shared/programs/program.ts';
 import { fetchPlan, fetchRun } from './buildClient.ts';
 import { areRulesHidden } from './opening.ts';
@@ -20,8 +21,9 @@ export function createServedStore(
   first: ServedFile,
   requestRun = fetchRun,
   requestPlan = fetchPlan,
+  earlyLevel?: string,
 ) {
-  const program = first.guide ? withGuide(original, first.guide) : original;
+  const program = withEarlyLevel(first.guide ? withGuide(original, first.guide) : original, earlyLevel);
   const reloadedRun = readReloadedRun(program);
   const levelKey = `${getProgramKey(program.id, 'level')}.${first.name}`;
   const chosenLevel = findAddressedLevel(program, levelId) ?? findLevel(program, readTabValue(levelKey, isString));

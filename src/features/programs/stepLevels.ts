@@ -9,6 +9,9 @@ export type StepLevels = {
   readonly reached: readonly Level[];
 };
 
+/** The level that the step's plan takes before the previous one. */
+export const findEarlyLevel = ({ isEarly, levels }: ProgramStep): string | undefined => isEarly && levels[0];
+
 export function getStepLevels({ levels, freePlay }: Program, step: ProgramStep): StepLevels {
   if (step.task === 'break') return { own: [freePlay], earlier: levels, reached: levels };
   const own = levels.filter(({ id }) => step.levels.includes(id));

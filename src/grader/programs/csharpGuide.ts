@@ -28,6 +28,7 @@ export function createCSharpGuide(program: Program, readFile: (path: string) => 
     hint: translate(level.hint),
     introduces: level.introduces.map(translateName),
     solution: readCode(level.id),
+    early: level.early && { ...level.early, solution: readCode(`${level.id}-early`) },
     ...texts.levels[level.id],
   });
 

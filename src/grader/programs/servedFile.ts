@@ -24,7 +24,7 @@ export const DEFAULT_PORT = 4323;
 
 export type LanguageId = 'typescript' | 'csharp';
 
-export type LevelGuide = Pick<Level, 'brief' | 'idea' | 'rules' | 'hint' | 'solution' | 'introduces'>;
+export type LevelGuide = Pick<Level, 'brief' | 'idea' | 'rules' | 'hint' | 'solution' | 'early' | 'introduces'>;
 
 /** A program's texts in another language. `introduces` names entries of this `api`, which includes timers and logging. */
 export type ProgramGuide = Pick<Program, 'starter' | 'api' | 'limitations'> & {

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { withEstimates } from '../../../curriculum/csharpEstimates.ts';
 import { getLessonPath, type PlacedStep } from '../../../curriculum/lessonPath.ts';
 import { PLAN_LENGTHS, type Plan } from '../../../curriculum/plan.ts';
 import { describeAdditions, describeRemovals } from '../../../curriculum/planNotices.ts';
@@ -28,7 +29,8 @@ export function PlanEditor({ whole, resolved, problems, onChange }: PlanEditorPr
   const [remark, setRemark] = useState('');
   const { main } = getLessonPath(content);
   const ids = main.map(({ step }) => step.id);
-  const plannable = listPlannableSteps(whole);
+  const estimated = withEstimates(whole, plan.language);
+  const plannable = listPlannableSteps(estimated);
 
   function choose(steps: Plan['steps'], reason = ''): void {
     const next = resolvePlan(whole, { ...plan, steps });
@@ -86,7 +88,7 @@ export function PlanEditor({ whole, resolved, problems, onChange }: PlanEditorPr
         {[...problems, describeAdditions(additions) || remark].join(' ')}
       </StatusLine>
       <div className={styles.stages}>
-        {getStages(getLessonPath(whole)).map(({ id, title, steps }) => {
+        {getStages(getLessonPath(estimated)).map(({ id, title, steps }) => {
           const optional = plannable.filter(({ stage, detour }) => stage === id && detour);
           const tickedCount = optional.filter(({ step }) => ids.includes(step.id)).length;
           return (

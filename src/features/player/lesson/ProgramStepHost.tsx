@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
 import type { LessonPath } from '../../../curriculum/lessonPath.ts';
-import type { ProgramStep } from '../../../curriculum/step.ts';
+import { buildsProgram, type ProgramStep } from '../../../curriculum/step.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { lazyComponent } from '../../../ui/index.ts';
 import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';
@@ -25,14 +25,13 @@ export function ProgramStepHost({ step, placed, scenario, moves, onPhase, path }
   const [nextLevel, setNextLevel] = useState<PanelAction>();
   usePanelControls({ layout: 'program', primary: nextLevel ?? next, back });
   const detours = placed.links.map(({ label, step: id }) => ({ id, label, onSelect: () => moves.goTo(id) }));
-  const hasBuildStep = path.main.some(
-    ({ step: other }) => other.kind === 'program' && other.program === step.program && other.task === 'build',
-  );
+  const lastBuildIndex = path.main.findLastIndex((other) => buildsProgram(other.step, step.program));
   return (
     <WorkshopProgram
       step={step}
       text={step.say && <StepText step={step} scenario={scenario} text={step.say} />}
-      hasBuildStep={hasBuildStep}
+      hasBuildStep={lastBuildIndex >= 0}
+      isLastBuildStep={step.task === 'build' && lastBuildIndex <= placed.index}
       next={next}
       back={back}
       detours={isFollowing ? [] : detours}

@@ -1,4 +1,4 @@
-import { createShortPlaygroundStep } from '../../../curriculum/playgroundStep.ts';
+import { createShortPlaygroundStep, PLAYGROUND_AS_HOMEWORK } from '../../../curriculum/playgroundStep.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import type { DistributionPresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
@@ -34,6 +34,18 @@ export const workshop: WorkshopContent<DistributionPresetId> = {
     ],
     20: ['game', 'round-robin', 'slow-worker', 'overload', 'recap'],
   },
+  csharp: {
+    game: { minutes: 3.5, note: 'To leave time for C#, leave out round two.' },
+    overload: { minutes: 4, note: 'To leave time for C#, show the solution once the first people have met the goal.' },
+    'your-settings': { minutes: 4, note: 'To leave time for C#, hear only one answer.' },
+    build: { minutes: [6, 10] },
+    'choose-worker': { minutes: 17 },
+    admit: { minutes: 12 },
+    'build-failures': { minutes: [10, 4] },
+    'build-overload': { minutes: 8 },
+    'last-level': { minutes: 6 },
+    sandbox: PLAYGROUND_AS_HOMEWORK,
+  },
   contingencies: [
     {
       when: '“The game is unfair, I was too slow.”',
@@ -42,11 +54,11 @@ export const workshop: WorkshopContent<DistributionPresetId> = {
     },
     {
       when: '“We use Kubernetes, it balances.”',
-      then: '“It picks a pod only once per connection. Do your clients keep their connections open?”',
+      then: '“A Service picks a pod only once per connection. Do your clients keep their connections open?” If they do, as with gRPC, all of a connection’s requests go to one pod, however busy it is.',
     },
     {
       when: '“Just add workers.”',
-      then: '“How long does one take to start?” At “When you are full”, open “Why not add workers?”.',
+      then: '“How long does one take to start?” If that’s longer than clients will wait, the new worker comes too late for the jobs in the queue. At “When you are full”, open “Why not add workers?”.',
       of: ['build-overload'],
     },
     {

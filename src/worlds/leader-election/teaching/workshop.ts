@@ -1,4 +1,4 @@
-import { createShortPlaygroundStep } from '../../../curriculum/playgroundStep.ts';
+import { createShortPlaygroundStep, PLAYGROUND_AS_HOMEWORK } from '../../../curriculum/playgroundStep.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import type { LeaderElectionPresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
@@ -20,34 +20,41 @@ export const workshop: WorkshopContent<LeaderElectionPresetId> = {
   challenge,
   names: { beside: 'elsewhere', pairs: names },
   shortPlans: {
-    45: [
-      'one-in-charge',
-      'cut-off',
-      'lease',
-      'starter',
-      'slow-clock',
-      'one-winner',
-      'build',
-      'pause',
-      'fencing',
-      'recap',
-    ],
+    45: ['one-in-charge', 'cut-off', 'lease', 'build', 'pause', 'fencing', 'add-token', 'recap'],
     20: ['one-in-charge', 'cut-off', 'lease', 'kill', 'recap'],
+  },
+  csharp: {
+    build: {
+      minutes: [10, 3.5],
+      suppliedLevel: 'long-job',
+      note: '*Long job* takes a lot of C#, so that level supplies its solution. Pairs paste it into their file, and find the task that renews the lease.',
+    },
+    rule: { minutes: 18 },
+    'build-deadline': { minutes: 12, suppliedLevel: 'long-job' },
+    'add-token': { minutes: 6, suppliedLevel: 'long-job' },
+    'last-level': { minutes: [3, 5] },
+    accept: { minutes: 10 },
+    sandbox: PLAYGROUND_AS_HOMEWORK,
   },
   contingencies: [
     {
       when: '“Just ask the lock service before each write.”',
-      then: '“Good. When would a freeze have to come to defeat that?” Run that option in the step “A zombie’s write”.',
+      then: '“Good. When would a freeze have to come to defeat that?” Between the lock service’s answer and the write. Run that option in the step “A zombie’s write”.',
       of: ['fencing'],
     },
     {
       when: '“Isn’t the fencing token the same as Raft’s term?”',
-      then: '“Yes! Keep that for Workshop 4.”',
-      of: ['fencing', 'last-level'],
+      then: '“It’s the same idea: each new leader gets a higher number, and whoever has seen that number refuses lower ones.”',
+      of: ['fencing', 'add-token', 'last-level'],
+    },
+    {
+      when: '“Now the lock service is the single point of failure.”',
+      then: '“Here it is, because it’s one process. A real one, such as etcd, runs on several servers and needs a quorum itself: it only grants a lease while a majority of them can reach each other.”',
+      of: ['lease', 'build'],
     },
     {
       when: '“We don’t have a leader.”',
-      then: '“Who runs your nightly job? What if two servers think that it is their turn?”',
+      then: '“Who runs your nightly job? What if two servers think that it’s their turn?” Then the job runs twice. Whatever decides whose turn it is elects a leader.',
     },
   ],
 };

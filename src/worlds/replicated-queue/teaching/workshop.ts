@@ -1,4 +1,4 @@
-import { createShortPlaygroundStep } from '../../../curriculum/playgroundStep.ts';
+import { createShortPlaygroundStep, PLAYGROUND_AS_HOMEWORK } from '../../../curriculum/playgroundStep.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import type { ReplicatedQueuePresetId } from '../library/index.ts';
 import { playgrounds } from '../picture/playground.ts';
@@ -35,19 +35,28 @@ export const workshop: WorkshopContent<ReplicatedQueuePresetId> = {
     ],
     20: ['five-servers', 'kill-the-leader', 'log', 'quorum', 'partition', 'recap'],
   },
+  csharp: {
+    starter: { minutes: 1.5, note: 'To leave time for C#, play the recording only once.' },
+    'grant-vote': { minutes: 14 },
+    'is-committed': { minutes: 10 },
+    build: { minutes: [7, 8, 6] },
+    'last-level': { minutes: [4, 9] },
+    'write-election': { minutes: 75, note: 'In C#, add 15 minutes to the hour below.' },
+    sandbox: PLAYGROUND_AS_HOMEWORK,
+  },
   contingencies: [
     {
       when: '“Two leaders! It’s broken.”',
-      then: '“Read the two terms. Which of them can still get a quorum?”',
+      then: '“Read the two terms. Which of them can still get a quorum?” Only the one with the higher term, so the old leader can’t commit anything new.',
       of: ['partition', 'stale-read'],
     },
     {
       when: '“Our broker guarantees exactly-once.”',
-      then: '“What exactly happens only once? And the email that the worker sends?”',
+      then: '“What exactly happens only once? And the email that the worker sends?” A broker can only keep duplicates out of its own log. If the worker crashes after sending, the email may go out again.',
     },
     {
       when: '“Then let’s put everything into etcd.”',
-      then: '“How many writes a second? Each one goes through one leader and a quorum.”',
+      then: '“How many writes a second? Each one goes through one leader and a quorum.” More servers don’t make writes faster, so keep only small, important data there, such as leases and settings.',
     },
   ],
 };

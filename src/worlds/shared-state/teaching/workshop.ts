@@ -32,13 +32,21 @@ export const workshop: WorkshopContent<SharedStatePresetId> = {
     ],
     20: ['lose-a-like', 'version-check', 'dual-write', 'outbox', 'recap'],
   },
+  csharp: {
+    'slow-commit': { minutes: 4, note: 'To leave time for C#, leave out the vote before the run.' },
+    save: { minutes: 15 },
+    outbox: { minutes: 3.5, note: 'To leave time for C#, run only one wrong fix before the right one.' },
+  },
   contingencies: [
     {
       when: '“We use transactions, so we are safe.”',
-      then: '“So do these two apps. Which isolation level do you use?”',
+      then: '“So do these two apps. Which isolation level do you use?” At read committed, PostgreSQL’s default, a transaction alone doesn’t prevent a lost update.',
       of: ['lose-a-like'],
     },
-    { when: '“We run only one instance.”', then: '“Does it serve two requests at a time? And during a deploy?”' },
+    {
+      when: '“We run only one instance.”',
+      then: '“Does it serve two requests at a time? And during a deploy?” Two requests in one instance race just like two instances, and a rolling deploy runs the old and the new one together.',
+    },
     {
       when: '“Our database has no SQL.”',
       then: '“The races are the same. The page ‘In the cloud’ has the fixes for DynamoDB, Cosmos DB and Firestore.”',

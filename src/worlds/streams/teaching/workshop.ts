@@ -34,8 +34,17 @@ export const workshop: WorkshopContent<StreamsPresetId> = {
     ],
     20: ['log', 'crash', 'commit-first', 'idempotent-consumer', 'recap'],
   },
+  csharp: {
+    crash: { minutes: 3.5, note: 'To leave time for C#, show the solution once the first people have met the goal.' },
+    'idempotent-consumer': { minutes: 3.5, note: 'To leave time for C#, run only one wrong fix before the right one.' },
+    'which-offset': { minutes: 15 },
+    assignor: { minutes: 13 },
+  },
   contingencies: [
-    { when: '“Kafka has exactly-once.”', then: '“Only for what you write to Kafka. Where do your results go?”' },
+    {
+      when: '“Kafka has exactly-once.”',
+      then: '“Only for what you write to Kafka. Where do your results go?” If they go to a database or another service, a record may be processed twice, so that write must be idempotent.',
+    },
     {
       when: '“We use the new protocol, KIP-848.”',
       then: '“Then reading stops only on the partitions that move. Commits and the max poll interval are the same.”',

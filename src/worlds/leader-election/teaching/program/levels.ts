@@ -7,7 +7,7 @@ import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import type { LeaderElection } from '../../model/types.ts';
 import { assignedOnce, assignedWithin } from './checks.ts';
 import { describeFencing, describeLease, describeRecovery, describeRenewal, describeStepDown } from './patterns.ts';
-import { BAD_DAY, CUT_OFF, FROZEN, LONG_JOB, ONE_LEADER } from './solutions.ts';
+import { BAD_DAY, CUT_OFF, EARLY_FROZEN, FROZEN, LONG_JOB, ONE_LEADER } from './solutions.ts';
 
 type Script = readonly ScenarioEntry<LeaderElection>[];
 
@@ -134,6 +134,7 @@ export const levels: readonly Level<LeaderElection>[] = [
     idea: 'Each lease has a higher number than the last, called its fencing token. Storage can use that number to recognise an old leader.',
     hint: 'Once a write is in flight, your code can’t stop it. But storage can refuse it if you pass `lease.token` with every write.',
     ...FROZEN,
+    early: EARLY_FROZEN,
     getPattern: describeFencing,
     introduces: ['storage.write', 'lease.token'],
     seedCount: 20,

@@ -1,4 +1,5 @@
 import { type Answers, edit } from '../../../shared/programs/edits.ts';
+import type { Level } from '../../../shared/programs/program.ts';
 
 /* Each level's solution and its wrong edits are small changes to the solution before it. */
 
@@ -80,7 +81,9 @@ export const CUT_OFF: Answers = {
   ],
 };
 
-const WITH_TOKEN = edit(WITH_DEADLINE, ['write(plan)', 'write(plan, lease.token)']);
+const addToken = (code: string): string => edit(code, ['write(plan)', 'write(plan, lease.token)']);
+
+const WITH_TOKEN = addToken(WITH_DEADLINE);
 
 export const FROZEN: Answers = {
   solution: WITH_TOKEN,
@@ -88,6 +91,12 @@ export const FROZEN: Answers = {
     edit(WITH_DEADLINE, [WRITE, RENEW + WRITE]),
     edit(WITH_DEADLINE, ['marginMs = 2000', 'marginMs = 5000']),
   ],
+};
+
+export const EARLY_FROZEN: Level['early'] = {
+  solution: addToken(WITH_TIMER),
+  wrongEdits: [edit(WITH_TIMER, [WRITE, RENEW + WRITE]), edit(WITH_TIMER, ['ttlMs / 3', 'ttlMs / 9'])],
+  wrongEditsOfPrevious: [addToken(CUT_OFF.wrongEdits[0]), addToken(CUT_OFF.wrongEdits[1])],
 };
 
 export const BAD_DAY: Answers = {

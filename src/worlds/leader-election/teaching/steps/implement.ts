@@ -41,7 +41,7 @@ Quick pairs run the stress test, or make the time without a leader as short as t
           minutes: 1,
           say: `The lease must be longer than the renew deadline, and the deadline longer than a few retry intervals. Kubernetes’ [client-go](https://pkg.go.dev/k8s.io/client-go/tools/leaderelection) refuses settings in any other order.
 
-The leader tries to renew once per retry interval, and steps down at the deadline if it hasn’t succeeded.`,
+The leader tries to renew once per retry interval, and steps down at the deadline if it hasn’t succeeded. The gap between \`renewDeadline\` and \`leaseDuration\` is its safety margin.`,
         },
         {
           kind: 'read',
@@ -118,7 +118,7 @@ export const implement: readonly Step<LeaderElectionPresetId>[] = [
 
 [Kubernetes](https://kubernetes.io/docs/concepts/cluster-administration/coordinated-leader-election/) does this by comparing the lease’s version number (\`resourceVersion\`).`,
     notes:
-      'Ask what a plain read and then a write would do: all three read “free”, and each writes its own name. It is the race of Workshop 1. In their code, `lock.acquire` is the atomic step, and the losers get `null`. Form pairs now, with one laptop each.',
+      'Ask what a plain read and then a write would do: all three could read “free”, and each would write its own name. A real lock service runs on several servers, so it needs a quorum of them for this step. In their code, `lock.acquire` is the atomic step, and the losers get `null`. Form pairs now, with one laptop each.',
     mentions: [
       {
         of: ['build'],

@@ -41,7 +41,7 @@ const checklist = [
     text: 'The lease’s length is a **timeout trade-off**. Leave a margin for **clock drift**.',
   },
   {
-    of: ['fencing', 'last-level'],
+    of: ['fencing', 'add-token', 'last-level'],
     text: 'A **zombie leader** can write long after checking its lease (the **check-then-write race**), so check **fencing tokens** in storage. They work once the new leader has written.',
   },
   { of: ['deploy'], text: '**Release the lease** on shutdown.' },
@@ -92,7 +92,7 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
       { ...getFix('lease'), of: ['cut-off', 'build'] },
       { ...getFix('renew-in-time'), of: ['build'] },
       { ...getFix('step-down'), of: ['lease', 'slow-clock', 'build-deadline'] },
-      { ...getFix('fencing-token'), of: ['last-level'] },
+      { ...getFix('fencing-token'), of: ['add-token', 'last-level'] },
       { ...getFix('longer-lease', { say: 'Lengthen the lease, but not the deadline.' }), of: ['slow-clock'] },
     ],
     say: formatChecklist(checklist),

@@ -12,7 +12,8 @@ const checkFirst: RunStep<LeaderElectionPresetId> = {
   minutes: 2.5,
   sections: ['check-before-write'],
   say: 'This leader asks the lock service before each write. Soon it freezes. Watch storage when the leader wakes up.',
-  notes: 'It is the race condition of Workshop 1 again, also known as time of check to time of use (TOCTOU).',
+  notes:
+    'The lease can end between the check and the write. This race is known as time of check to time of use (TOCTOU).',
 };
 
 const fencingGap: Detour<LeaderElectionPresetId> = {
@@ -75,6 +76,23 @@ Watch which writes storage accepts.`,
     '“A new leader comes soon” is *liveness*: it depends on settings and on luck. “No write is accepted after a newer leader’s” is *safety*: with fencing it holds whatever the timing. It says nothing about a replaced leader that writes first, so a job can still be assigned twice. You want the lease, so that there is rarely anything to refuse, and fencing for when there is.',
 };
 
+/** For a plan without the time for *Isolated*. The main path has this level in `last-level`. */
+const addToken: Step<LeaderElectionPresetId> = {
+  kind: 'program',
+  id: 'add-token',
+  title: 'Your own leader freezes',
+  preset: 'kill-the-coordinator',
+  program: 'coordinator',
+  task: 'build',
+  levels: ['frozen'],
+  minutes: 6,
+  needs: ['build'],
+  notes:
+    'Pairs keep their code, and first watch its leader freeze. Ask which line does the damage: the write, which storage accepts from anyone. The fix is to pass `lease.token` with it.\n\nWith a token but no deadline, *Isolated* still breaks the code, and quick pairs can play that level. Ask why the token doesn’t help there: the old leader writes before the new one has, so storage hasn’t seen a higher token yet. A leader also has to step down before its lease ends.',
+  ifRunningLate: 'Add the token together on the screen.',
+  sections: [],
+};
+
 export const test: readonly Step<LeaderElectionPresetId>[] = [
   {
     kind: 'run',
@@ -83,12 +101,10 @@ export const test: readonly Step<LeaderElectionPresetId>[] = [
     preset: 'paused-zombie',
     minutes: 5,
     sections: ['paused-zombie'],
-    say: `This leader steps down when it sees that its deadline has passed. Every second, it takes a job, spends {prepareMs} preparing a write and sends it.
-
-A freeze is like a long garbage collection pause.`,
+    say: 'This leader steps down when it sees that its deadline has passed. Every second, it takes a job, spends {prepareMs} preparing a write and sends it.',
     goal: landAStaleWrite,
     notes:
-      'This step and the next matter most: the deadline that they have just written doesn’t prevent this. A moved virtual machine, a closed laptop or a throttled container has the same effect, and the process notices nothing. After the verdict, collect fixes from the room and write them all down: check first, shorter leases, better garbage collection. Ask for each: “When would the freeze have to come to defeat it?”',
+      'This step and the next matter most: the deadline that they have just written doesn’t prevent this. After the verdict, say what freezes a real process without its noticing: a long garbage collection pause, a moved virtual machine or a throttled container. Then collect fixes from the room and write them all down: check first, shorter leases, better garbage collection. Ask for each: “When would the freeze have to come to defeat it?” The answer is always the same: after the leader’s last check and before its write, for longer than the lease.',
     mentions: [
       {
         of: ['lease', 'slow-clock', 'build-deadline'],
@@ -111,11 +127,12 @@ A freeze is like a long garbage collection pause.`,
     minutes: 6,
     sections: ['paused-zombie-fenced'],
     notes:
-      'Nearly everyone wants to check first. That is the race of Workshop 1 again, also known as time of check to time of use (TOCTOU). The sentence to leave in the room: **the lock service can’t protect storage. Storage can.** For a moment two coordinators still act as leader. That does no harm here, because the new leader wrote first. For the other order, open “What if the old leader writes first?”. The classic text is [How to do distributed locking](https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html), by Martin Kleppmann.',
+      'Nearly everyone wants to check first. But the lease can end between the check and the write, a race known as time of check to time of use (TOCTOU). The sentence to leave in the room: **the lock service can’t protect storage. Storage can.** For a moment two coordinators still act as leader. That does no harm here, because the new leader wrote first. For the other order, open “What if the old leader writes first?”. The classic text is [How to do distributed locking](https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html), by Martin Kleppmann.',
     choice: refuseStaleWrites,
     replaces: [checkFirst],
     more: [
       fencingGap,
+      { label: 'Add the token to your coordinator', isPlanOnly: true, steps: [addToken] },
       {
         label: 'A look inside, and a really bad day',
         steps: [
@@ -180,7 +197,7 @@ Watch for a second crown, and watch storage.`,
     minutes: 3,
     say: 'Freeze the leader. Once another coordinator is assigning jobs, press the frozen leader to wake it, and watch what it does. Then switch to *Kill* and kill the lock service. Are jobs assigned twice, or not at all?',
     notes:
-      'Pairs swap laptops. With our solution, the frozen leader wakes up and assigns nothing twice. Without the lock service, the leader stops at its deadline, and nobody can take over: jobs wait, but none is assigned twice. A lock service that survives a crash needs consensus: Workshop 4.',
+      'Pairs swap laptops. With our solution, the frozen leader wakes up and assigns nothing twice. Without the lock service, the leader stops at its deadline, and nobody can take over: jobs wait, but none is assigned twice. A real lock service, such as etcd, runs on several servers to survive a crash, so it needs a quorum itself: a majority of them must be up.',
     ifRunningLate: 'Try one fault, on the screen only.',
     sections: [],
   },

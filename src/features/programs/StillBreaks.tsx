@@ -1,0 +1,29 @@
+import { useStore } from 'zustand';
+import { keepUnitsAttached } from '../../format/units.ts';
+import { Button, PlayIcon, WarningIcon } from '../../ui/index.ts';
+import { joinLabel } from '../../utils/text.ts';
+import type { Level } from '../../worlds/shared/programs/program.ts';
+import type { PageStore } from './pageStore.ts';
+import { findRemainingFailure } from './remainingFailure.ts';
+import styles from './WorkshopProgram.module.css';
+
+/** Keeps a plan that ends before the program's last level from ending on a green verdict alone. */
+export function StillBreaks({ store, planned }: { readonly store: PageStore; readonly planned: readonly Level[] }) {
+  const failure = findRemainingFailure(store.program, planned, useStore(store));
+  if (failure === undefined) return null;
+  if (failure.kind === 'grading') return <p className={styles.stillBreaks}>Trying this code on the later levels …</p>;
+  const { level, sentence } = failure;
+  return (
+    <section className={styles.stillBreaks} aria-label="What still breaks this code" data-failed="">
+      <p role="status">
+        <strong>
+          <WarningIcon /> {`The level “${level.title}” still breaks this code.`}
+        </strong>{' '}
+        {sentence && keepUnitsAttached(joinLabel('In one of its runs', sentence))}
+      </p>
+      <Button size="small" icon={<PlayIcon />} onClick={() => store.selectLevel(level)}>
+        {`Play “${level.title}”`}
+      </Button>
+    </section>
+  );
+}

@@ -15,15 +15,13 @@ export function StillBreaks({ store, planned }: { readonly store: PageStore; rea
   const { level, sentence } = failure;
   return (
     <section className={styles.stillBreaks} aria-label="What still breaks this code" data-failed="">
-      <p role="status">
-        <strong>
-          <WarningIcon /> {`The level “${level.title}” still breaks this code.`}
-        </strong>{' '}
-        {sentence && keepUnitsAttached(joinLabel('In one of its runs', sentence))}
-      </p>
+      <strong role="status">
+        <WarningIcon /> {`The level “${level.title}” still breaks this code.`}
+      </strong>
       <Button size="small" icon={<PlayIcon />} onClick={() => store.selectLevel(level)}>
         {`Play “${level.title}”`}
       </Button>
+      {sentence && <p>{keepUnitsAttached(joinLabel('In one of its runs', sentence))}</p>}
     </section>
   );
 }

@@ -32,5 +32,6 @@ export const createShortPlaygroundStep = (setup: Setup): ReadStep<PlaygroundId> 
 /** For a C# plan that needs the playground's time. */
 export const PLAYGROUND_AS_HOMEWORK: CSharpEstimate = {
   minutes: 1,
-  note: 'C# needs this step’s time, so only show the dares and leave them as homework. If the room is early, go on as follows.',
+  note: 'C# needs this step’s time, so leave the dares as homework.',
+  replacesNotes: true,
 };

@@ -21,7 +21,7 @@ test('on a phone, the token passes Frozen, and Isolated is offered as what still
   await button(page, 'Play “Isolated”').tap();
   await verdict(page, 'failed').waitFor();
   await expectAbsent(stillBreaks(page));
-  await button(page, 'Skip').waitFor();
+  await page.getByRole('button', { name: 'Skip', exact: true }).waitFor();
 });
 
 test('a plan that stops after the first levels names the next one that fails', async ({ open }) => {

@@ -27,7 +27,7 @@ export const workshop: WorkshopContent<LeaderElectionPresetId> = {
     build: {
       minutes: [10, 3.5],
       suppliedLevel: 'long-job',
-      note: '*Long job* takes a lot of C#, so that level supplies its solution. Pairs paste it into their file, and find the task that renews the lease.',
+      note: 'At *Long job*, pairs press *Show the C#* and paste our solution.',
     },
     rule: { minutes: 18 },
     'build-deadline': { minutes: 12, suppliedLevel: 'long-job' },
@@ -44,17 +44,17 @@ export const workshop: WorkshopContent<LeaderElectionPresetId> = {
     },
     {
       when: '“Isn’t the fencing token the same as Raft’s term?”',
-      then: '“It’s the same idea: each new leader gets a higher number, and whoever has seen that number refuses lower ones.”',
+      then: '“It’s the same idea: each new leader gets a higher number.”',
       of: ['fencing', 'add-token', 'last-level'],
     },
     {
       when: '“Now the lock service is the single point of failure.”',
-      then: '“Here it is, because it’s one process. A real one, such as etcd, runs on several servers and needs a quorum itself: it only grants a lease while a majority of them can reach each other.”',
+      then: '“Here, yes. A real one, such as etcd, runs on several servers, so it needs a quorum itself: a majority of them.”',
       of: ['lease', 'build'],
     },
     {
       when: '“We don’t have a leader.”',
-      then: '“Who runs your nightly job? What if two servers think that it’s their turn?” Then the job runs twice. Whatever decides whose turn it is elects a leader.',
+      then: '“Who runs your nightly job? What if two servers think that it’s their turn?” Then the job runs twice.',
     },
   ],
 };

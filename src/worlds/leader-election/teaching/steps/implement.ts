@@ -118,7 +118,7 @@ export const implement: readonly Step<LeaderElectionPresetId>[] = [
 
 [Kubernetes](https://kubernetes.io/docs/concepts/cluster-administration/coordinated-leader-election/) does this by comparing the lease’s version number (\`resourceVersion\`).`,
     notes:
-      'Ask what a plain read and then a write would do: all three could read “free”, and each would write its own name. A real lock service runs on several servers, so it needs a quorum of them for this step. In their code, `lock.acquire` is the atomic step, and the losers get `null`. Form pairs now, with one laptop each.',
+      'Ask what a plain read and then a write would do: all three could read “free”, and each would write its own name. In their code, `lock.acquire` is the atomic step, and the losers get `null`. Form pairs now, with one laptop each.',
     mentions: [
       {
         of: ['build'],

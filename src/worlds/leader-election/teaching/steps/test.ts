@@ -104,7 +104,7 @@ export const test: readonly Step<LeaderElectionPresetId>[] = [
     say: 'This leader steps down when it sees that its deadline has passed. Every second, it takes a job, spends {prepareMs} preparing a write and sends it.',
     goal: landAStaleWrite,
     notes:
-      'This step and the next matter most: the deadline that they have just written doesn’t prevent this. After the verdict, say what freezes a real process without its noticing: a long garbage collection pause, a moved virtual machine or a throttled container. Then collect fixes from the room and write them all down: check first, shorter leases, better garbage collection. Ask for each: “When would the freeze have to come to defeat it?” The answer is always the same: after the leader’s last check and before its write, for longer than the lease.',
+      'This step and the next matter most: the deadline that they have just written doesn’t prevent this. After the verdict, name real freezes: garbage collection, a moved virtual machine, a throttled container. Then collect fixes from the room and write them all down: check first, shorter leases, better garbage collection. Ask for each: “When would the freeze have to come to defeat it?” Between the leader’s last check and its write.',
     mentions: [
       {
         of: ['lease', 'slow-clock', 'build-deadline'],
@@ -127,7 +127,7 @@ export const test: readonly Step<LeaderElectionPresetId>[] = [
     minutes: 6,
     sections: ['paused-zombie-fenced'],
     notes:
-      'Nearly everyone wants to check first. But the lease can end between the check and the write, a race known as time of check to time of use (TOCTOU). The sentence to leave in the room: **the lock service can’t protect storage. Storage can.** For a moment two coordinators still act as leader. That does no harm here, because the new leader wrote first. For the other order, open “What if the old leader writes first?”. The classic text is [How to do distributed locking](https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html), by Martin Kleppmann.',
+      'Nearly everyone wants to check first, but that leaves a race, known as time of check to time of use (TOCTOU). The sentence to leave in the room: **the lock service can’t protect storage. Storage can.** For a moment two coordinators still act as leader. That does no harm here, because the new leader wrote first. For the other order, open “What if the old leader writes first?”. The classic text is [How to do distributed locking](https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html), by Martin Kleppmann.',
     choice: refuseStaleWrites,
     replaces: [checkFirst],
     more: [
@@ -197,7 +197,7 @@ Watch for a second crown, and watch storage.`,
     minutes: 3,
     say: 'Freeze the leader. Once another coordinator is assigning jobs, press the frozen leader to wake it, and watch what it does. Then switch to *Kill* and kill the lock service. Are jobs assigned twice, or not at all?',
     notes:
-      'Pairs swap laptops. With our solution, the frozen leader wakes up and assigns nothing twice. Without the lock service, the leader stops at its deadline, and nobody can take over: jobs wait, but none is assigned twice. A real lock service, such as etcd, runs on several servers to survive a crash, so it needs a quorum itself: a majority of them must be up.',
+      'Pairs swap laptops. With our solution, the frozen leader wakes up and assigns nothing twice. Without the lock service, the leader stops at its deadline, and nobody can take over: jobs wait, but none is assigned twice. To survive a crash, a lock service needs a quorum itself.',
     ifRunningLate: 'Try one fault, on the screen only.',
     sections: [],
   },

@@ -54,7 +54,7 @@ const checklist: readonly Check[] = [
       'Look for the gap between the renew deadline and the lease. In Kubernetes, those are `renewDeadline` and `leaseDuration`.',
   },
   {
-    of: ['fencing', 'last-level'],
+    of: ['fencing', 'add-token', 'last-level'],
     text: '**Zombie leader:** would your storage refuse its late write?',
     whereToLook:
       'Look for a **fencing token** in the write’s own condition. That’s a number that rises with each new leader, and it works once the new leader has written. Checking the lease first isn’t enough (the **check-then-write race**).',
@@ -113,7 +113,7 @@ This leader releases its lease and shuts down at {script.stop.atMs}. Its success
       { ...getFix('lease'), of: ['cut-off', 'build'] },
       { ...getFix('renew-in-time'), of: ['build'] },
       { ...getFix('step-down'), of: ['lease', 'slow-clock', 'build-deadline'] },
-      { ...getFix('fencing-token'), of: ['last-level'] },
+      { ...getFix('fencing-token'), of: ['add-token', 'last-level'] },
       { ...getFix('longer-lease', { say: 'Lengthen the lease, but not the deadline.' }), of: ['slow-clock'] },
     ],
     say: formatChecklist(checklist),

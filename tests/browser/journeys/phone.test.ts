@@ -65,6 +65,16 @@ test.for(SETUP_IDS)(
   },
 );
 
+test('a solved dare’s banner leaves the picture its size', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-outbox', PHONE);
+  await page.locator('[data-dare-line]').waitFor();
+  await page.evaluate(() => document.fonts.ready);
+  const picture = await getPicture(page);
+  await page.getByRole('group', { name: 'Break it' }).getByRole('button').tap();
+  await page.locator('[data-dare-news]').getByRole('button').waitFor();
+  expect(await getPicture(page)).toEqual(picture);
+});
+
 test.for([
   ['a playground', 'sandbox-raft', SMALL_PHONE],
   ['a scenario', 'kill-the-leader', PHONE],

@@ -1,6 +1,7 @@
 import { describeDotnetSdk, NODE_REQUIREMENT } from '../package/requirements.ts';
 import { type Contingency, PLAYGROUND_STEP_ID } from './lesson.ts';
 import type { Plan } from './plan.ts';
+import type { RoomKind } from './roomKind.ts';
 import { isExercise, type Step } from './step.ts';
 
 /** The SDK that people need to do these steps in C#. Undefined if nobody writes code. */
@@ -20,15 +21,37 @@ function listEquipment(steps: readonly Step[], { language }: Plan): readonly str
   ];
 }
 
+const BUTTON_TIP =
+  'One button leads the whole workshop. Page Down or a clicker presses it, too. “Tools” shows the other controls.';
+const MENU_TIP = 'The minutes above the step open your menu. “Facilitator notes” opens a second window';
+const NO_VOTES_TIP = 'If nobody votes, it runs the tempting wrong fix, and then the right one.';
+
+const LEADING_TIPS: { readonly [room in RoomKind]: readonly string[] } = {
+  live: [
+    'The phones follow your screen. “For trainers”, on the page Workshops, says how to start the live server. Everyone scans the QR code. Choose the workshop, length and language there, or paste your plan’s link, and press “Begin”.',
+    'After a rehearsal, press “Start a new workshop” beside the QR code, so that the room doesn’t see your code.',
+    `${MENU_TIP}, and a QR code there brings the notes and their remote control to your own phone.`,
+    `${BUTTON_TIP} “Everyone may break it” in your notes lets the phones inject faults.`,
+    `At a goal, each phone tries by itself until you press “Show a solution”. At a choice, the phones vote, and the screen runs the options by their votes. ${NO_VOTES_TIP}`,
+  ],
+  hosted: [
+    'Press “Open on the screen” on this run sheet. Everyone scans the QR code or types the address, and you press “Begin”. People move on by themselves, so tell them when to. For latecomers, your menu has “QR code for the room”.',
+    'After a rehearsal, press “Start a new workshop” beside the QR code, so that the room doesn’t see your code.',
+    `${MENU_TIP}.`,
+    BUTTON_TIP,
+    `At a goal, let people try before you press “Show a solution”. At a bet or a choice, count hands and enter the numbers on the screen. It runs a choice’s options by those numbers. ${NO_VOTES_TIP}`,
+  ],
+};
+
 /** What the facilitator does before leading these steps. */
-export const getPreparationSteps = (steps: readonly Step[], plan: Plan): readonly string[] => [
+export const getPreparationSteps = (
+  steps: readonly Step[],
+  plan: Plan,
+  room: RoomKind = 'hosted',
+): readonly string[] => [
   ...listEquipment(steps, plan),
   `The day before, open the workshop on the laptop that projects. Play its first run${steps.some(isExercise) ? ', and write its code yourself' : ''}. All minutes here are estimates, so note how long you take.`,
-  'With live mode, the phones follow your screen. “For trainers”, on the page Workshops, says how to start it. Everyone scans the QR code. Choose the workshop, length and language there, or paste your plan’s link, and press “Begin”.',
-  'With only a hosted page, press “Open on the screen” on this run sheet, and show “QR code for the room” from your menu. People then move on by themselves. Count their hands at each bet, and enter the numbers on the screen.',
-  'The minutes above the step open your menu. “Facilitator notes” opens a second window, and a QR code there brings the notes to your own phone.',
-  'One button leads the whole workshop. Page Down or a clicker presses it, too. “Tools” shows the other controls. In live mode, “Everyone may break it” in your notes lets the phones inject faults.',
-  'At a goal, each phone tries by itself until you press “Show a solution”. At a choice, the room votes, and the screen runs the options by their votes.',
+  ...LEADING_TIPS[room],
 ];
 
 /** For the notes of a workshop's last step. */
@@ -50,21 +73,36 @@ export const getOfflineTips = (steps: readonly Step[]): readonly string[] => [
 ];
 
 /** What to do when the trainer's computer fails. */
-export const recoveryTips: readonly string[] = [
-  'The tab is closed: press Enter in the terminal. The screen opens at the same step.',
-  'The laptop or the command has stopped: start the same command again. Phones come back by themselves.',
-  'Bets, votes and sentences stay in that laptop’s browser. Press “Keep this workshop” before you leave.',
-];
+export const RECOVERY_TIPS: { readonly [room in RoomKind]: readonly string[] } = {
+  live: [
+    'The tab is closed: press Enter in the terminal. The screen opens at the same step.',
+    'The laptop or the command has stopped: start the same command again. Phones come back by themselves.',
+    'Bets, votes and sentences stay in that laptop’s browser. Press “Keep this workshop” before you leave.',
+  ],
+  hosted: [
+    'The tab is closed, or the laptop has stopped: press “Open on the screen” on this run sheet again, and choose your step in the step menu. Nobody else’s page is affected.',
+    'The hands that you counted stay in that laptop’s browser. Press “Keep this workshop” before you leave.',
+  ],
+};
 
 /** Troubleshooting tips for every workshop; each run sheet adds its own. */
-export const getCommonContingencies = (steps: readonly Step[]): readonly Contingency[] => [
-  { when: 'Nobody bets', then: '“There is no prize, and no name on your bet.” Then play the run immediately.' },
+export const getCommonContingencies = (steps: readonly Step[], room: RoomKind): readonly Contingency[] => [
+  {
+    when: 'Nobody bets',
+    then: `${room === 'live' ? '“There is no prize, and no name on your bet.”' : '“There is no prize. On three, show 1, 2 or 3 fingers.”'} Then play the run immediately.`,
+  },
   { when: 'Everybody is right', then: '“Who can explain it to someone who isn’t?” Then skip the next question.' },
   ...(steps.some(isExercise)
     ? [{ when: 'A pair is stuck', then: '“Which check is the first red one? Watch only that run.”' }]
     : []),
   { when: 'Someone has broken everything', then: 'Put their link on the screen. This is the best moment of the day.' },
-  { when: 'A phone shows something else', then: '“Press ‘With the screen’.” On a hosted page: “Open the link again.”' },
+  {
+    when: 'A phone shows something else',
+    then:
+      room === 'live'
+        ? '“Press ‘With the screen’.”'
+        : 'Show “QR code for the room” from your menu. It opens the screen’s step.',
+  },
   {
     when: 'You are ten minutes late',
     then: [

@@ -15,7 +15,7 @@ export const createPlaygroundStep = ({ preset }: Setup): ReadStep<PlaygroundId> 
   minutes: 12,
   say: 'Now try these dares yourself.',
   notes:
-    'Everyone plays on their own phone, which checks their dares. In a live room, the screen counts how many phones have solved each dare. After eight minutes, ask people how they did it. To show a solution, press *Play on the screen*, and the phones will follow along.',
+    'Everyone plays on their own phone, which checks their dares. After eight minutes, ask people how they did it. To show a solution, press *Play on the screen*. In a live room, the phones follow along, and the screen counts how many people have solved each dare.',
   ifRunningLate: 'Leave the dares as homework.',
   sections: [],
 });
@@ -25,5 +25,5 @@ export const createShortPlaygroundStep = (setup: Setup): ReadStep<PlaygroundId> 
   ...createPlaygroundStep(setup),
   minutes: 5,
   notes:
-    'There’s time for one dare, so leave the others as homework. Everyone plays on their own phone. In a live room, the screen counts how many phones have solved each dare. After four minutes, ask one person how they did it. To show their solution, press *Play on the screen*.',
+    'There’s time for one dare, so leave the others as homework. Everyone plays on their own phone. After four minutes, ask one person how they did it. To show their solution, press *Play on the screen*. In a live room, the screen counts how many people have solved each dare.',
 });

@@ -20,6 +20,12 @@ export const LIVE_LIMITS = {
   maxStressTestRuns: 100,
   /** Maximum number of solved dares per participant. */
   maxSolvedDares: 64,
+  /** Maximum number of game rounds with a score per participant, and the highest score. */
+  maxScores: 8,
+  maxScoreSeconds: 99_999,
+  /** Maximum number of goals' settings per participant, and of tried values for each. */
+  maxSettings: 32,
+  maxTriedValues: 12,
   /** Maximum number of programs per participant, and of levels in each. */
   maxPrograms: 8,
   maxLevels: 16,

@@ -173,6 +173,21 @@ const submittedProgram = v.strictObject({
 /** A set-up's preset and one of its dares: `preset/dare`. */
 export const DARE_ID_PATTERN = /^[\w-]{1,40}\/[\w-]{1,40}$/;
 
+/** Names a game's round, or a goal's setting. The presenter ignores a key that it hasn't shown. */
+const tallyKey = v.pipe(v.string(), v.maxLength(200));
+
+/** The best score in each round of a game, in seconds of waiting. */
+const scores = v.pipe(
+  v.record(tallyKey, v.pipe(nonNegativeInteger, v.maxValue(LIVE_LIMITS.maxScoreSeconds))),
+  v.maxEntries(LIVE_LIMITS.maxScores),
+);
+
+/** The values that were tried for each setting of a goal. */
+const triedValues = v.pipe(
+  v.record(tallyKey, v.pipe(v.array(v.pipe(v.number(), v.finite())), v.maxLength(LIVE_LIMITS.maxTriedValues))),
+  v.maxEntries(LIVE_LIMITS.maxSettings),
+);
+
 /** Everything that one participant has handed in. */
 const submission = v.strictObject({
   /** The index of the chosen answer, by question. */
@@ -186,6 +201,8 @@ const submission = v.strictObject({
   dares: v.optional(
     v.pipe(v.array(v.pipe(v.string(), v.regex(DARE_ID_PATTERN))), v.maxLength(LIVE_LIMITS.maxSolvedDares)),
   ),
+  scores: v.optional(scores),
+  triedValues: v.optional(triedValues),
 });
 
 /** Submissions by participant id, without names. */

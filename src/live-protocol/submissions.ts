@@ -15,15 +15,32 @@ import type {
 
 export const EMPTY_SUBMISSION: Submission = { bets: {}, sentences: {}, results: [] };
 
-export const isEmptySubmission = ({ bets, sentences, results, dares = [], programs = [] }: Submission): boolean =>
-  Object.keys(bets).length + Object.keys(sentences).length + results.length + dares.length + programs.length === 0;
+export const isEmptySubmission = (submission: Submission): boolean =>
+  Object.values(submission).every((entries = []) => Object.keys(entries).length === 0);
 
-/** An entry of `newer` replaces the one for the same question, text field or exercise. A solved dare stays solved. */
+/** Merges two records, and keeps the last `maxEntries` keys. */
+function mergeEntries<Value>(
+  older: Readonly<Record<string, Value>> | undefined,
+  newer: Readonly<Record<string, Value>> | undefined,
+  combine: (older: Value, newer: Value) => Value,
+  maxEntries: number,
+): Record<string, Value> | undefined {
+  const merged = new Map(Object.entries(older ?? {}));
+  for (const [key, value] of Object.entries(newer ?? {})) merged.set(key, combine(merged.get(key) ?? value, value));
+  return merged.size === 0 ? undefined : Object.fromEntries([...merged].slice(-maxEntries));
+}
+
+const addValues = (older: number[], newer: number[]): number[] =>
+  [...new Set([...older, ...newer])].slice(0, LIVE_LIMITS.maxTriedValues);
+
+/** An entry of `newer` replaces the one for the same question, text field or exercise. Solved dares, tried values and best scores stay. */
 export function mergeSubmissions(older: Submission, newer: Partial<Submission>): Submission {
   const { bets, sentences, results = [] } = newer;
   const isReplaced = (old: ExerciseScore) => results.some(({ exercise }) => exercise === old.exercise);
   const dares = [...new Set([...(older.dares ?? []), ...(newer.dares ?? [])])].slice(0, LIVE_LIMITS.maxSolvedDares);
   const programs = (newer.programs ?? []).reduce(addProgram, older.programs ?? []);
+  const scores = mergeEntries(older.scores, newer.scores, Math.min, LIVE_LIMITS.maxScores);
+  const triedValues = mergeEntries(older.triedValues, newer.triedValues, addValues, LIVE_LIMITS.maxSettings);
   return limitSize({
     bets: { ...older.bets, ...bets },
     sentences: Object.fromEntries(
@@ -32,6 +49,8 @@ export function mergeSubmissions(older: Submission, newer: Partial<Submission>):
     results: [...older.results.filter((old) => !isReplaced(old)), ...results],
     ...(dares.length > 0 && { dares }),
     ...(programs.length > 0 && { programs }),
+    ...(scores && { scores }),
+    ...(triedValues && { triedValues }),
   });
 }
 
@@ -111,6 +130,17 @@ export function countSolvedDares(submissions: readonly Submission[]): ReadonlyMa
   for (const id of submissions.flatMap(({ dares = [] }) => dares)) counts.set(id, (counts.get(id) ?? 0) + 1);
   return counts;
 }
+
+const findEntry = <Value>(entries: Readonly<Record<string, Value>> | undefined, key: string): Value | undefined =>
+  entries !== undefined && Object.hasOwn(entries, key) ? entries[key] : undefined;
+
+/** Each participant's best score in a game's round, the best first. */
+export const collectScores = (submissions: readonly Submission[], roundKey: string): number[] =>
+  submissions.flatMap(({ scores }) => findEntry(scores, roundKey) ?? []).sort((a, b) => a - b);
+
+/** The number of participants who have tried this value of a goal's setting. */
+export const countTries = (submissions: readonly Submission[], settingKey: string, value: number): number =>
+  submissions.filter(({ triedValues }) => findEntry(triedValues, settingKey)?.includes(value)).length;
 
 /** An empty text is a withdrawn answer. */
 export function collectSentences(submissions: readonly Submission[]): TextAnswers {

@@ -17,9 +17,11 @@ export type OpenLesson = {
   readonly defaultPreset: string;
   /** The URL says nothing about the run, so the step chooses it. */
   readonly isBare: boolean;
+  /** A wall begins with the joining screen. */
+  readonly isJoining?: boolean;
 };
 
-const BARE_KEYS: readonly string[] = ['lesson', 'stage', 'step', 'steps', 'lang', 'theme', 'panel'];
+const BARE_KEYS: readonly string[] = ['lesson', 'stage', 'step', 'steps', 'lang', 'join', 'theme', 'panel'];
 
 /** Parses the lesson, stage and step from a query. Undefined if it names no available lesson. */
 export function parseLessonQuery(query: URLSearchParams): OpenLesson | undefined {
@@ -40,6 +42,7 @@ export function parseLessonQuery(query: URLSearchParams): OpenLesson | undefined
     preset,
     defaultPreset: lesson.stepPresets.find(([id]) => id === step)?.[1] ?? lesson.opens[stage],
     isBare: [...query.keys()].every((key) => BARE_KEYS.includes(key)),
+    ...(query.has('join') && { isJoining: true }),
   };
 }
 

@@ -43,6 +43,10 @@ export type ParticipantSession = LiveSessionBase & {
   readonly recordQuestion: (opened: Scenario) => void;
   /** Votes for an option, or reports a goal as met. It counts only while the presenter has that poll open. */
   readonly answerPoll: (poll: Poll, answerIndex: number) => void;
+  /** Reports a finished round of a game. The best score counts. */
+  readonly reportScore: (roundKey: string, seconds: number) => void;
+  /** Reports a value that the participant has tried at a goal. It counts only while the presenter has that goal open. */
+  readonly reportTry: (goal: Poll, actionId: string, value: number) => void;
   /** Stops following until the presenter goes to another step. */
   readonly stepAside: () => void;
   /** Reports how the participant's rule did in the test cases of an exercise. */

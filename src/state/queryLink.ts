@@ -1,5 +1,5 @@
 /** Query keys that belong to the lesson, not to the scenario link. */
-const LESSON_KEYS: readonly string[] = ['lesson', 'stage', 'step', 'steps', 'lang'];
+const LESSON_KEYS: readonly string[] = ['lesson', 'stage', 'step', 'steps', 'lang', 'join'];
 
 /**
  * Converts the page's query to a `#/play?…` link, without the lesson's keys. If an app encoded the whole query, it

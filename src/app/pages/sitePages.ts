@@ -3,3 +3,4 @@ export { ImportPage } from './ImportPage.tsx';
 export { ProgramsPage } from './ProgramsPage.tsx';
 export { ScenariosPage } from './ScenariosPage.tsx';
 export { WorkshopsPage } from './WorkshopsPage.tsx';
+export { WrongWorkshopPage } from './WrongWorkshopPage.tsx';

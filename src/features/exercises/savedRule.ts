@@ -20,7 +20,9 @@ type SavedRule = {
   readonly tab?: string;
 };
 
-export const getRuleStorageKey = ({ id }: Exercise) => `lockstep.rule.${id}`;
+type ExerciseId = Pick<Exercise, 'id'>;
+
+export const getRuleStorageKey = ({ id }: ExerciseId) => `lockstep.rule.${id}`;
 const isSavedRule = (value: unknown): value is SavedRule =>
   typeof value === 'object' &&
   value !== null &&
@@ -29,9 +31,9 @@ const isSavedRule = (value: unknown): value is SavedRule =>
   );
 
 const EMPTY: SavedRule = {};
-export const readSavedRule = (exercise: Exercise): SavedRule =>
+export const readSavedRule = (exercise: ExerciseId): SavedRule =>
   readStored(getRuleStorageKey(exercise), isSavedRule) ?? EMPTY;
-const write = (exercise: Exercise, saved: SavedRule): void => saveWork(getRuleStorageKey(exercise), saved);
+const write = (exercise: ExerciseId, saved: SavedRule): void => saveWork(getRuleStorageKey(exercise), saved);
 
 /** The learner's saved code, synchronised across lesson stages and browser tabs. */
 export const useSavedRule = (exercise: Exercise): SavedRule => useStored(() => readSavedRule(exercise));
@@ -44,7 +46,7 @@ export function saveRuleCode(exercise: Exercise, code: string, shown: string | u
 }
 
 /** Resets to the starter and backs up the current code. */
-export function resetRuleCode(exercise: Exercise): void {
+export function resetRuleCode(exercise: ExerciseId): void {
   const { code, ...rest } = readSavedRule(exercise);
   if (code !== undefined) write(exercise, { ...rest, before: code });
 }

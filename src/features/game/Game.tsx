@@ -1,10 +1,10 @@
-import { type CSSProperties, useEffect, useEffectEvent, useState } from 'react';
+import { type CSSProperties, useEffect } from 'react';
 import type { Session } from '../../playback/session.ts';
 import { isOnCall } from '../../simulation/scenarios/onCall.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { isRoundOver } from '../../state/gameRound.ts';
+import { useParticipant } from '../../state/liveSession.ts';
 import { Button, CloseIcon, cx, IconButton, PlayIcon, ShareIcon } from '../../ui/index.ts';
-import { runPolicies } from '../lessons/policies.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import styles from './Game.module.css';
 import { OnCall } from './OnCall.tsx';
@@ -12,10 +12,13 @@ import {
   areAllJobsAssigned,
   areSizesHidden,
   createPolicyComparison,
+  getRoundKey,
   toScoreSeconds,
   wasPlayed,
   withoutAssignments,
+  withSizesShown,
 } from './round.ts';
+import { type ScoreEntry, usePolicyScores } from './usePolicyScores.ts';
 
 /** Scores per session, for rounds played with visible job sizes. */
 const scoresBySession = new WeakMap<Session, Map<Scenario, number>>();
@@ -110,8 +113,6 @@ function StartScreen({ onClose }: Pick<GameProps, 'onClose'>) {
   );
 }
 
-type ScoreEntry = { readonly id: string; readonly label: string; readonly seconds: number };
-
 function Score({
   policyScores,
   onOpen,
@@ -123,12 +124,16 @@ function Score({
   const seconds = useSession(({ frame }) => toScoreSeconds(frame.metrics.get('totalWaitMs')?.value));
   const isReplay = wasPlayed(opened);
   const unplayed = withoutAssignments(opened);
-  const otherRound = { ...unplayed, parameters: { ...unplayed.parameters, showSizes: areSizesHidden(opened) } };
+  const otherRound = withSizesShown(unplayed, areSizesHidden(opened));
   const { open, play, scenario } = session.getState();
   const best = isReplay ? undefined : getPreviousBest(session, scenario);
   useEffect(() => {
     if (!isReplay) recordScore(session, scenario, seconds);
   }, [session, isReplay, scenario, seconds]);
+  const participant = useParticipant();
+  useEffect(() => {
+    if (!isReplay) participant?.reportScore(getRoundKey(scenario), seconds);
+  }, [participant, isReplay, scenario, seconds]);
   return (
     <section className={cx(styles.overlay, styles.score)} aria-label="The score">
       <IconButton
@@ -189,35 +194,6 @@ function Score({
   );
 }
 
-/** Long enough for the slowest policy to start the last job. */
-const POLICY_RUN_DURATION_MS = 300_000;
-
-/** Scores each policy on the round's jobs while the user plays. Undefined until all have finished. */
-function usePolicyScores(round: Scenario): readonly ScoreEntry[] | undefined {
-  const [policyScores, setPolicyScores] = useState<readonly ScoreEntry[]>();
-  const { seed } = round;
-  const jobs = JSON.stringify({ ...round.parameters, showSizes: true });
-  // Only the seed and the jobs decide the results, so another round with the same ones does not run the policies again.
-  const getUnplayedRound = useEffectEvent(() => withoutAssignments(round));
-  useEffect(() => {
-    let isCancelled = false;
-    runPolicies(
-      { ...getUnplayedRound(), seed, parameters: JSON.parse(jobs), untilMs: POLICY_RUN_DURATION_MS },
-      () => isCancelled,
-    ).then(
-      (runs) =>
-        !isCancelled &&
-        setPolicyScores(runs.map((run) => ({ ...run, seconds: toScoreSeconds(run.measures.totalWaitMs) }))),
-      // The score can be shown without the policies.
-      () => {},
-    );
-    return () => {
-      isCancelled = true;
-    };
-  }, [seed, jobs]);
-  return policyScores;
-}
-
 type LeaderboardProps = {
   readonly policyScores: readonly ScoreEntry[] | undefined;
   readonly you: ScoreEntry;
@@ -260,10 +236,7 @@ function Leaderboard({ policyScores, you, sawJobSizes, previousBest }: Leaderboa
   );
 }
 
-const getJobsKey = (round: Scenario): string => {
-  const { seed, speed, parameters, script } = withoutAssignments(round);
-  return JSON.stringify([seed, speed, { ...parameters, showSizes: true }, script]);
-};
+const getJobsKey = (round: Scenario): string => `${round.speed} ${getRoundKey(withSizesShown(round, true))}`;
 
 function recordScore(session: Session, round: Scenario, seconds: number): void {
   if (!areSizesHidden(round)) scoresBySession.set(session, new Map(scoresBySession.get(session)).set(round, seconds));

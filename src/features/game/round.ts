@@ -1,4 +1,5 @@
 import type { SessionState } from '../../playback/types.ts';
+import { hashText32 } from '../../simulation/kernel/mix32.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getJobCount, getRoundParams } from '../../state/gameRound.ts';
 
@@ -15,6 +16,18 @@ export const wasPlayed = ({ script }: Scenario): boolean => script.some(isManual
 
 /** Whether job sizes are hidden, so that the player knows no more than a policy. */
 export const areSizesHidden = (scenario: Scenario): boolean => getRoundParams(scenario).showSizes === false;
+
+export const withSizesShown = (round: Scenario, showSizes: boolean): Scenario => ({
+  ...round,
+  parameters: { ...round.parameters, showSizes },
+});
+
+/** The same for all who play these jobs with the same knowledge of their sizes, at any speed. */
+export function getRoundKey(round: Scenario): string {
+  const { seed, parameters, script } = withoutAssignments(withSizesShown(round, !areSizesHidden(round)));
+  const settings = Object.entries(parameters).sort(([a], [b]) => (a < b ? -1 : 1));
+  return `round ${hashText32(JSON.stringify([seed, settings, script]))}`;
+}
 
 /** Whether every job has been assigned by the current time. */
 export const areAllJobsAssigned = ({ scenario, marks, viewMicros }: SessionState): boolean =>

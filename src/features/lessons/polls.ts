@@ -24,6 +24,18 @@ export const getChoicePoll = (step: Step, choice: Choice): Poll => ({
   options: getOptions(choice).map(({ say, wrong }) => ({ text: say, ...(!wrong && { right: true }) })),
 });
 
-/** The candidate with the most votes. In a tie, as without any votes, it is the first of them. */
+/**
+ * The option that a clicker runs next. Without votes, the room sees the tempting wrong fix fail, and then the right one.
+ * Undefined once all have run.
+ */
+export function findNextOption(choice: Choice, tried: readonly number[], votes: readonly number[]): number | undefined {
+  const options = getOptions(choice);
+  const untried = [...options.keys()].filter((index) => !tried.includes(index));
+  if (options.some((_, index) => (votes[index] ?? 0) > 0)) return findMostPopular(untried, votes);
+  if (tried.length === 0) return options.findIndex(({ wrong }) => wrong === choice.wrong[0]);
+  return untried.includes(choice.rightAt) ? choice.rightAt : untried[0];
+}
+
+/** The candidate with the most votes. In a tie, it is the first of them. */
 export const findMostPopular = (candidates: readonly number[], votes: readonly number[]): number | undefined =>
   candidates.toSorted((a, b) => (votes[b] ?? 0) - (votes[a] ?? 0))[0];

@@ -1,6 +1,7 @@
 import { type ComponentType, useLayoutEffect } from 'react';
 import { create } from 'zustand';
 import type { AnswerOption, Scenario } from '../../simulation/scenarios/types.ts';
+import type { RoomTallies } from './tallies.ts';
 
 export type RoomAnswersProps = {
   /** A bet's answers, or a choice's options. */
@@ -25,6 +26,8 @@ export type Room = {
   readonly keep: () => void;
   /** “14 of 20 were right”, for a verdict. */
   readonly Result: ComponentType<RoomResultProps>;
+  /** Set with a live server. */
+  readonly tallies?: RoomTallies;
   /** Set without a live server, where the trainer enters the numbers. */
   readonly byHand?: {
     readonly Bars: ComponentType<RoomAnswersProps>;

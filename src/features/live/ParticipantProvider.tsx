@@ -72,6 +72,8 @@ function createParticipantSession(client: ParticipantClient): ParticipantSession
     placeBet: client.placeBet,
     recordQuestion: client.sessionLog.recordQuestion,
     answerPoll: client.answerPoll,
+    reportScore: client.reportScore,
+    reportTry: client.reportTry,
     stepAside: client.stepAside,
     reportChecks(exercise, testCases) {
       const checks = testCases.flatMap((testCase) => testCase.checks);

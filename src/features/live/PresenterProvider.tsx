@@ -52,6 +52,8 @@ export function PresenterProvider({ client, children }: PresenterProviderProps) 
   );
   const counts = useStore(client.store, (state) => state.bets);
   const areRevealed = useStore(client.store, (state) => state.revealedQuestion === state.question);
+  const submissions = useStore(client.store, (state) => state.submissions);
+  const totalCount = useStore(client.store, (state) => state.totalCount);
   const room = useMemo(
     (): Room => ({
       counts,
@@ -59,8 +61,9 @@ export function PresenterProvider({ client, children }: PresenterProviderProps) 
       recordQuestion: client.recordQuestion,
       keep: () => client.notes.execute({ do: 'keep' }),
       Result: RoomResult,
+      tallies: { submissions, totalCount, recordGame: client.recordGame, recordSetting: client.recordSetting },
     }),
-    [client, counts, areRevealed],
+    [client, counts, areRevealed, submissions, totalCount],
   );
   useProvidedRoom(room);
   return (

@@ -3,17 +3,22 @@ import type { Lesson } from '../../curriculum/lesson.ts';
 import { getPlanKeys, PLAN_LENGTHS, type Plan, parsePlan } from '../../curriculum/plan.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { parseRoute, to } from '../../state/route.ts';
+import {
+  findStandardLength,
+  getStandardSteps,
+  type PlannedLesson,
+  parseWorkshopAddress,
+} from '../../state/workshopAddress.ts';
 import { Button, Select } from '../../ui/index.ts';
 import { lessons } from '../../worlds/registry/lessons.ts';
-import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import { LANGUAGE_OPTIONS, toPlanLanguage } from '../lessons/planOptions.ts';
 import { LaptopCheck } from '../package/LaptopCheck.tsx';
+import { NO_CLOCK } from '../presenter/lessonClock.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
+import { setLessonClock } from '../presenter/projectorStore.ts';
 import styles from './WorkshopPicker.module.css';
 
 type WorkshopPickerProps = { readonly notes: LiveNotes; readonly onDone: () => void };
-
-type PlannedLesson = { readonly id: string; readonly plan: Plan };
 
 /** The option for steps that the trainer has ticked on a run sheet. */
 const OWN_STEPS = 'own';
@@ -21,17 +26,18 @@ const OWN_STEPS = 'own';
 /** A whole title, such as “Raft: a queue that survives crashes”, is too long for the field. */
 const getLabel = ({ number, title }: Lesson) => `Workshop ${number}: ${title.split(':')[0]}`;
 
-function getSteps(lessonId: string, length: string): Plan['steps'] {
-  const shortPlans = workshops.find(({ lesson }) => lesson === lessonId)?.shortPlans;
-  return length === '45' || length === '20' ? shortPlans?.[length] : undefined;
+function getSteps(lessonId: string, minutes: string): Plan['steps'] {
+  const length = PLAN_LENGTHS.find((candidate) => String(candidate) === minutes);
+  return length && getStandardSteps(lessonId, length);
 }
-
-const getLength = ({ id, plan }: PlannedLesson): string =>
-  PLAN_LENGTHS.map(String).find((length) => getSteps(id, length)?.join() === plan.steps?.join()) ?? OWN_STEPS;
 
 /** The plan in a link to a workshop or to its run sheet, from any site. */
 function findLinkedPlan(link: string): PlannedLesson | undefined {
   const route = parseRoute(link.slice(link.indexOf('#') + 1).trim());
+  if (route.page === 'unknown') {
+    const address = parseWorkshopAddress(/^\/workshop\/(.+)/i.exec(route.path)?.[1] ?? '');
+    return 'plan' in address ? address : undefined;
+  }
   const id = route.page === 'lesson' || route.page === 'run-sheet' ? route.lesson : undefined;
   const lesson = lessons.find((candidate) => candidate.id === id);
   return lesson && { id: lesson.id, plan: parsePlan(route.query) };
@@ -51,7 +57,7 @@ export function WorkshopPicker({ notes, onDone }: WorkshopPickerProps) {
   const { id, plan } = pick;
   const isWorkshop = lessons.some((lesson) => lesson.id === id);
   const isOpen = id === open?.lesson && getPlanKeys(plan).join() === getPlanKeys(open.plan).join();
-  const length = link === undefined ? getLength(pick) : OWN_STEPS;
+  const length = String((link === undefined && findStandardLength(pick)) || OWN_STEPS);
   const isLinkInvalid = link !== undefined && findLinkedPlan(link) === undefined;
 
   function choose(lessonId: string, minutes: string): void {
@@ -66,7 +72,9 @@ export function WorkshopPicker({ notes, onDone }: WorkshopPickerProps) {
 
   function confirm(): void {
     onDone();
-    if (!isOpen) notes.execute({ do: 'goTo', lesson: id, plan });
+    if (isOpen) return;
+    setLessonClock(NO_CLOCK);
+    notes.execute({ do: 'goTo', lesson: id, plan });
   }
   return (
     <div className={styles.picker}>

@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand';
 import { shallow } from 'zustand/vanilla/shallow';
 import { PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
+import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
 import type {
   Actors,
   ArmedButtons,
@@ -54,6 +55,7 @@ import { reloadPage } from '../../ui/reloadPage.ts';
 import { retryWithBackoff } from '../../ui/retryWithBackoff.ts';
 import { sleep } from '../../ui/sleep.ts';
 import { isObject } from '../../utils/values.ts';
+import { getSettingKey } from '../lessons/tallies.ts';
 import { getQuestionKey } from '../room/questionKey.ts';
 import { openCard } from '../session/cards/openCard.ts';
 import { getSelectedSession } from '../session/sides.ts';
@@ -109,6 +111,8 @@ export type ParticipantClient = {
   readonly getBaseUrl: () => string;
   readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
   readonly answerPoll: (poll: Poll, answerIndex: number) => void;
+  readonly reportScore: (roundKey: string, seconds: number) => void;
+  readonly reportTry: (goal: Poll, actionId: string, value: number) => void;
   /** Updates the store and sends the change to the server. */
   readonly submit: (change: Partial<Pick<ParticipantState, 'name' | 'sentences' | 'tried'>>) => void;
   readonly submitProgram: (program: SubmittedProgram) => void;
@@ -363,6 +367,17 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     sessionLog.recordPollAnswer(poll, answerIndex);
   }
 
+  function reportScore(roundKey: string, seconds: number): void {
+    // One invalid score would make the server reject the whole submission.
+    if (seconds >= 0 && seconds <= LIVE_LIMITS.maxScoreSeconds) submitter.submit({ scores: { [roundKey]: seconds } });
+  }
+
+  function reportTry(goal: Poll, actionId: string, value: number): void {
+    const key = getSettingKey(goal, actionId);
+    const isNew = !submitter.read().triedValues?.[key]?.includes(value);
+    if (isNew && goal.key === store.getState().openPoll?.key) submitter.submit({ triedValues: { [key]: [value] } });
+  }
+
   function placeBet(opened: Scenario, answerIndex: number): void {
     if (!isFollowing()) return;
     const ask = getQuestionKey(opened);
@@ -562,6 +577,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     getBaseUrl: () => `${location.origin}${location.pathname}`,
     placeBet,
     answerPoll,
+    reportScore,
+    reportTry,
     submit(change) {
       submitter.submit(change);
       // The submitter merges the sentences, also those of other tabs.

@@ -28,11 +28,13 @@ import { useSidePanel } from '../../state/sidePanel/sidePanel.ts';
 import { getSideKeys } from '../../state/viewLink.ts';
 import { reloadPage } from '../../ui/reloadPage.ts';
 import { sleep } from '../../ui/sleep.ts';
+import { exercises } from '../../worlds/registry/exercises.ts';
 import { isProgramShown } from '../lessons/panelStore.ts';
 import { executeNotesCommand, getNotesUpdate, subscribeToWall } from '../presenter/notesChannel.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
 import type { NotesCommand, NotesUpdate as ToldNotes } from '../presenter/notesProtocol.ts';
-import { getLessonClock, getProjectedLesson, subscribeToProjector } from '../presenter/projectorStore.ts';
+import { getLessonClock, getProjectedLesson, setJoining, subscribeToProjector } from '../presenter/projectorStore.ts';
+import { resetWallEditors } from '../presenter/resetWallEditors.ts';
 import { getAskedKey } from '../room/questionKey.ts';
 import { getRunLinks } from '../room/recordedRuns.ts';
 import { createActionArbiter } from './actionArbiter.ts';
@@ -43,7 +45,7 @@ import { getServerId, openLiveConnection } from './connection.ts';
 import { createLiveNotes } from './liveNotes.ts';
 import { acceptsParticipantActions } from './participantActions.ts';
 import type { PresenterState } from './presenterState.ts';
-import { createRecorder } from './recorder.ts';
+import { createRecorder, type Recorder } from './recorder.ts';
 import { exposeRunDigest } from './runDigest.ts';
 import { createVoteCoordinator } from './voteCoordinator.ts';
 
@@ -55,6 +57,8 @@ export type PresenterClient = {
   readonly getBaseUrl: () => string;
   readonly getVoters: (server: string) => readonly string[];
   readonly recordQuestion: (opened: Scenario) => void;
+  readonly recordGame: Recorder['recordGame'];
+  readonly recordSetting: Recorder['recordSetting'];
   /** Makes this window the presenter again after another one has replaced it. */
   readonly takeOver: () => void;
   /** Leaves this session for a new one. Returns false if the server doesn't answer. */
@@ -94,6 +98,7 @@ const INITIAL_STATE: PresenterState = {
   sentences: {},
   shownSentences: [],
   dareCounts: new Map(),
+  submissions: [],
   board: [],
   programs: [],
   programBoard: [],
@@ -104,15 +109,15 @@ const INITIAL_STATE: PresenterState = {
   notesKey: '',
   isConnected: true,
   isReplaced: false,
-  isNewSession: false,
 };
 
 /** Broadcasts this page's run and playback position to the participants, and applies the actions that they send. */
 export function createPresenterClient(
   name: string,
   secret: string,
-  initial: Pick<PresenterState, 'isNewSession' | 'isReplaced'>,
+  { isNewSession, isReplaced }: { readonly isNewSession: boolean; readonly isReplaced: boolean },
 ): PresenterClient {
+  setJoining(isNewSession);
   const recorder = createRecorder({
     workshop: name,
     storage: browserStorage,
@@ -123,7 +128,7 @@ export function createPresenterClient(
     const { areActionsAllowed, revealedQuestion, shownSentences } = recorder.read();
     return { areActionsAllowed, revealedQuestion, shownSentences };
   };
-  const store = createStore<PresenterState>(() => ({ ...INITIAL_STATE, ...readChoices(), ...initial }));
+  const store = createStore<PresenterState>(() => ({ ...INITIAL_STATE, ...readChoices(), isReplaced }));
   /** The key of the question, goal or choice that the presenter asks. */
   let ask = '';
   let sentAsk: string | undefined;
@@ -348,6 +353,7 @@ export function createPresenterClient(
     const submissions = Object.values(recorder.read().submissions);
     store.setState({
       question: ask,
+      submissions,
       bets: countBets(submissions, ask),
       sentences: collectSentences(submissions),
       programs: collectPrograms(submissions),
@@ -426,6 +432,12 @@ export function createPresenterClient(
     recordQuestion(opened) {
       if (!store.getState().isReplaced) recorder.recordQuestion(opened);
     },
+    recordGame(game) {
+      if (!store.getState().isReplaced) recorder.recordGame(game);
+    },
+    recordSetting(setting) {
+      if (!store.getState().isReplaced) recorder.recordSetting(setting);
+    },
     attach(next) {
       session = next;
       next.setState({ otherActors: inheritedActors });
@@ -453,6 +465,7 @@ export function createPresenterClient(
       if (url === undefined) return false;
       // Stop saving this session's position, which would otherwise hold the new secret.
       store.setState({ isReplaced: true });
+      resetWallEditors(exercises.map(({ id }) => id));
       history.replaceState(null, '', url);
       hideSecretFragment();
       reloadPage();

@@ -7,6 +7,7 @@ import type { AnswerOption } from '../../simulation/scenarios/types.ts';
 import { JOIN_HELP_HREF } from '../../state/liveSession.ts';
 import { hasBegun } from '../../state/runProgress.ts';
 import { Button, Switch } from '../../ui/index.ts';
+import { setJoining, useIsJoining } from '../presenter/projectorStore.ts';
 import { countBets } from '../presenter/scores.ts';
 import { AnswerBars } from '../room/answerComponents.tsx';
 import { getQuestionKey } from '../room/questionKey.ts';
@@ -34,7 +35,8 @@ export function useClient(): PresenterClient {
 export function ParticipantsBadge() {
   const { store, takeOver } = useClient();
   const { participantCount, isConnected, isReplaced, isRecordSaved } = useStore(store);
-  const [isDialogOpen, setDialogOpen] = useState(() => store.getState().isNewSession);
+  const [isDialogOpen, setDialogOpen] = useState(false);
+  const isJoining = useIsJoining();
   if (isReplaced)
     return (
       <div className={styles.replaced}>
@@ -49,10 +51,10 @@ export function ParticipantsBadge() {
         {isConnected ? `${participantCount} here` : 'No connection'}
         {!isRecordSaved && ' · Not saved'}
       </Button>
-      {isDialogOpen && (
+      {(isDialogOpen || isJoining) && (
         <JoinDialog
           onClose={() => {
-            store.setState({ isNewSession: false });
+            setJoining(false);
             setDialogOpen(false);
           }}
         />

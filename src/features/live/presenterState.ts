@@ -1,6 +1,7 @@
 import type {
   ProgramBoardEntry,
   ScoreboardEntry,
+  Submission,
   SubmittedProgram,
   TextAnswers,
 } from '../../live-protocol/messages.ts';
@@ -24,6 +25,8 @@ export type PresenterState = {
   readonly shownSentences: readonly string[];
   /** The number of participants who have solved each dare, by `preset/dare`. */
   readonly dareCounts: ReadonlyMap<string, number>;
+  /** What each participant has handed in, without names. */
+  readonly submissions: readonly Submission[];
   readonly board: readonly ScoreboardEntry[];
   /** Everyone's programs, without names. */
   readonly programs: readonly SubmittedProgram[];
@@ -42,6 +45,4 @@ export type PresenterState = {
   readonly isConnected: boolean;
   /** Another window with the presenter's secret was opened later. */
   readonly isReplaced: boolean;
-  /** The session has just started, so the join dialog opens by itself until it has been closed once. */
-  readonly isNewSession: boolean;
 };

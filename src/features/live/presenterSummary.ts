@@ -1,5 +1,11 @@
 import type { Submission } from '../../live-protocol/messages.ts';
-import { collectPrograms, collectSentences, countPassed } from '../../live-protocol/submissions.ts';
+import {
+  collectPrograms,
+  collectScores,
+  collectSentences,
+  countPassed,
+  countTries,
+} from '../../live-protocol/submissions.ts';
 import type { LiveHost } from '../../state/absoluteUrl.ts';
 import { toCustomLessonId } from '../../state/lessonPosition.ts';
 import { readLessons } from '../../state/savedLessons.ts';
@@ -38,6 +44,27 @@ function summarizePrograms(submissions: readonly Submission[]): SessionSummary['
   });
 }
 
+function summarizeGames({ games = [] }: WorkshopRecord, submissions: readonly Submission[]): SessionSummary['games'] {
+  return games.flatMap(({ title, policies, rounds }) => {
+    const played = rounds
+      .map(({ key, label }) => ({ label, scores: collectScores(submissions, key) }))
+      .filter(({ scores }) => scores.length > 0);
+    return played.length === 0 ? [] : [{ title, policies, rounds: played }];
+  });
+}
+
+function summarizeTries(
+  { settings = [] }: WorkshopRecord,
+  submissions: readonly Submission[],
+): SessionSummary['tries'] {
+  return settings.flatMap(({ key, goal, label, values }) => {
+    const tried = values
+      .map(({ value, text }) => ({ text, count: countTries(submissions, key, value) }))
+      .filter(({ count }) => count > 0);
+    return tried.length === 0 ? [] : [{ goal, label, values: tried }];
+  });
+}
+
 /** Sentences, programs and rules are sorted, so that their order tells nothing about who wrote them, or when. */
 export function summarizeRecord(record: WorkshopRecord): SessionSummary {
   const submissions = Object.values(record.submissions);
@@ -48,6 +75,8 @@ export function summarizeRecord(record: WorkshopRecord): SessionSummary {
     formatBets: (bets) => `${bets} bet on it.`,
     polls: getRecordedPolls(record),
     formatPeople: String,
+    games: summarizeGames(record, submissions),
+    tries: summarizeTries(record, submissions),
     sentences: groupAnswersByQuestion(collectSentences(submissions)).map(({ question, texts }) => ({
       question,
       texts: texts.toSorted(),

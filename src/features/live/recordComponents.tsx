@@ -45,7 +45,7 @@ export function RecordControls({ client }: { readonly client: PresenterClient })
           <p role="status">
             {step === 'failed'
               ? 'The server doesn’t answer. Start the command again, then try once more.'
-              : `A new workshop starts without runs, bets or sentences. ${isRecordSaved ? 'You can still keep this one afterwards.' : 'Keep this one first.'}`}
+              : `A new workshop starts without runs, bets, sentences or the screen’s code. ${isRecordSaved ? 'You can still keep this one afterwards.' : 'Keep this one first.'}`}
           </p>
           <div className={styles.row}>
             <Button size="small" onClick={startFresh}>

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { Poll, PresenterRun, SessionUpdate } from '../../live-protocol/messages.ts';
 import { EMPTY_SUBMISSION, mergeSubmissions, splitIntoBatches } from '../../live-protocol/submissions.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
+import type { ShownGame, ShownSetting } from '../lessons/tallies.ts';
 import { addPoll, addQuestion, createRunTracker, runSchema } from '../room/recordedRuns.ts';
 import type { DeviceStorage } from './browserStorage.ts';
 import { getServerId, type LiveConnection, postUntilAnswered } from './connection.ts';
@@ -16,6 +17,8 @@ export type Recorder = {
   /** Records that the room was asked a run's question. */
   readonly recordQuestion: (opened: Scenario) => void;
   readonly recordPoll: (poll: Poll) => void;
+  readonly recordGame: (game: ShownGame) => void;
+  readonly recordSetting: (setting: ShownSetting) => void;
   /** Records the submissions in an update, and hands the record to a server that has restarted. */
   readonly onUpdate: (update: SessionUpdate) => void;
 };
@@ -27,6 +30,11 @@ type RecorderOptions = {
   /** Called after each write, with whether the browser has saved it. */
   readonly onWrite: (isSaved: boolean) => void;
 };
+
+/** Adds an entry, or updates it in its place. */
+const addEntry = <Entry>(entries: readonly Entry[] | undefined, added: Entry, getKey: (entry: Entry) => unknown) => [
+  ...new Map([...(entries ?? []), added].map((entry) => [getKey(entry), entry])).values(),
+];
 
 /** Keeps the record of a live session. Each change starts from the stored record, so several tabs can share it. */
 export function createRecorder({ workshop, storage, post, onWrite }: RecorderOptions): Recorder {
@@ -57,6 +65,8 @@ export function createRecorder({ workshop, storage, post, onWrite }: RecorderOpt
     recordRun: (opened, links, isPlaying) => update({ runs: trackRun(read().runs, opened, links, isPlaying) }),
     recordQuestion: (opened) => update({ asked: addQuestion(read().asked ?? [], opened) }),
     recordPoll: (poll) => update({ polls: addPoll(read().polls, poll) }),
+    recordGame: (game) => update({ games: addEntry(read().games, game, ({ rounds }) => rounds[0]?.key) }),
+    recordSetting: (setting) => update({ settings: addEntry(read().settings, setting, ({ key }) => key) }),
     onUpdate(message) {
       if (message.submissions !== undefined) {
         // The server heard these from the participants after it started, so they are never older than the record.

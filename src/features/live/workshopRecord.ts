@@ -12,6 +12,21 @@ import { browserStorage, type DeviceStorage } from './browserStorage.ts';
 
 /* The record of a live session, as the presenter's browser stores it. It holds no participant's name. */
 
+const listOf = <Entries extends v.ObjectEntries>(entries: Entries) => v.pipe(v.array(v.object(entries)), v.readonly());
+
+const gamesSchema = listOf({
+  title: v.string(),
+  rounds: listOf({ key: v.string(), label: v.string() }),
+  policies: listOf({ label: v.string(), seconds: v.number() }),
+});
+
+const settingsSchema = listOf({
+  key: v.string(),
+  goal: v.string(),
+  label: v.string(),
+  values: listOf({ value: v.number(), text: v.string() }),
+});
+
 const recordSchema = v.object({
   version: v.literal(1),
   updatedAtMs: v.number(),
@@ -22,6 +37,9 @@ const recordSchema = v.object({
   asked: v.optional(v.pipe(v.array(v.string()), v.readonly())),
   /** The goals and choices that were shown. Releases up to 1.3.0 have none. */
   polls: v.optional(v.pipe(v.array(pollSchema), v.readonly()), []),
+  /** The games and the goals' settings that were shown. Releases up to 1.10.0 have none. */
+  games: v.optional(gamesSchema),
+  settings: v.optional(settingsSchema),
   submissions: submissionsSchema,
   areActionsAllowed: v.boolean(),
   revealedQuestion: v.optional(v.string()),

@@ -17,7 +17,7 @@ import { Byline } from '../authoring/Byline.tsx';
 import { usePlan } from '../lessons/planContext.ts';
 import { INTERLUDE_TITLES } from './interludes.ts';
 import { LiveControls } from './LiveControls.tsx';
-import { getMinutesSince, type LessonClock, moveClock } from './lessonClock.ts';
+import { getMinutesSince, type LessonClock, moveClock, startClock } from './lessonClock.ts';
 import styles from './NotesPage.module.css';
 import { RemoteNotesContext } from './notesContext.ts';
 import type { Interlude, NotesCommand, WallState } from './notesProtocol.ts';
@@ -61,8 +61,12 @@ export function LessonNotes(props: LessonNotesProps) {
   const [previous, next] = [placed.previous ?? detour?.from, placed.next ?? detour?.from].map((id) =>
     all.get(id ?? ''),
   );
-  const goTo = (id: string) =>
-    wall ? sendCommand({ do: 'goTo', step: id }) : setClock(moveClock(clock, clock.lesson, id, Date.now()));
+  function goTo(id: string): void {
+    if (wall) return sendCommand({ do: 'goTo', step: id });
+    // Notes without a wall don't know when the workshop began, so their clock starts at the step's planned minute.
+    const plannedMs = (schedule[all.get(id)?.index ?? 0]?.fromMinute ?? 0) * 60_000;
+    setClock(moveClock(startClock(clock, Date.now() - plannedMs), clock.lesson, id, Date.now()));
+  }
   const programId = step.kind === 'program' ? step.program : listProgramIds(lesson.world)[0];
   const program = step.id === PLAYGROUND_STEP_ID ? undefined : programList.find(({ id }) => id === programId);
   const stages = getStages(path);

@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react';
+import { getRoomNotes } from '../../curriculum/roomKind.ts';
 import { isPlayed, type Phase, type Step } from '../../curriculum/step.ts';
 import type { Verdicts } from '../../curriculum/verdict.ts';
+import { isServedLive } from '../../state/absoluteUrl.ts';
 import { useAnswerKey } from './answerKey.tsx';
 import styles from './NotesPage.module.css';
 import type { LiveSessionStatus, NotesCommand, NotesRun } from './notesProtocol.ts';
@@ -29,6 +31,7 @@ type StepNotesProps = {
 /** What the room sees of a step, and what only the facilitator does. */
 export function StepNotes({ step, phase, verdicts, run, liveStatus, sendCommand }: StepNotesProps) {
   const key = useAnswerKey(step, run);
+  const { notes, ifRunningLate } = getRoomNotes(step, liveStatus || isServedLive() ? 'live' : 'hosted');
   const text = (markup: string | undefined) => <StepMarkup step={step}>{markup}</StepMarkup>;
   const concept = isPlayed(step) && step.own === undefined ? verdicts[step.preset]?.concept : undefined;
   const getAnswers = (field: string | undefined) =>
@@ -56,12 +59,12 @@ export function StepNotes({ step, phase, verdicts, run, liveStatus, sendCommand 
         {step.kind === 'ask' && getAnswers(step.field)}
       </section>
       <dl className={styles.notes} aria-label="For you">
-        {step.notes && <Note name="Notes">{text(step.notes)}</Note>}
+        {notes && <Note name="Notes">{text(notes)}</Note>}
         {key?.answer && <Note name={isProgram ? key.question : key.label}>{key.answer}</Note>}
         {concept && <Note name="Concept">{concept}</Note>}
         {isPlayed(step) && step.after && <Note name="Afterwards">{text(step.after)}</Note>}
         {step.kind === 'ask' && step.misconception && <Note name="Misconception">{text(step.misconception)}</Note>}
-        {step.ifRunningLate && <Note name="If you are late">{text(step.ifRunningLate)}</Note>}
+        {ifRunningLate && <Note name="If you are late">{text(ifRunningLate)}</Note>}
       </dl>
     </>
   );

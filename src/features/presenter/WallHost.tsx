@@ -1,12 +1,23 @@
 import { useContext, useEffect, useEffectEvent, useLayoutEffect } from 'react';
+import type { LessonPath } from '../../curriculum/lessonPath.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { RoomByHand } from '../room/RoomByHand.tsx';
 import { useSessionStore } from '../session/useSession.ts';
-import { moveClock, restartClock, startClock } from './lessonClock.ts';
+import { JoiningScreen } from './JoiningScreen.tsx';
+import { moveClock, startClock } from './lessonClock.ts';
 import { hostNotes } from './notesChannel.ts';
 import { LiveNotesContext } from './notesContext.ts';
-import { getLessonClock, type ProjectedLesson, setLessonClock, setProjectedLesson } from './projectorStore.ts';
+import {
+  getLessonClock,
+  type ProjectedLesson,
+  setJoining,
+  setLessonClock,
+  setProjectedLesson,
+  startJoining,
+  useIsJoining,
+} from './projectorStore.ts';
+import { resetWallEditors } from './resetWallEditors.ts';
 
 /** Makes the player a wall: it answers its notes and times the lesson. */
 export function WallHost() {
@@ -15,25 +26,33 @@ export function WallHost() {
   useEffect(() => hostNotes(session, liveNotes), [session, liveNotes]);
 
   const shown = usePositionStore((state) => state.shown);
+  const isJoining = useIsJoining();
   useEffect(() => {
-    if (!shown?.lesson) return;
-    const clock = moveClock(getLessonClock(), shown.lesson, shown.step, Date.now());
-    setLessonClock(shown.phase === 'read' ? clock : startClock(clock, Date.now()));
-  }, [shown]);
+    if (!shown?.lesson || isJoining) return;
+    setLessonClock(startClock(moveClock(getLessonClock(), shown.lesson, shown.step, Date.now()), Date.now()));
+  }, [shown, isJoining]);
   return null;
 }
 
-type WallLessonProps = ProjectedLesson & { readonly firstStep: string };
+type WallLessonProps = ProjectedLesson & { readonly path: LessonPath };
 
 /** Hands the lesson to the notes. It must mount with the step, because the notes send commands once they know the step. */
-export function WallLesson({ lesson, interlude, goTo, firstStep }: WallLessonProps) {
+export function WallLesson({ lesson, interlude, goTo, path }: WallLessonProps) {
   const live = useLiveSession();
+  const isJoining = useIsJoining();
   const openStep = useEffectEvent(goTo);
   useLayoutEffect(() => setProjectedLesson({ lesson, interlude, goTo: (step) => openStep(step) }), [lesson, interlude]);
   useLayoutEffect(() => () => setProjectedLesson(undefined), []);
   function startNewWorkshop(): void {
-    setLessonClock(restartClock(getLessonClock(), Date.now()));
-    goTo(firstStep);
+    resetWallEditors([...path.all.values()].flatMap(({ step }) => (step.kind === 'code' ? step.exercise : [])));
+    startJoining();
+    goTo(path.main[0]!.step.id);
   }
-  return live === undefined && <RoomByHand key={lesson.id} lesson={lesson} onNewWorkshop={startNewWorkshop} />;
+  if (live !== undefined) return null;
+  return (
+    <>
+      {isJoining && <JoiningScreen lesson={lesson} onBegin={() => setJoining(false)} />}
+      <RoomByHand key={lesson.id} lesson={lesson} onNewWorkshop={startNewWorkshop} />
+    </>
+  );
 }

@@ -42,7 +42,7 @@ export function WallMenu({ lesson, placed, className }: WallMenuProps) {
   const startNew: MenuItem | undefined = room?.byHand && {
     id: 'new',
     label: 'Start a new workshop …',
-    sentence: 'Clears the runs and answers for the next group.',
+    sentence: 'Clears the runs, answers and editor for the next group.',
     onSelect: room.byHand.offerNewWorkshop,
   };
   const laterItems = [vote, keep, startNew].flatMap((item) => item || []);

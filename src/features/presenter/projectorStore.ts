@@ -9,6 +9,8 @@ type StoredState = {
   /** The id by which the notes window finds this tab. */
   readonly tab: string;
   readonly clock: LessonClock;
+  /** The joining screen covers the lesson, so its clock waits. */
+  readonly isJoining: boolean;
 };
 
 /** What the notes and the participants need from the wall's lesson, besides its position. */
@@ -24,18 +26,18 @@ const createTabId = (): string => Math.random().toString(36).slice(2, 10);
 
 function loadState(): StoredState {
   try {
-    const { tab, clock, place } = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '');
-    return { tab, clock: clock ?? restoreCardPosition(place) };
+    const { tab, clock, place, isJoining } = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '');
+    return { tab, clock: clock ?? restoreCardPosition(place), isJoining: isJoining === true };
   } catch {
-    return { tab: createTabId(), clock: NO_CLOCK };
+    return { tab: createTabId(), clock: NO_CLOCK, isJoining: false };
   }
 }
 
 const useProjectorStore = create<StoredState & { readonly projected?: ProjectedLesson | undefined }>(loadState);
 
-useProjectorStore.subscribe(({ tab, clock }) => {
+useProjectorStore.subscribe(({ tab, clock, isJoining }) => {
   try {
-    sessionStorage.setItem(STORAGE_KEY, JSON.stringify({ tab, clock } satisfies StoredState));
+    sessionStorage.setItem(STORAGE_KEY, JSON.stringify({ tab, clock, isJoining } satisfies StoredState));
   } catch {
     // Without storage, a reload resets the clock.
   }
@@ -54,6 +56,13 @@ export const useLessonClock = (): LessonClock => useProjectorStore((state) => st
 export function setLessonClock(clock: LessonClock): void {
   if (clock !== getLessonClock()) useProjectorStore.setState({ clock });
 }
+
+export const useIsJoining = (): boolean => useProjectorStore((state) => state.isJoining);
+
+export const setJoining = (isJoining: boolean): void => useProjectorStore.setState({ isJoining });
+
+/** Shows the joining screen, after which the clock starts from zero. */
+export const startJoining = (): void => useProjectorStore.setState({ isJoining: true, clock: NO_CLOCK });
 
 export const getProjectedLesson = (): ProjectedLesson | undefined => useProjectorStore.getState().projected;
 

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { CodeVersion } from '../../state/savedCode.ts';
+import { WALL_ENTRY_PREFIX } from '../../state/wallEntry.ts';
 import { Button, Dialog } from '../../ui/index.ts';
 import type { BrowserStore } from './browserStore.ts';
-import { WALL_ENTRY_PREFIX } from './draft.ts';
 import styles from './EarlierVersions.module.css';
 import { downloadCode } from './language.ts';
 

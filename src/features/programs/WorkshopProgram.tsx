@@ -6,6 +6,7 @@ import { fileTabStore } from '../../state/fileTab.ts';
 import { usePresenter } from '../../state/liveSession.ts';
 import { readOpenLevel, readPassedLevels } from '../../state/programProgress.ts';
 import { useStored } from '../../state/storage.ts';
+import { useWallResetCount } from '../../state/wallEntry.ts';
 import {
   ChevronDownIcon,
   ChevronLeftIcon,
@@ -65,10 +66,11 @@ type StepProps = WorkshopProgramProps & { readonly program: Program };
 export default function WorkshopProgram(props: WorkshopProgramProps) {
   const isProjected = useIsProjected();
   const fileKey = useConnectedFileKey(props.step.program);
+  const resetCount = useWallResetCount();
   const Step = props.step.task === 'watch' ? StarterStep : EditorStep;
   return (
     <Lazy name="this program" module={programModules.get(props.step.program)!}>
-      {(program) => <Step key={`${isProjected} ${fileKey}`} {...props} program={program} />}
+      {(program) => <Step key={`${isProjected} ${fileKey} ${resetCount}`} {...props} program={program} />}
     </Lazy>
   );
 }

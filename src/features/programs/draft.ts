@@ -1,8 +1,7 @@
 import { getHistoryEntryId } from '../../state/historyEntries.ts';
 import { requestPersistentStorage } from '../../state/persistentStorage.ts';
 import { type CodeVersion, hasUnsavedCode, readSavedCode, writeSavedCode } from '../../state/savedCode.ts';
-import { isString } from '../../state/storage.ts';
-import { readTabValue, writeTabValue } from '../../state/tabStorage.ts';
+import { getWallEntry } from '../../state/wallEntry.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 
 export const MAX_VERSIONS = 50;
@@ -85,12 +84,5 @@ export function openDraft(program: Program, linkedCode?: string, entry?: string)
   return { read, save, adopt, deleteKeptVersion, getStatus, retrySaving };
 }
 
-const WALL_KEY = 'lockstep.build.wall';
-export const WALL_ENTRY_PREFIX = 'wall-';
-
-/** A wall's edits are kept like a link's, but last through all steps in its tab. */
-export function openWallDraft(program: Program, code: string) {
-  const entry = readTabValue(WALL_KEY, isString) ?? `${WALL_ENTRY_PREFIX}${getHistoryEntryId()}`;
-  writeTabValue(WALL_KEY, entry);
-  return openDraft(program, code, entry);
-}
+/** A wall's edits are kept like a link's, but last through all steps of a workshop. */
+export const openWallDraft = (program: Program, code: string) => openDraft(program, code, getWallEntry());

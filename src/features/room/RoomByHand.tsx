@@ -95,7 +95,7 @@ export function RoomByHand({ lesson: { id, title }, onNewWorkshop }: RoomByHandP
       }
     >
       <p>
-        {`This browser has the runs, bets and votes of your workshop on ${day}. A new workshop deletes them and starts at the first step. If you still need them, press “Keep this workshop” first.`}
+        {`This browser has the runs, bets and votes of your workshop on ${day}. A new workshop deletes them, so press “Keep this workshop” first if you still need them. It also resets the screen’s editor, where you can bring your code back.`}
       </p>
     </Dialog>
   );

@@ -2,6 +2,7 @@ import { areLinksTemporary, getPermanentUrl, type LiveHost, REPLAY_QUERY } from 
 import { escapeHtml } from '../../utils/text.ts';
 import { textFields } from '../../worlds/registry/workshops/textFields.prepared.ts';
 import { GOAL_MET } from '../lessons/polls.ts';
+import type { ShownGame, ShownSetting } from '../lessons/tallies.ts';
 import type { AnsweredPoll, PlayedRun } from './recordedRuns.ts';
 
 /** The summary of a workshop, saved as a self-contained HTML page with links that replay each run. */
@@ -14,6 +15,14 @@ export type SessionSummary = {
   readonly polls: readonly AnsweredPoll[];
   /** Names those who met a goal or voted for an option: “You”, or their number. */
   readonly formatPeople: (count: number) => string;
+  /** A live room's games. Scores are in seconds of waiting, the best first. */
+  readonly games?: readonly (Pick<ShownGame, 'title' | 'policies'> & {
+    readonly rounds: readonly { readonly label: string; readonly scores: readonly number[] }[];
+  })[];
+  /** For each setting of a goal, how many people in a live room tried each value. */
+  readonly tries?: readonly (Pick<ShownSetting, 'goal' | 'label'> & {
+    readonly values: readonly { readonly text: string; readonly count: number }[];
+  })[];
   /** Free-text answers, by question. */
   readonly sentences: readonly { readonly question: string; readonly texts: readonly string[] }[];
   readonly programs: readonly {
@@ -38,7 +47,19 @@ h2 { margin-top: 2.5rem } li { margin: .25rem 0; overflow-wrap: anywhere } pre {
 `.trim();
 
 export function renderSessionSummary(
-  { title, date, runs, formatBets: betWords, polls, formatPeople, sentences, programs, rules }: SessionSummary,
+  {
+    title,
+    date,
+    runs,
+    formatBets: betWords,
+    polls,
+    formatPeople,
+    sentences,
+    programs,
+    rules,
+    games = [],
+    tries = [],
+  }: SessionSummary,
   live?: LiveHost,
 ): string {
   const baseUrl = getPermanentUrl('', live);
@@ -83,7 +104,27 @@ export function renderSessionSummary(
         ...formatBet(run),
       ]),
     ),
+    ...section(
+      'The game',
+      games.flatMap(({ title: name, rounds, policies }) => [
+        `<p>${escapeHtml(name)}. A score is the customers’ total wait, and each person’s best counts.</p>`,
+        list(
+          rounds.map(
+            ({ label, scores }) => `${escapeHtml(label)}: ${scores.length} finished, with ${scores.join(', ')} s.`,
+          ),
+        ),
+        '<p>The policies, on the same jobs:</p>',
+        list(policies.map(({ label, seconds }) => `${escapeHtml(label)}: ${seconds} s`)),
+      ]),
+    ),
     ...section('Goals and choices', polls.flatMap(formatPoll)),
+    ...section(
+      'What people tried',
+      tries.flatMap(({ goal, label, values }) => [
+        `<p>${escapeHtml(goal)}</p>`,
+        list(values.map(({ text, count }) => `${escapeHtml(label)}: ${escapeHtml(text)}. ${count} tried it.`)),
+      ]),
+    ),
     ...section(
       'What was written',
       sentences.flatMap(({ question, texts }) => [`<p>${escapeHtml(question)}</p>`, list(texts.map(escapeHtml))]),

@@ -7,6 +7,8 @@ import styles from './RoomQrDialog.module.css';
 
 type RoomQrDialogProps = {
   readonly title: string;
+  /** What people are joining. */
+  readonly heading?: string;
   /** Undefined if phones can't reach this computer. */
   readonly url: string | undefined;
   /** Set if the link is unreadable, because it holds a whole lesson. */
@@ -19,11 +21,12 @@ type RoomQrDialogProps = {
 const MAX_TYPED_LENGTH = 80;
 
 /** A QR code as tall as the window, for a room to scan. Its address, *Copy link* and `children` stand beside it. */
-export function RoomQrDialog({ title, url, hidesAddress = false, onClose, children }: RoomQrDialogProps) {
+export function RoomQrDialog({ title, heading, url, hidesAddress = false, onClose, children }: RoomQrDialogProps) {
   const fitsInCode = url !== undefined && ['qr', 'chat'].includes(linkClass(url.length));
   return (
     <Dialog title={title} figure={fitsInCode && <QrCode text={url} label={`QR code of ${url}`} />} onClose={onClose}>
       <div className={styles.side}>
+        {heading && <h3 className={styles.heading}>{heading}</h3>}
         {url !== undefined && !fitsInCode && <p>The link is too long for a QR code. Send the file instead.</p>}
         {url !== undefined && <Link url={url} hidesAddress={hidesAddress} />}
         {children}
@@ -39,9 +42,9 @@ function Link({ url, hidesAddress }: { readonly url: string; readonly hidesAddre
     <>
       {(!hidesAddress || isCopied === false) && (
         <p className={cx(styles.address, url.length > MAX_TYPED_LENGTH && styles.long)} translate="no">
-          {/* Wrap after slashes, so that the workshop's name stays on one line. */}
-          {url.match(/.+?\w\/|.+$/g)?.map((part) => (
-            <Fragment key={part}>
+          {/* Wrap after the site's slashes, so that the workshop's name stays on one line. */}
+          {url.match(/#.+|.+?\w\/|.+$/g)?.map((part, index) => (
+            <Fragment key={index}>
               {part}
               <wbr />
             </Fragment>

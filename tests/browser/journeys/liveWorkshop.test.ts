@@ -213,8 +213,8 @@ test('each phone plays the game itself, and follows again at the next step', asy
   await primaryButton(phones[0]).getByText('Play the game').tap();
   await button(phones[0], 'Start').tap();
   await click('Play the game');
-  await button(wall, 'Start').waitFor();
-  await wall.keyboard.press('PageDown');
+  await pressPageDown(wall, 'Show the verdict');
+  await pressPageDown(wall, 'Next');
   for (const phone of phones) await panel(phone).getByRole('heading', { name: 'Round robin' }).waitFor();
 });
 
@@ -235,9 +235,9 @@ test('a phone keeps the game that it began before the wall had loaded the worksh
   finishLoading();
   await other.waitForURL(/step=game/);
   await pressPageDown(wall, 'Play the game');
-  await button(wall, 'Start').waitFor();
+  await pressPageDown(wall, 'Show the verdict');
   await button(early, 'Start').tap();
-  await wall.keyboard.press('PageDown');
+  await pressPageDown(wall, 'Next');
   await panel(early).getByRole('heading', { name: 'Round robin' }).waitFor();
 });
 

@@ -44,12 +44,12 @@ test('a trainer ticks steps on the run sheet, and the times, the link and the QR
   }
   await choose(page, 'C#');
   await page.getByRole('region', { name: 'Send this beforehand' }).getByText('build worker Worker.cs').waitFor();
+  await page.getByRole('region', { name: 'Send this beforehand' }).getByText('#/workshop/1/45/csharp').waitFor();
   expect(await findAccessibilityViolations(page)).toEqual([]);
   await page.setViewportSize(PHONE.viewport);
   expect(await getHorizontalOverflow(page)).toBe(0);
-  const keys = page.url().split('?')[1]!;
   await button(page, 'QR code for the room').click();
-  await page.getByRole('img', { name: `${WORKSHOP}?${keys}` }).waitFor();
+  await page.getByRole('img', { name: '#/workshop/1/45/csharp' }).waitFor();
 });
 
 test('a plan opens at its first step, survives moving on and a reload, and shares its progress', async ({ open }) => {

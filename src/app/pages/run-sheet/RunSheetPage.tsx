@@ -4,7 +4,7 @@ import {
   getCommonContingencies,
   getOfflineTips,
   getPreparationSteps,
-  recoveryTips,
+  RECOVERY_TIPS,
   TAKE_HOME_NOTES,
 } from '../../../curriculum/facilitating.ts';
 import type { Lesson } from '../../../curriculum/lesson.ts';
@@ -12,6 +12,7 @@ import { getLessonPath, type PlacedStep } from '../../../curriculum/lessonPath.t
 import { findUnknownLanguage, parsePlan } from '../../../curriculum/plan.ts';
 import { listPlanProblems } from '../../../curriculum/planNotices.ts';
 import { resolvePlan } from '../../../curriculum/resolvePlan.ts';
+import { getRoomNotes, type RoomKind } from '../../../curriculum/roomKind.ts';
 import { BREAK_MINUTES, getSchedule, type ScheduledStep } from '../../../curriculum/schedule.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { getLessonSteps } from '../../../features/lessons/lessonSteps.ts';
@@ -23,8 +24,9 @@ import { LessonQrDialog } from '../../../features/share/LessonQrDialog.tsx';
 import { getPermanentUrl, isServedLive } from '../../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
 import { to, withPlan } from '../../../state/route.ts';
+import { getPlanLink } from '../../../state/workshopAddress.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
-import { Button, cx, Lazy, LinkButton, UpdateGate } from '../../../ui/index.ts';
+import { Button, cx, Lazy, LinkButton, Segmented, UpdateGate } from '../../../ui/index.ts';
 import { getForWorld } from '../../../worlds/registry/ids.ts';
 import { lessons } from '../../../worlds/registry/lessons.ts';
 import { TOUR_OF_WORLD } from '../../../worlds/registry/tours.ts';
@@ -35,6 +37,13 @@ import { SetupMessage } from './SetupMessage.tsx';
 
 type RunSheetPageProps = { readonly id: string | undefined; readonly query: URLSearchParams };
 type SheetProps = { readonly lesson: Lesson; readonly query: URLSearchParams };
+type ScheduleProps = { readonly lesson: Lesson; readonly room: RoomKind };
+
+/** A trainer may print the sheet from a hosted page, and lead live. */
+const ROOM_OPTIONS = [
+  { value: 'hosted', label: 'A hosted page' },
+  { value: 'live', label: 'The live server' },
+] as const;
 
 /** The facilitator's printable run sheet, generated from the steps of the plan that the URL names. */
 export default function RunSheetPage({ id, query }: RunSheetPageProps) {
@@ -77,6 +86,7 @@ function LazySheet({ lesson, query }: SheetProps) {
 }
 
 function Sheet({ lesson, query, whole }: SheetProps & { readonly whole: WorkshopContent }) {
+  const [room, setRoom] = useState<RoomKind>(isServedLive() ? 'live' : 'hosted');
   const resolved = resolvePlan(whole, parsePlan(query));
   const { content, plan } = resolved;
   const { main } = getLessonPath(content);
@@ -95,14 +105,17 @@ function Sheet({ lesson, query, whole }: SheetProps & { readonly whole: Workshop
       {dotnetSdk && <SetupMessage lesson={lesson} dotnetSdk={dotnetSdk} />}
       <section>
         <h2 className={page.heading}>Before you begin</h2>
-        <List items={getPreparationSteps(steps, plan)} />
+        <div className={styles.screenOnly}>
+          <Segmented label="You lead with" value={room} options={ROOM_OPTIONS} onChange={setRoom} />
+        </div>
+        <List items={getPreparationSteps(steps, plan, room)} />
       </section>
-      <ScheduleTable lesson={lesson} steps={main} />
+      <ScheduleTable lesson={lesson} room={room} steps={main} />
       <div className={styles.behind}>
         <section>
           <h2 className={page.heading}>When this happens</h2>
           <dl className={styles.happenings}>
-            {[...content.contingencies, ...getCommonContingencies(steps)].map((item) => (
+            {[...content.contingencies, ...getCommonContingencies(steps, room)].map((item) => (
               <div key={item.when}>
                 <dt>{item.when}</dt>
                 <dd>
@@ -116,7 +129,7 @@ function Sheet({ lesson, query, whole }: SheetProps & { readonly whole: Workshop
           <h2 className={page.heading}>Without a network</h2>
           <List items={getOfflineTips(steps)} />
           <h2 className={page.heading}>If the laptop or the tab fails</h2>
-          <List items={recoveryTips} />
+          <List items={RECOVERY_TIPS[room]} />
         </section>
       </div>
     </PlanContext>
@@ -149,11 +162,15 @@ function PlanActions({ lesson }: { readonly lesson: Lesson }) {
   return (
     <div className={cx(page.row, styles.screenOnly)}>
       {wallLink && (
-        <LinkButton kind="primary" href={withPlan(`${to.lesson(lesson.id)}?theme=projector`, plan)} {...wallLink}>
+        <LinkButton
+          kind="primary"
+          href={withPlan(`${to.lesson(lesson.id)}?theme=projector&join=1`, plan)}
+          {...wallLink}
+        >
           Open on the screen
         </LinkButton>
       )}
-      <CopyButton text={getPermanentUrl(to.lesson(lesson.id, '', '', plan), live)}>Copy the plan’s link</CopyButton>
+      <CopyButton text={getPermanentUrl(getPlanLink({ id: lesson.id, plan }), live)}>Copy the plan’s link</CopyButton>
       <Button onClick={() => setQrOpen(true)}>QR code for the room</Button>
       <Button onClick={() => window.print()}>Print</Button>
       {isQrOpen && <LessonQrDialog lesson={lesson} onClose={() => setQrOpen(false)} />}
@@ -171,7 +188,7 @@ function List({ items }: { readonly items: readonly string[] }) {
   );
 }
 
-function ScheduleTable({ lesson, steps }: { readonly lesson: Lesson; readonly steps: readonly PlacedStep[] }) {
+function ScheduleTable({ lesson, room, steps }: ScheduleProps & { readonly steps: readonly PlacedStep[] }) {
   return (
     <table className={cx(page.table, styles.rows)}>
       <thead>
@@ -184,12 +201,13 @@ function ScheduleTable({ lesson, steps }: { readonly lesson: Lesson; readonly st
       <tbody>
         {getSchedule(steps).map((row) => (
           <Fragment key={row.step.id}>
-            <StepRow lesson={lesson} row={row} />
+            <StepRow lesson={lesson} room={room} row={row} />
             {row.isBeforeBreak && (
               <tr>
                 <th scope="row">{`${row.toMinute}–${row.toMinute + BREAK_MINUTES}`}</th>
                 <td colSpan={2}>
-                  <strong>Break.</strong> Leave the screen as it is. Phones that have been locked rejoin automatically.
+                  <strong>Break.</strong> Leave the screen as it is.
+                  {room === 'live' && ' Phones that have been locked rejoin automatically.'}
                 </td>
               </tr>
             )}
@@ -200,9 +218,10 @@ function ScheduleTable({ lesson, steps }: { readonly lesson: Lesson; readonly st
   );
 }
 
-function StepRow({ lesson, row }: { readonly lesson: Lesson; readonly row: ScheduledStep }) {
+function StepRow({ lesson, room, row }: ScheduleProps & { readonly row: ScheduledStep }) {
   const { step, fromMinute, toMinute } = row;
   const key = useAnswerKey(step);
+  const { notes, ifRunningLate } = getRoomNotes(step, room);
   const isLast = row.next === undefined;
   return (
     <tr>
@@ -210,7 +229,7 @@ function StepRow({ lesson, row }: { readonly lesson: Lesson; readonly row: Sched
       <td data-head="On the screen">
         <StepLink lesson={lesson} placed={row} />
       </td>
-      <td data-head={key || step.notes || step.ifRunningLate || isLast ? 'Notes' : undefined}>
+      <td data-head={key || notes || ifRunningLate || isLast ? 'Notes' : undefined}>
         {step.kind === 'run' && step.goal && <StepMarkup step={step}>{step.say}</StepMarkup>}
         {key && (
           <p>
@@ -223,8 +242,8 @@ function StepRow({ lesson, row }: { readonly lesson: Lesson; readonly row: Sched
             <div>{key.answer}</div>
           </div>
         )}
-        <StepMarkup step={step}>{step.notes}</StepMarkup>
-        <StepMarkup step={step}>{step.ifRunningLate && `**Running late?** ${step.ifRunningLate}`}</StepMarkup>
+        <StepMarkup step={step}>{notes}</StepMarkup>
+        <StepMarkup step={step}>{ifRunningLate && `**Running late?** ${ifRunningLate}`}</StepMarkup>
         {isLast && <StepMarkup step={step}>{TAKE_HOME_NOTES}</StepMarkup>}
       </td>
     </tr>

@@ -1,8 +1,12 @@
 import type { Lesson } from '../../../curriculum/lesson.ts';
+import { usePlan } from '../../../features/lessons/planContext.ts';
 import { findPackageUrl, GetPackage } from '../../../features/package/GetPackage.tsx';
 import { getLaptopCheck } from '../../../features/package/LaptopCheck.tsx';
 import { packageFile } from '../../../package/packageFile.prepared.ts';
 import { NODE_REQUIREMENT } from '../../../package/requirements.ts';
+import { areLinksTemporary, getPermanentUrl } from '../../../state/absoluteUrl.ts';
+import { useLiveSession } from '../../../state/liveSession.ts';
+import { getPlanLink } from '../../../state/workshopAddress.ts';
 import { CopyButton } from '../../../ui/CopyButton.tsx';
 import page from '../page.module.css';
 import styles from './RunSheetPage.module.css';
@@ -12,6 +16,9 @@ type SetupMessageProps = { readonly lesson: Lesson; readonly dotnetSdk: string }
 /** What a trainer sends to a room that writes C#, so that nobody installs anything during the workshop. */
 export function SetupMessage({ lesson, dotnetSdk }: SetupMessageProps) {
   const packageUrl = findPackageUrl();
+  const url = getPermanentUrl(getPlanLink({ id: lesson.id, plan: usePlan() }), useLiveSession());
+  // Days ahead, nobody can reach the trainer’s laptop or its files.
+  const isPublished = !areLinksTemporary() && url.startsWith('http');
   const message = [
     'We’ll write C# in the workshop, and there’s no time for setup. Please prepare your laptop beforehand, and bring your phone too.',
     '',
@@ -22,6 +29,7 @@ export function SetupMessage({ lesson, dotnetSdk }: SetupMessageProps) {
     getLaptopCheck(lesson.id),
     '',
     'Your laptop is ready if the starter code runs and fails a check. You’ll fix that code in the workshop, so keep the folder. If you get an error instead, send it to me.',
+    ...(isPublished ? ['', `The workshop is at ${url}`] : []),
   ].join('\n');
   return (
     <section className={styles.screenOnly} aria-label="Send this beforehand">

@@ -94,6 +94,8 @@ export function RunPanel(props: RunPanelProps) {
   const showsTextWithBet = Boolean(reading) && isBetValid && isBeforeRun && isAlone && joined.fits;
   function getPhase(): Phase {
     if (showsTextWithBet) return 'bet';
+    // The wall shows the room's scores, but this run has none.
+    if (isGame && isFollowing && reading && !hasStarted) return 'read';
     // Changing a setting voids the bet, even before the run.
     return run.phase === 'bet' && !isBetValid ? 'run' : run.phase;
   }

@@ -14,7 +14,7 @@ import { getOptionRuns, isSameRun, type OptionRun } from '../../lessons/choiceRu
 import { type PanelAction, usePanelControls } from '../../lessons/panelStore.ts';
 import { InlineMarkup } from '../../lessons/parts/LessonMarkup.tsx';
 import { OptionText } from '../../lessons/parts/OptionText.tsx';
-import { findMostPopular, getChoicePoll } from '../../lessons/polls.ts';
+import { findNextOption, getChoicePoll } from '../../lessons/polls.ts';
 import { useRoom } from '../../lessons/roomStore.ts';
 import { useIsProjected } from '../../session/layout/useIsProjected.ts';
 import { useSession } from '../../session/useSession.ts';
@@ -94,10 +94,9 @@ function useOptionPicker({ step, choice, options, poll, tried, moves }: PartProp
     const { evidence } = wrong ?? verdicts?.[step.preset] ?? {};
     moves.show(getRunAtVerdict(scenario, evidence !== undefined, rule), { tried, isAtVerdict: true });
   }
-  // A clicker can't pick, so it tries the options by their votes.
   const counts = room?.counts ?? [];
-  const untried = indexes.filter((index) => !revealed.includes(index));
-  const next = picked ?? (isProjected ? findMostPopular(untried, counts) : undefined);
+  // A clicker can't pick.
+  const next = picked ?? (isProjected ? findNextOption(choice, revealed, counts) : undefined);
   const showsVotes = counts.length > 0 && (room?.areRevealed || open !== undefined || tried.length > 0);
   const ownVote = getPollAnswer?.(poll);
   function getRunLabel(): string {

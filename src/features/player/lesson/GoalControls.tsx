@@ -1,16 +1,22 @@
-import { type ReactNode, useId } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useId } from 'react';
 import type { Goal } from '../../../curriculum/goal.ts';
+import type { Poll } from '../../../live-protocol/messages.ts';
+import { countTries } from '../../../live-protocol/submissions.ts';
 import { getStageActions } from '../../../simulation/scenarios/stageActions.ts';
 import type { StageAction } from '../../../simulation/scenarios/types.ts';
+import { useParticipant } from '../../../state/liveSession.ts';
 import { Button, cx, useIsPhone } from '../../../ui/index.ts';
 import { BreakButton } from '../../controls/Controls.tsx';
 import { moveSlider, toControls } from '../../controls/controls.ts';
+import { useRoom } from '../../lessons/roomStore.ts';
+import { getSettingKey } from '../../lessons/tallies.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import styles from './GoalControls.module.css';
 import type { Tuning } from './useTuning.ts';
 
 type GoalControlsProps = {
   readonly goal: Goal;
+  readonly poll: Poll;
   /** Set for a tuned goal. Other goals' controls act on the open run, and start it. */
   readonly tuning: Tuning | undefined;
   readonly isLocked: boolean;
@@ -63,17 +69,28 @@ function Row({ label, children }: { readonly label: string | undefined; readonly
   );
 }
 
-function ValueRow({ goal, action, tuning, isLocked }: GoalControlsProps & { readonly action: StageAction }) {
+function ValueRow({ goal, poll, action, tuning, isLocked }: GoalControlsProps & { readonly action: StageAction }) {
   const session = useSessionStore();
   const { world, frame } = session.getState();
   const slider = toControls(world, [action]).sliders[0]!;
   const { parameter = '' } = slider;
   const valueInRun = useSession((state) => slider.read(state.frame.view)?.value);
-  const choose = (value: number) =>
-    tuning ? tuning.choose(parameter, value) : moveSlider(session, slider, value, false);
+  const participant = useParticipant();
+  function choose(value: number): void {
+    // A tuned goal's values count once they run.
+    if (tuning) return tuning.choose(parameter, value);
+    moveSlider(session, slider, value, false);
+    participant?.reportTry(poll, action.id, value);
+  }
+  const values = (goal.values?.[action.id] ?? []).map((value) => ({ value, text: slider.format(value, frame.view) }));
+  const tallies = useRoom()?.tallies;
+  const key = getSettingKey(poll, action.id);
+  const record = useEffectEvent(() => tallies?.recordSetting({ key, goal: goal.say, label: action.label, values }));
+  useEffect(() => record(), []);
+  const counts = values.map(({ value }) => countTries(tallies?.submissions ?? [], key, value));
   return (
     <Row label={action.label}>
-      {goal.values?.[action.id]?.map((value) => (
+      {values.map(({ value, text }, index) => (
         <Button
           key={value}
           title={isLocked ? getLockedReason(goal) : action.sentence}
@@ -81,7 +98,8 @@ function ValueRow({ goal, action, tuning, isLocked }: GoalControlsProps & { read
           aria-disabled={isLocked}
           onClick={() => (isLocked ? session.setState({ notice: getLockedReason(goal) }) : choose(value))}
         >
-          {slider.format(value, frame.view)}
+          {text}
+          {counts[index]! > 0 && <small className={styles.tries}>{` ${counts[index]} tried`}</small>}
         </Button>
       ))}
     </Row>

@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useEffectEvent, useMemo, useState } from 're
 import type { Goal } from '../../../curriculum/goal.ts';
 import type { RunStep } from '../../../curriculum/step.ts';
 import type { Poll } from '../../../live-protocol/messages.ts';
+import { getStageActions } from '../../../simulation/scenarios/stageActions.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { useStepState } from '../../../state/lessonPosition.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
@@ -126,6 +127,13 @@ function Attempt(props: AttemptProps) {
   const missText = reason?.say ?? goal.missTitle;
   const reportMet = useEffectEvent(() => live?.role === 'participant' && live.answerPoll(poll, GOAL_MET));
   useEffect(() => void (isMet && reportMet()), [isMet]);
+  const reportTuning = useEffectEvent(() => {
+    if (live?.role !== 'participant' || isFollowing) return;
+    for (const action of getStageActions(world, scenario))
+      if (action.kind === 'parameter') live.reportTry(poll, action.id, Number(scenario.parameters[action.parameter]));
+  });
+  const hasTunedRun = goal.isTuned === true && phase !== 'read';
+  useEffect(() => void (hasTunedRun && reportTuning()), [hasTunedRun]);
   const evidence = useMemo(() => {
     if (verdict?.evidence === undefined || !isMissed) return verdict?.evidence;
     return { ...verdict.evidence, title: goal.missTitle };
@@ -221,7 +229,9 @@ function Attempt(props: AttemptProps) {
             </div>
           )}
           {live?.role === 'presenter' && <live.GoalCount />}
-          {(canAct || isRoomTrying) && <GoalControls goal={goal} tuning={goal.isTuned && tuning} isLocked={isLocked} />}
+          {(canAct || isRoomTrying) && (
+            <GoalControls goal={goal} poll={poll} tuning={goal.isTuned && tuning} isLocked={isLocked} />
+          )}
           {hasHelpLink && !isPhone && !isFollowing && (
             <div className={textStyles.links}>
               <PanelLink onPress={help.onPress}>{help.label}</PanelLink>

@@ -5,6 +5,7 @@ import { getReplacedRuns, isPlayed, type Phase } from '../../../curriculum/step.
 import { getStepPicture, type WorkshopContent } from '../../../curriculum/workshop.ts';
 import { isSameScenario } from '../../../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
+import { isRound } from '../../../state/gameRound.ts';
 import { getSavedViewMs } from '../../../state/historyEntries.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
@@ -26,6 +27,7 @@ import { WorkOffer } from '../../work/WorkButtons.tsx';
 import { useNavigationContext } from '../navigationContext.ts';
 import type { StepOwner } from '../useNavigation.ts';
 import { ChoiceStep } from './ChoiceStep.tsx';
+import { GameStep } from './GameStep.tsx';
 import { GoalStep } from './GoalStep.tsx';
 import { InterludeRun } from './InterludeRun.tsx';
 import { PlayedStep } from './PlayedStep.tsx';
@@ -144,6 +146,8 @@ export function LessonPlayer({ lesson, content, placed, getOwner, finish, bareLi
     if (replaced) return <ReplacedStep key={replaced.id} {...shared} step={replaced} />;
     if (scenario && step.kind === 'run' && step.goal)
       return <GoalStep key={step.id} {...shared} step={step} scenario={scenario} goal={step.goal} />;
+    if (scenario && step.kind === 'run' && isRound(scenario))
+      return <GameStep key={step.id} {...shared} step={step} scenario={scenario} />;
     return <PlayedStep key={step.id} {...shared} step={step} />;
   }
   return (

@@ -95,9 +95,7 @@ export function StepMenu({ lesson, path, placed, moves, interlude, next, ending 
   );
   return (
     <>
-      {isProjected && (
-        <WallLesson lesson={lesson} interlude={interlude} goTo={moves.goTo} firstStep={main[0]!.step.id} />
-      )}
+      {isProjected && <WallLesson lesson={lesson} interlude={interlude} goTo={moves.goTo} path={path} />}
       {slot && createPortal(bar, slot)}
       {!isInBar && steps}
     </>

@@ -14,6 +14,7 @@ import { Lazy, UpdateGate, useNewVersion } from '../../../ui/index.ts';
 import { lessons } from '../../../worlds/registry/lessons.ts';
 import { getLessonSteps } from '../../lessons/lessonSteps.ts';
 import { PlanContext } from '../../lessons/planContext.ts';
+import { startJoining } from '../../presenter/projectorStore.ts';
 import { useSessionStore } from '../../session/useSession.ts';
 import { useNavigationContext } from '../navigationContext.ts';
 import { findLinkedStep } from './findStep.ts';
@@ -82,14 +83,17 @@ function LoadedWorkshop({
     : { label: 'All scenarios', leadsOn: true, onPress: () => location.assign('#/scenarios') };
   // The player would write its run into the URL, and a reload would then open whichever step plays that run.
   const lacksStep = link.step === undefined && link.preset === undefined;
+  // The key `join` acts once, so that a reload or *Back* doesn't begin the workshop again.
+  const isRedirecting = lacksStep || link.isJoining === true;
   useEffect(() => {
-    if (!lacksStep) return;
+    if (!isRedirecting) return;
+    if (link.isJoining) startJoining();
     const { query } = splitFragment(location.hash);
-    for (const key of ['stage', 'step', 'steps']) query.delete(key);
+    for (const key of ['stage', 'step', 'steps', 'join']) query.delete(key);
     const place = to.lesson(link.id, linked.stage, linked.step.id, { steps: link.plan.steps });
     location.replace([place, String(query)].filter(Boolean).join('&'));
-  }, [lacksStep, link, linked]);
-  if (lacksStep) return null;
+  }, [isRedirecting, link, linked]);
+  if (isRedirecting) return null;
 
   return (
     <PlanContext key={getPlanKeys(plan).join()} value={plan}>

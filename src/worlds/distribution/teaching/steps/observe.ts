@@ -151,7 +151,7 @@ const policies: readonly Step<DistributionPresetId>[] = [
     minutes: 4,
     sections: ['one-slow-worker'],
     notes:
-      'Everyone bets; then press “Show the bets”. NGINX calls the policy `least_conn`, and HAProxy `leastconn`. A comparison takes no faults from the phones. In a live room with time after the verdict, press *Tools* and *Playground*, and switch on “Everyone may break it”. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
+      'Everyone bets; then press “Show the bets”. NGINX calls the policy `least_conn`, and HAProxy `leastconn`. In a live room with time after the verdict, press *Tools* and *Playground*, because a comparison takes no faults from the phones, and switch on “Everyone may break it”. To return to the step, switch it off and press Page Up, or the back arrow in your notes.',
     mentions: [
       {
         of: ['round-robin'],

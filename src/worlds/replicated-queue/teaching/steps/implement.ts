@@ -17,7 +17,7 @@ const youAreTheServers: Step<ReplicatedQueuePresetId> = {
   after:
     'Raft has two voting rules. **Vote only once per term**, or a term could have two leaders. **Never vote for a log that’s behind yours**, or the leader could be missing a committed write. Open *Details › Guarantees* to see what your votes violated, if anything.',
   notes:
-    'Each phone gets a server, and shows its number. If there are more people than servers, several share one, and the first answer counts. If there are fewer, the screen answers for the rest as Raft does. If somebody doesn’t answer, press the answer on the screen. Ask “Why did you say no?”. Then play it again, and let them try to elect two leaders. See the [Raft paper, sections 5.2 and 5.4.1](https://raft.github.io/raft.pdf).',
+    'In a live room, each phone gets a server, and shows its number. If there are more people than servers, several share one, and the first answer counts. If there are fewer, the screen answers for the rest as Raft does. If somebody doesn’t answer, press the answer on the screen. Without a live server, give five people a server each, and press their answers on the screen.\n\nAsk “Why did you say no?”. Then play it again, and let them try to elect two leaders. See the [Raft paper, sections 5.2 and 5.4.1](https://raft.github.io/raft.pdf).',
   sections: ['you-are-the-servers'],
 };
 

@@ -1,0 +1,33 @@
+import { PLAN_LENGTHS } from '../../curriculum/plan.ts';
+import { describeValue, formatAlternatives } from '../../simulation/scenarios/validation.ts';
+import { to } from '../../state/route.ts';
+import { parseWorkshopAddress, type WrongPart } from '../../state/workshopAddress.ts';
+import { ErrorMessage, LinkButton } from '../../ui/index.ts';
+import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
+
+const RULES: { readonly [kind in WrongPart['kind']]: string } = {
+  workshop: `The workshops are numbered from 1 to ${workshops.length}.`,
+  length: `A workshop takes ${formatAlternatives(PLAN_LENGTHS.map(String))} minutes.`,
+  language: 'The address ends with the minutes, or with /csharp if your room writes C#.',
+};
+
+/** Says which part of a typed address is wrong. `path` is what follows `#/workshop/`. */
+export function WrongWorkshopPage({ path }: { readonly path: string }) {
+  const address = parseWorkshopAddress(path);
+  if ('plan' in address) return null;
+  return (
+    <ErrorMessage
+      title={`There’s no ${address.kind} ${describeValue(address.text)}.`}
+      actions={
+        <LinkButton kind="primary" href={to.workshops}>
+          See the workshops
+        </LinkButton>
+      }
+    >
+      <p>{`${RULES[address.kind]} Compare your address with the one on the screen.`}</p>
+      <p>
+        For example, <code translate="no">#/workshop/3/45</code> opens Workshop 3 for 45 minutes.
+      </p>
+    </ErrorMessage>
+  );
+}

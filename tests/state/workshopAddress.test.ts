@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { PLAN_LENGTHS } from '../../src/curriculum/plan.ts';
+import { getPlanSteps, resolvePlan } from '../../src/curriculum/resolvePlan.ts';
+import { getPlanLink, parseWorkshopAddress } from '../../src/state/workshopAddress.ts';
+import { getForWorld } from '../../src/worlds/registry/ids.ts';
+import { lessons } from '../../src/worlds/registry/lessons.ts';
+import { workshopContents } from '../../src/worlds/registry/workshops/contents.ts';
+
+test.each(lessons)('each standard plan of $id has an address that opens it', ({ id, number, world }) => {
+  const content = getForWorld(workshopContents, world);
+  for (const length of PLAN_LENGTHS)
+    for (const language of [undefined, 'csharp'] as const) {
+      const { plan } = resolvePlan(content, { steps: getPlanSteps(content, length), language });
+      const path = `${number}/${length}${language ? '/csharp' : ''}`;
+      expect(getPlanLink({ id, plan })).toBe(`#/workshop/${path}`);
+      expect(parseWorkshopAddress(path)).toEqual({ id, plan });
+    }
+});
+
+test('a ticked plan keeps its link', () => {
+  const link = getPlanLink({ id: '01-work-queues', plan: { steps: ['naive', 'recap'] } });
+  expect(link).toBe('#/learn/01-work-queues?steps=naive,recap');
+});
+
+test.each([
+  ['7/45', 'workshop', '7'],
+  ['0', 'workshop', '0'],
+  ['3/30', 'length', '30'],
+  ['3/45/java', 'language', 'java'],
+  ['3/45/csharp/more', 'language', 'csharp/more'],
+])('%s has a wrong %s', (path, kind, text) => {
+  expect(parseWorkshopAddress(path)).toEqual({ kind, text });
+});

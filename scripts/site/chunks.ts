@@ -81,6 +81,9 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'state/savedCode.ts',
     'state/heldCode.ts',
     'state/fileReports.ts',
+    // A new workshop resets these, and no editor should load the wall for them.
+    'state/wallEntry.ts',
+    'features/exercises/savedRule.ts',
   ],
   // Every reader of files recognises saved work, and none of them should load the code that merges it.
   'work-offer': ['simulation/scenarios/workFileFormat.ts', 'features/work/WorkButtons.tsx'],

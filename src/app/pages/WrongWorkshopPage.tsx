@@ -5,6 +5,8 @@ import { parseWorkshopAddress, type WrongPart } from '../../state/workshopAddres
 import { ErrorMessage, LinkButton } from '../../ui/index.ts';
 import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 
+const PART_NAMES = { workshop: 'number', length: 'length', language: 'language' };
+
 const RULES: { readonly [kind in WrongPart['kind']]: string } = {
   workshop: `The workshops are numbered from 1 to ${workshops.length}.`,
   length: `A workshop takes ${formatAlternatives(PLAN_LENGTHS.map(String))} minutes.`,
@@ -17,7 +19,7 @@ export function WrongWorkshopPage({ path }: { readonly path: string }) {
   if ('plan' in address) return null;
   return (
     <ErrorMessage
-      title={`There’s no ${address.kind} ${describeValue(address.text)}.`}
+      title={`There’s no workshop with the ${PART_NAMES[address.kind]} ${describeValue(address.text)}.`}
       actions={
         <LinkButton kind="primary" href={to.workshops}>
           See the workshops

@@ -43,11 +43,11 @@ function spyOnPrimary() {
 
 const SKIP = 'Skip to the result';
 
-test('without a room, Page Down shows a goal’s solution, and runs a choice’s options in their order', async () => {
+test('without a room, Page Down shows a goal’s solution, and runs a choice’s tempting fix and then the right one', async () => {
   await openOnProjector('retries');
   await pageDown('Show a solution', SKIP, 'Choose a fix', 'Run it', SKIP);
   expect(getRun().scenario.parameters.delivery).toBe('atMostOnce');
-  await pageDown('Run the next one', SKIP, 'Run the next one', SKIP);
+  await pageDown('Run the next one', SKIP);
   await expectPrimary('Next');
 });
 

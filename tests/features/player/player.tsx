@@ -6,6 +6,7 @@ import { createLocalWorker } from '../../../src/analysis/localWorker.ts';
 import { useRoute } from '../../../src/app/useRoute.ts';
 import { Player, type PlayerProps } from '../../../src/features/player/Player.tsx';
 import PlayerPage from '../../../src/features/player/PlayerPage.tsx';
+import { setJoining } from '../../../src/features/presenter/projectorStore.ts';
 import {
   createAnalysisWebWorker,
   setAnalysisWorkerFactory,
@@ -34,6 +35,7 @@ function Page() {
 
 /** Gives each test of a file a fresh tab whose clocks stand still, so that a run only advances in `playOn`. */
 export function setUpPlayer(): void {
+  afterEach(() => setJoining(false));
   beforeEach(() => {
     localStorage.clear();
     sessionStorage.clear();

@@ -50,7 +50,8 @@ function RoomGame({
   // The first score replaces the preview.
   const phase = chosenPhase === 'read' && finishedCount > 0 ? 'run' : chosenPhase;
   const reportPhase = useEffectEvent(onPhase);
-  useEffect(() => reportPhase(phase), [phase]);
+  // The scores are a result too, so the wall hides the transport of its own run.
+  useEffect(() => reportPhase(phase === 'read' ? phase : 'verdict'), [phase]);
 
   function getPrimary(): PanelAction {
     if (phase === 'read') return { label: 'Play the game', leadsOn: true, onPress: () => setPhase('run') };

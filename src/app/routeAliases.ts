@@ -1,12 +1,12 @@
 import { splitFragment, to } from '../state/route.ts';
-import { parseWorkshopAddress, toSlug } from '../state/workshopAddress.ts';
 import { PLAYGROUNDS } from '../worlds/registry/playgrounds.ts';
+import { workshops } from '../worlds/registry/workshops/workshops.prepared.ts';
 
-/** The real address of one that people type, or guess from the header's labels. Undefined for any other address. */
+/** The real address of one that people guess from the header's labels. Undefined for any other address. */
 export function resolveAlias(fragment: string): string | undefined {
   const { path, query } = splitFragment(fragment);
   const [section, ...rest] = path.split('/').filter((part) => part !== '');
-  const href = findSectionHref(section?.toLowerCase(), rest.join('/'), query);
+  const href = findSectionHref(section, rest.join('/'), query);
   const search = String(query);
   if (href === undefined || search === '') return href;
   return `${href}${href.includes('?') ? '&' : '?'}${search}`;
@@ -16,11 +16,9 @@ function findSectionHref(section: string | undefined, subPath: string, query: UR
   switch (section) {
     case 'troubleshoot':
       return to.failures(subPath);
-    case 'workshop': {
-      if (subPath === '') return to.workshops;
-      const address = parseWorkshopAddress(subPath);
-      return 'plan' in address ? to.lesson(address.id, '', '', address.plan) : undefined;
-    }
+    case 'workshop':
+      // `WorkshopAddressPage` has the rest, so that it stays out of the first load.
+      return subPath === '' ? to.workshops : findLessonHref(subPath);
     case 'play':
       // Any other key belongs to a link that has lost its scenario, which the player explains.
       return subPath === '' && [...query.keys()].every((key) => key === 'theme') ? to.playground : undefined;
@@ -32,6 +30,13 @@ function findSectionHref(section: string | undefined, subPath: string, query: UR
     default:
       return undefined;
   }
+}
+
+const toSlug = (name: string): string => name.toLowerCase().replaceAll(' ', '-');
+
+function findLessonHref(slug: string): string | undefined {
+  const found = workshops.find(({ number, title, lesson }) => [String(number), toSlug(title), lesson].includes(slug));
+  return found && to.lesson(found.lesson);
 }
 
 function findSetup(slug: string): string | undefined {

@@ -1,4 +1,5 @@
 import { PLAN_LENGTHS, type Plan, type PlanLength } from '../curriculum/plan.ts';
+import { shortPlans } from '../worlds/registry/workshops/shortPlans.prepared.ts';
 import { workshops } from '../worlds/registry/workshops/workshops.prepared.ts';
 import { to } from './route.ts';
 
@@ -11,13 +12,13 @@ export type WrongPart = { readonly kind: 'workshop' | 'length' | 'language'; rea
 
 /** The steps that fill a slot. Undefined for the whole main path. */
 export const getStandardSteps = (lessonId: string, length: PlanLength): Plan['steps'] =>
-  length === 90 ? undefined : workshops.find(({ lesson }) => lesson === lessonId)?.shortPlans?.[length];
+  length === 90 ? undefined : shortPlans[lessonId]?.[length];
 
 /** Undefined for steps that a trainer has ticked. */
 export const findStandardLength = ({ id, plan }: PlannedLesson): PlanLength | undefined =>
   PLAN_LENGTHS.find((length) => getStandardSteps(id, length)?.join() === plan.steps?.join());
 
-export const toSlug = (name: string): string => name.toLowerCase().replaceAll(' ', '-');
+const toSlug = (name: string): string => name.toLowerCase().replaceAll(' ', '-');
 
 /** Parses what follows `#/workshop/`. A workshop may also go by its title or its id. */
 export function parseWorkshopAddress(path: string): PlannedLesson | WrongPart {

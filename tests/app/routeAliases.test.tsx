@@ -15,12 +15,6 @@ it.each([
   ['#/playground/naive', '#/play?s=naive'],
   ['#/workshop?section=trainers', '#/workshops?section=trainers'],
   ['#/workshop/3?stage=observe', '#/learn/03-leader-election?stage=observe'],
-  ['#/workshop/3/90', '#/learn/03-leader-election'],
-  ['#/Workshop/3/90/CSharp/', '#/learn/03-leader-election?lang=csharp'],
-  [
-    '#/workshop/2/20?step=recap',
-    '#/learn/02-sharing-work?steps=game,round-robin,slow-worker,overload,recap&step=recap',
-  ],
   ['#/workshop/raft', '#/learn/04-consensus'],
   ['#/workshop/05-streams', '#/learn/05-streams'],
 ])('%s becomes %s without a new history entry', (alias, address) => {

@@ -2,5 +2,5 @@
 export { ImportPage } from './ImportPage.tsx';
 export { ProgramsPage } from './ProgramsPage.tsx';
 export { ScenariosPage } from './ScenariosPage.tsx';
+export { WorkshopAddressPage } from './WorkshopAddressPage.tsx';
 export { WorkshopsPage } from './WorkshopsPage.tsx';
-export { WrongWorkshopPage } from './WrongWorkshopPage.tsx';

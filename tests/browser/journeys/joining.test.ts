@@ -37,6 +37,12 @@ test('the screen opens with a typed address, and its clock starts with step 1', 
   expect(await wall.getByRole('dialog').count()).toBe(0);
 });
 
+test('a typed address opens its plan', async ({ open }) => {
+  const { page } = await open('#/Workshop/2/20/csharp', PHONE);
+  await page.getByRole('navigation', { name: 'Steps' }).getByText('1 of 5').waitFor();
+  expect(page.url()).toContain('lang=csharp');
+});
+
 test('a wrong address says which part is wrong', async ({ open }) => {
   const { page } = await open('#/workshop/3/30', PHONE);
   await page

@@ -2,7 +2,6 @@ import type { Lesson, StageId } from '../../../curriculum/lesson.ts';
 import { getLessonPath, isFinalStep, type PlacedStep } from '../../../curriculum/lessonPath.ts';
 import { getStages } from '../../../curriculum/stages.ts';
 import { getStepIds, getTextFields, type Step } from '../../../curriculum/step.ts';
-import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { sumBy } from '../../../utils/math.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { getForWorld, type WorldId } from '../ids.ts';
@@ -39,7 +38,6 @@ export type Workshop = {
   readonly buildStepIds: readonly string[];
   /** The command's arguments that create and run the C# starter of its main exercise. */
   readonly csharpCheck: string;
-  readonly shortPlans: WorkshopContent['shortPlans'];
 };
 
 const SLOT_MINUTES = 15;
@@ -100,7 +98,6 @@ function summarise({ id, world, number, title, about }: Lesson): Workshop {
     buildStepIds: [...path.all.values()].flatMap(({ step, index }) =>
       path.main[index]!.step.id === BUILD_STEP_ID ? getStepIds(step) : [],
     ),
-    shortPlans: content.shortPlans,
     csharpCheck: getCSharpCheck(path.main.map(({ step }) => step)),
     finalStepIds: [...path.all.values()].flatMap((placed) =>
       isFinalStep(path, placed) ? getStepIds(placed.step) : [],

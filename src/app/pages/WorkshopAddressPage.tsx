@@ -1,8 +1,9 @@
+import { useEffect } from 'react';
 import { PLAN_LENGTHS } from '../../curriculum/plan.ts';
 import { describeValue, formatAlternatives } from '../../simulation/scenarios/validation.ts';
 import { to } from '../../state/route.ts';
 import { parseWorkshopAddress, type WrongPart } from '../../state/workshopAddress.ts';
-import { ErrorMessage, LinkButton } from '../../ui/index.ts';
+import { ErrorMessage, LinkButton, UpdateGate } from '../../ui/index.ts';
 import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 
 const PART_NAMES = { workshop: 'number', length: 'length', language: 'language' };
@@ -13,10 +14,25 @@ const RULES: { readonly [kind in WrongPart['kind']]: string } = {
   language: 'The address ends with the minutes, or with /csharp if your room writes C#.',
 };
 
-/** Says which part of a typed address is wrong. `path` is what follows `#/workshop/`. */
-export function WrongWorkshopPage({ path }: { readonly path: string }) {
-  const address = parseWorkshopAddress(path);
+type WorkshopAddressPageProps = { readonly path: string; readonly query: URLSearchParams };
+
+/** Opens the plan at a typed address, such as `/workshop/3/45`, or says which part of it is wrong. */
+export function WorkshopAddressPage({ path, query }: WorkshopAddressPageProps) {
+  const address = parseWorkshopAddress(path.slice('/workshop/'.length));
+  const href = 'plan' in address ? to.lesson(address.id, '', '', address.plan) : undefined;
+  const search = String(query);
+  useEffect(() => {
+    if (href !== undefined) location.replace([href, search].filter(Boolean).join(href.includes('?') ? '&' : '?'));
+  }, [href, search]);
   if ('plan' in address) return null;
+  return (
+    <UpdateGate>
+      <WrongAddress address={address} />
+    </UpdateGate>
+  );
+}
+
+function WrongAddress({ address }: { readonly address: WrongPart }) {
   return (
     <ErrorMessage
       title={`There’s no workshop with the ${PART_NAMES[address.kind]} ${describeValue(address.text)}.`}

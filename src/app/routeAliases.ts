@@ -17,7 +17,8 @@ function findSectionHref(section: string | undefined, subPath: string, query: UR
     case 'troubleshoot':
       return to.failures(subPath);
     case 'workshop':
-      return subPath === '' ? to.workshops : to.lesson(findLesson(subPath) ?? subPath);
+      // `WorkshopAddressPage` has the rest, so that it stays out of the first load.
+      return subPath === '' ? to.workshops : findLessonHref(subPath);
     case 'play':
       // Any other key belongs to a link that has lost its scenario, which the player explains.
       return subPath === '' && [...query.keys()].every((key) => key === 'theme') ? to.playground : undefined;
@@ -33,8 +34,10 @@ function findSectionHref(section: string | undefined, subPath: string, query: UR
 
 const toSlug = (name: string): string => name.toLowerCase().replaceAll(' ', '-');
 
-const findLesson = (slug: string): string | undefined =>
-  workshops.find(({ number, title }) => number === Number(slug) || toSlug(title) === slug)?.lesson;
+function findLessonHref(slug: string): string | undefined {
+  const found = workshops.find(({ number, title, lesson }) => [String(number), toSlug(title), lesson].includes(slug));
+  return found && to.lesson(found.lesson);
+}
 
 function findSetup(slug: string): string | undefined {
   const listings = Object.values(PLAYGROUNDS).flatMap((tab) => [tab, ...tab.setups]);

@@ -96,8 +96,7 @@ export const context: readonly Step<ReplicatedQueuePresetId>[] = [
     atMs: 600,
     minutes: 1.5,
     say: 'A queue on one machine fails with it. Here, {servers} servers replicate a queue with Raft, the [consensus](consensus) algorithm behind etcd and Consul.\n\nThe crown marks the leader. Each follower’s ring counts down its election timeout, which the leader’s [heartbeats](heartbeats) keep resetting.',
-    notes:
-      'Show the QR code, and wait until everyone is in. The next step explains the term at each server. The runs are twenty times slower than real time.',
+    notes: 'The next step explains the term at each server. The runs are twenty times slower than real time.',
     mentions: [{ of: ['kill-the-leader'], text: 'The next step explains the term at each server.' }],
     more: [
       {

@@ -55,7 +55,7 @@ export const context: readonly Step<SharedStatePresetId>[] = [
     sections: ['by-hand'],
     goal: loseALike,
     notes:
-      'Show the QR code, and ask: *who runs more than one instance against one database?* Even one instance has this race, if it serves two requests at the same time. Everyone tries it on their own phone. In the solution, the primary button steps the apps in turn. Stop after the second read, and ask: *what will each app write?* The same number, because both have read the same count.',
+      'Ask: *who runs more than one instance against one database?* Even one instance has this race, if it serves two requests at the same time. Everyone tries it on their own phone. In the solution, the primary button steps the apps in turn. Stop after the second read, and ask: *what will each app write?* The same number, because both have read the same count.',
   },
   {
     kind: 'fix',

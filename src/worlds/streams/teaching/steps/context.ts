@@ -17,7 +17,7 @@ export const context: readonly Step<StreamsPresetId>[] = [
     minutes: 4,
     sections: ['replay'],
     notes:
-      'Show the QR code, and ask: *who uses Kafka, Kinesis or Event Hubs?* Any of them will do, because they share these ideas. The log is empty at first. Pause when a few records are there, and point at a partition, its marker and its consumer.',
+      'Ask: *who uses Kafka, Kinesis or Event Hubs?* Any of them will do, because they share these ideas. The log is empty at first. Pause when a few records are there, and point at a partition, its marker and its consumer.',
     more: [
       {
         label: 'Why keep processed records?',

@@ -65,7 +65,7 @@ export const context: readonly Step<WorkQueuePresetId>[] = [
     minutes: 3.5,
     say: 'One server can’t resize millions of photos, so **workers** must coordinate. Each takes a **job**, deletes it from the [queue](message-queues), then saves a thumbnail in the **album**. Soon, {failureProbability} of attempts will fail.\n\nWatch job 1, `wedding-1.jpg`.',
     notes:
-      'Show the QR code and wait for everyone to join. Point at the queue, a worker and the album. Once everyone has bet, press “Show the bets”. Play the run before you explain it. Press *Tools* and then the lost job 1, and read the answer aloud: the job was deleted before it failed. Ask: *at work, who would have told you?* It’s nearly always a customer. Come back to this at the end.',
+      'Point at the queue, a worker and the album. Once everyone has bet, press “Show the bets”. Play the run before you explain it. Press *Tools* and then the lost job 1, and read the answer aloud: the job was deleted before it failed. Ask: *at work, who would have told you?* It’s nearly always a customer. Come back to this at the end.',
     sections: ['naive'],
     replaces: ['work-queue'],
     more: [

@@ -39,8 +39,6 @@ export type PresenterSession = LiveSessionBase & {
 export type ParticipantSession = LiveSessionBase & {
   readonly role: 'participant';
   readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
-  /** Records that the room was asked this run's question. */
-  readonly recordQuestion: (opened: Scenario) => void;
   /** Votes for an option, or reports a goal as met. It counts only while the presenter has that poll open. */
   readonly answerPoll: (poll: Poll, answerIndex: number) => void;
   /** Reports a finished round of a game. The best score counts. */

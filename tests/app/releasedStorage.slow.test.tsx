@@ -13,7 +13,7 @@ import { joinLiveSession } from '../../src/features/live/join.tsx';
 import { createParticipantClient } from '../../src/features/live/participantClient.ts';
 import { ParticipantClientContext, WaitingScreen } from '../../src/features/live/participantComponents.tsx';
 import { restorePosition } from '../../src/features/live/presenterPosition.ts';
-import { openSessionLog } from '../../src/features/live/sessionLog.ts';
+import { readReleasedSessionLog } from '../../src/features/live/releasedSessionLog.ts';
 import { isStandaloneTab } from '../../src/features/live/standaloneTab.ts';
 import { getRecordedPolls, getRecordedRuns, listRecords } from '../../src/features/live/workshopRecord.ts';
 import { getLessonClock } from '../../src/features/presenter/projectorStore.ts';
@@ -143,9 +143,9 @@ function expectToRejoinWithSecret(text: string): Promise<void> {
 function expectPlayedRuns(text: string): void {
   const { workshop, played, polls = [], bets } = JSON.parse(text);
   const runs = played.map((run: { ask: string }) => ({ ...run, bets: bets[run.ask] ?? [] }));
-  expect(openSessionLog(workshop).runs()).toMatchObject(runs);
+  expect(readReleasedSessionLog(workshop).runs).toMatchObject(runs);
   const answered = polls.map((poll: { key: string }) => ({ ...poll, counts: bets[poll.key] }));
-  expect(openSessionLog(workshop).polls()).toEqual(answered);
+  expect(readReleasedSessionLog(workshop).polls).toEqual(answered);
 }
 
 function expectSubmission(text: string): void {

@@ -70,7 +70,6 @@ function createParticipantSession(client: ParticipantClient): ParticipantSession
     attach: client.attach,
     getBaseUrl: client.getBaseUrl,
     placeBet: client.placeBet,
-    recordQuestion: client.sessionLog.recordQuestion,
     answerPoll: client.answerPoll,
     reportScore: client.reportScore,
     reportTry: client.reportTry,

@@ -67,7 +67,6 @@ import { isRefusalCurrent, REFUSAL_NOTICES, type RefusalReason, UNANSWERED_NOTIC
 import { getOpenPoll } from './openPoll.ts';
 import { findOfferedGesture } from './participantActions.ts';
 import { exposeRunDigest } from './runDigest.ts';
-import { openSessionLog, type SessionLog } from './sessionLog.ts';
 import { createSubmitter } from './submitter.ts';
 
 type ParticipantState = {
@@ -106,7 +105,6 @@ type ParticipantState = {
 
 export type ParticipantClient = {
   readonly store: StoreApi<ParticipantState>;
-  readonly sessionLog: SessionLog;
   readonly attach: (session: Session) => () => void;
   readonly getBaseUrl: () => string;
   readonly placeBet: (scenario: Scenario, answerIndex: number) => void;
@@ -180,7 +178,6 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     tried,
     programs,
   }));
-  const sessionLog = openSessionLog(name);
   const isFollowing = () => store.getState().isFollowing;
   let serverId = '';
   let run: PresenterRun | undefined;
@@ -294,8 +291,6 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     const isPlayground = run.hasDesk === true;
     if (attached !== undefined && original !== undefined) openInSession(attached.session, original, isPlayground);
     if (attached !== undefined && appliedView !== view) applyView(attached.session);
-    if (clock?.speed && original !== undefined)
-      sessionLog.recordRun(original, { opened: createLink(original) ?? run.opened, now: run.now });
     const { lesson, stage, step = '', phase, own, poll, tried, plan } = presenterLocation ?? {};
     const { presented } = usePositionStore.getState();
     if (phase && (presented?.step !== step || presented.phase !== phase)) discardOwnCard();
@@ -364,7 +359,6 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     // A goal is met in a run of one's own. A vote counts only while following, like a bet.
     if (poll.key !== store.getState().openPoll?.key || isFollowing() !== (poll.kind === 'choice')) return;
     sendBet(poll.key, answerIndex);
-    sessionLog.recordPollAnswer(poll, answerIndex);
   }
 
   function reportScore(roundKey: string, seconds: number): void {
@@ -379,13 +373,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   }
 
   function placeBet(opened: Scenario, answerIndex: number): void {
-    if (!isFollowing()) return;
-    const ask = getQuestionKey(opened);
-    sendBet(ask, answerIndex);
-    sessionLog.recordBets(
-      ask,
-      (opened.answers ?? []).map((_, at) => (at === answerIndex ? 1 : 0)),
-    );
+    if (isFollowing()) sendBet(getQuestionKey(opened), answerIndex);
   }
 
   const findSentProgram = (programId: string) => findSubmittedProgram(submitter.read(), programId);
@@ -573,7 +561,6 @@ export function createParticipantClient(name: string, key: string): ParticipantC
 
   return {
     store,
-    sessionLog,
     getBaseUrl: () => `${location.origin}${location.pathname}`,
     placeBet,
     answerPoll,

@@ -6,7 +6,7 @@ import type { ShownGame, ShownSetting } from '../lessons/tallies.ts';
 import { addPoll, addQuestion, createRunTracker, runSchema } from '../room/recordedRuns.ts';
 import type { DeviceStorage } from './browserStorage.ts';
 import { getServerId, type LiveConnection, postUntilAnswered } from './connection.ts';
-import { openSessionLog } from './sessionLog.ts';
+import { readReleasedSessionLog } from './releasedSessionLog.ts';
 import { EMPTY_RECORD, getRecordKey, readRecord, type WorkshopRecord } from './workshopRecord.ts';
 
 export type Recorder = {
@@ -43,7 +43,7 @@ export function createRecorder({ workshop, storage, post, onWrite }: RecorderOpt
   if (readRecord(workshop, storage) === undefined && storage.read(key) !== undefined)
     storage.write(`${key}.unreadable`, storage.read(key));
   // An earlier release kept the runs in the tab's own log.
-  const initial = { ...EMPTY_RECORD, runs: v.parse(v.array(runSchema), openSessionLog(workshop).runs()) };
+  const initial = { ...EMPTY_RECORD, runs: v.parse(v.array(runSchema), readReleasedSessionLog(workshop).runs) };
   const read = () => readRecord(workshop, storage) ?? initial;
   const trackRun = createRunTracker();
   let serverId: string | undefined;

@@ -2,7 +2,6 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { browserStorage } from '../../../src/features/live/browserStorage.ts';
 import { createRecorder } from '../../../src/features/live/recorder.ts';
 import { NOTES_TAB_KEY, readTabKey, saveTabKey } from '../../../src/features/live/savedKeys.ts';
-import { openSessionLog } from '../../../src/features/live/sessionLog.ts';
 import { isStandaloneTab } from '../../../src/features/live/standaloneTab.ts';
 import { createSubmitter } from '../../../src/features/live/submitter.ts';
 import { getQuestionKey } from '../../../src/features/room/questionKey.ts';
@@ -59,13 +58,6 @@ describe('a phone that answered last week', () => {
     expect(phone.sent).toMatchObject([{ bets: { [ask]: 0 } }]);
     expect(phone.read().sentences).toEqual({});
   });
-
-  test('has no old bet in its summary when the same run is played again', () => {
-    openSessionLog('last-week').recordBets(ask, [0, 1]);
-    const log = openSessionLog('today');
-    log.recordRun(naive, { opened: '#/play?s=naive' });
-    expect(log.runs()).toMatchObject([{ bets: [] }]);
-  });
 });
 
 test('a tab’s key for the notes is valid only in its own session', () => {
@@ -83,14 +75,11 @@ test('a tab that joined an earlier session can read a page without joining the n
 test('a resumed session records a run’s new question beside the one that an earlier release asked', () => {
   const post = async () => ({ status: 204 });
   const recorder = createRecorder({ workshop: 'resumed', storage: browserStorage, post, onWrite() {} });
-  const log = openSessionLog('resumed');
   for (const run of [{ ...naive, question: 'Is a job lost?' }, naive, naive]) {
     recorder.recordRun(run, { opened: '#/play?s=naive' }, true);
-    log.recordRun(run, { opened: '#/play?s=naive' });
   }
   const expected = [{ ask: 'naive Is a job lost?' }, { ask }];
   expect(recorder.read().runs).toMatchObject(expected);
-  expect(log.runs()).toMatchObject(expected);
 });
 
 describe.each([
@@ -112,18 +101,12 @@ describe.each([
   test('lists each run once', () => {
     for (const opened of [toLink(1_000, 5), toLink(1_000, 6), toLink(2_000, 6)]) {
       openRecorder().recordRun(naive, { opened }, true);
-      openSessionLog('upgraded').recordRun(naive, { opened });
     }
     const expected = [toLink(1_000, 5), toLink(2_000, 6)];
     expect(
       openRecorder()
         .read()
         .runs.map(({ opened }) => opened),
-    ).toEqual(expected);
-    expect(
-      openSessionLog('upgraded')
-        .runs()
-        .map(({ opened }) => opened),
     ).toEqual(expected);
   });
 

@@ -147,7 +147,6 @@ test('a participant has one vote, which is final once an option runs', async () 
   }
   expect(getState().bets).toEqual({ 'choice retries at-least-once': 1 });
   await expect.poll(getBetsOnWall).toEqual(getState().bets);
-  expect(client.sessionLog.polls()).toEqual([{ ...choice, counts: [0, 1] }]);
 });
 
 test('a late joiner gets the options that the wall has tried', async () => {

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import type { AnswerOption, Scenario } from '../../../simulation/scenarios/types.ts';
-import { useFollowing, useParticipant, usePresenter } from '../../../state/liveSession.ts';
+import { usePresenter } from '../../../state/liveSession.ts';
 import { AnswerButtons } from '../../../ui/AnswerButtons.tsx';
 import { useIsPhone } from '../../../ui/index.ts';
 import { ScenarioByline } from '../../authoring/ScenarioByline.tsx';
@@ -50,10 +50,7 @@ export function RoomBets({ answers }: { readonly answers: readonly AnswerOption[
 /** A workshop's record lists only the questions that were asked. */
 function useQuestionRecord(opened: Scenario): void {
   const session = useSessionStore();
-  const participant = useParticipant();
-  const { isFollowing } = useFollowing();
-  const room = useRoom();
-  const recordQuestion = (isFollowing ? participant : room)?.recordQuestion;
+  const recordQuestion = useRoom()?.recordQuestion;
   useEffect(() => {
     // Later, because a link to a step opens another run first, and replaces it in an effect.
     queueMicrotask(() => session.getState().opened === opened && recordQuestion?.(opened));

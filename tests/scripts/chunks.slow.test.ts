@@ -6,5 +6,7 @@ import { CHUNKS } from '../../scripts/site/chunks.ts';
 // The build ignores a path that matches no module, so a renamed file would silently leave its chunk.
 test('every path in a named chunk exists', () => {
   const paths = Object.values(CHUNKS).flat();
-  expect(paths.filter((path) => !existsSync(join(import.meta.dirname, '../../src', path)))).toEqual([]);
+  const toFile = (path: string) =>
+    join(import.meta.dirname, '../..', path.startsWith('node_modules/') ? '' : 'src', path);
+  expect(paths.filter((path) => !existsSync(toFile(path)))).toEqual([]);
 });

@@ -61,7 +61,7 @@ export function getRunLinks(state: SessionState): PresenterRun | undefined {
 }
 
 /** A changed run inherits its preset's title and question, but the right answer may no longer be right. */
-export function createRunEntry(opened: Scenario, links: RunLinks): RunEntry {
+function createRunEntry(opened: Scenario, links: RunLinks): RunEntry {
   const title = isChangedRun(opened, opened) ? `${opened.title} (changed)` : opened.title;
   const ask = getQuestionKey(opened);
   const { question, answers = [] } = ask === '' ? {} : opened;

@@ -26,8 +26,8 @@ export type Answer = { readonly text: string; readonly because?: string | undefi
 
 /** `wrong` is empty if the user was right at the first attempt. */
 export type Mistake = { readonly question: string; readonly wrong: readonly Answer[]; readonly right: Answer };
-export type Note = { readonly question: string; readonly text: string };
-export type Rule = { readonly title: string; readonly code: string };
+type Note = { readonly question: string; readonly text: string };
+type Rule = { readonly title: string; readonly code: string };
 
 export type FixSection = {
   readonly title: string;

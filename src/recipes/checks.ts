@@ -33,7 +33,7 @@ export type CheckDetail = 'full' | 'brief';
 
 export function describeCheck({ mark, text }: BlockCheck, detail: CheckDetail): string | undefined {
   if (detail === 'full' || mark === 'emulated') return `${text}.`;
-  return mark === 'run' ? undefined : 'Not run.';
+  return mark === 'run' ? undefined : 'We haven’t run this code.';
 }
 
 /** `tests/real/sqs.test.ts` runs the block, and observes its effect. */

@@ -43,7 +43,7 @@ test.each(TECH_STACKS)('the code for %s says where its token comes from, and how
 
 test('only code that was not run is marked', async () => {
   const notes = await getNotes('work-queue', 'azure');
-  expect(notes).toContain('\nService Bus. Not run.\n');
+  expect(notes).toContain('\nService Bus. We haven’t run this code.\n');
   expect(notes).toContain('\nPolly.\n');
 });
 

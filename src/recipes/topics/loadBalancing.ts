@@ -47,7 +47,7 @@ Workers:
     TargetGroupAttributes:
       - { Key: load_balancing.algorithm.type, Value: least_outstanding_requests }`,
         excerpts: [['TargetGroupAttributes', 'least_outstanding_requests']],
-        trap: 'A worker that fails fast looks idle and attracts the traffic, so add a circuit breaker. ALB’s equivalent, anomaly mitigation, needs `weighted_random`. ALB’s default is `round_robin`.',
+        trap: 'A worker that fails fast looks idle and attracts the traffic, and ALB can’t avoid it under this policy. If that’s your bigger risk, choose `weighted_random` with anomaly mitigation instead. ALB’s default is `round_robin`.',
       },
     ],
     related: ['circuit-breaker'],

@@ -17,7 +17,7 @@ import { programModules } from '../programModules.ts';
 import { type DraftGrade, gradeDraft, UNGRADED } from './gradeDraft.ts';
 import styles from './Report.module.css';
 import { ReportView } from './ReportView.tsx';
-import { createFileReport, createReport, getExtraLevels, isGrading } from './report.ts';
+import { createFileReport, createReport, getExtraLevels, inPlannedOrder, isGrading } from './report.ts';
 import { createReportSection, createSolutionSection } from './reportSections.ts';
 
 const csharpPrograms = lazyModule(() => import('../../presenter/csharpPrograms.ts'));
@@ -58,7 +58,8 @@ function useDraftGrade(program: Program, code: string | undefined) {
   return { grade: answer?.request === request ? answer.grade : UNGRADED, retry: () => setAttempt(attempt + 1) };
 }
 
-function LearnerPage({ program, ...page }: PageProps) {
+function LearnerPage({ program: original, ...page }: PageProps) {
+  const program = useMemo(() => inPlannedOrder(original, page.content), [original, page.content]);
   const { id } = program;
   const isCSharpPlan = usePlan().language === 'csharp';
   const draft = useStored(() => readSavedCode(id).code);
@@ -136,7 +137,7 @@ function LearnerPage({ program, ...page }: PageProps) {
       {({ toCSharpProgram }) =>
         renderPage([
           ...(isCSharpPlan ? [] : createSolutionSection(program, 'typescript')),
-          ...createSolutionSection(toCSharpProgram(program), 'csharp'),
+          ...createSolutionSection(toCSharpProgram(original), 'csharp'),
         ])
       }
     </Lazy>

@@ -6,8 +6,10 @@ import type { CodeError } from '../../../grader/ruleCodeError.ts';
 import type { FileReport } from '../../../state/fileReports.ts';
 import { to } from '../../../state/route.ts';
 import { capitalize, joinLabel } from '../../../utils/text.ts';
+import { withEarlyLevel } from '../../../worlds/shared/programs/earlyLevel.ts';
 import { countRuns, type Level, type Program } from '../../../worlds/shared/programs/program.ts';
 import { listBuildSteps } from '../../lessons/builtProgram.ts';
+import { findEarlyLevel } from '../stepLevels.ts';
 import type { DraftGrade, Failure } from './gradeDraft.ts';
 
 export const HEADINGS = {
@@ -55,6 +57,12 @@ export function getExtraLevels({ id: programId, levels }: Program, content: Work
   const steps = listBuildSteps(getLessonPath(content)).filter(({ program }) => program === programId);
   const built = steps.flatMap((step) => step.levels);
   return levels.filter(({ id }) => !built.includes(id));
+}
+
+/** The program with its levels in the order in which a plan has played them. */
+export function inPlannedOrder(program: Program, content: WorkshopContent): Program {
+  const steps = listBuildSteps(getLessonPath(content)).filter((step) => step.program === program.id);
+  return withEarlyLevel(program, steps.map(findEarlyLevel).find(Boolean));
 }
 
 /** Undefined for any code but ours. Nothing tells who wrote that, so the report doesn't say. */

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { getLessonPath } from '../../../../src/curriculum/lessonPath.ts';
 import type { Plan } from '../../../../src/curriculum/plan.ts';
 import { getPlanSteps, resolvePlan } from '../../../../src/curriculum/resolvePlan.ts';
+import { createReport, inPlannedOrder } from '../../../../src/features/programs/recap/report.ts';
 import { toSubmittedProgram } from '../../../../src/state/programSubmission.ts';
+import { coordinatorProgram } from '../../../../src/worlds/leader-election/teaching/program/program.ts';
 import { workshop } from '../../../../src/worlds/leader-election/teaching/workshop.ts';
 
 const getStep = (plan: Plan, id: string) => getLessonPath(resolvePlan(workshop, plan).content).all.get(id)!.step;
@@ -37,4 +39,12 @@ test('the room counts Frozen without Isolated only where the plan takes it early
     passed: ['one-leader', 'long-job', 'frozen'],
     failure: { level: 'cut-off' },
   });
+});
+
+test('the recap of the 45 minutes counts Frozen, although Isolated fails', () => {
+  const { content } = resolvePlan(workshop, { steps: getPlanSteps(workshop, 45) });
+  const program = inPlannedOrder(coordinatorProgram, content);
+  const passed = program.levels.filter(({ id }) => ['one-leader', 'long-job', 'frozen'].includes(id));
+  const { levels } = createReport(program, [], 'code', { passed, failures: [], isOver: true });
+  expect(levels.filter(({ status }) => status === 'passed')).toHaveLength(3);
 });

@@ -31,7 +31,7 @@ export const context: readonly Step<DistributionPresetId>[] = [
     replaces: ['what-you-knew'],
     removedFields: { 'what-you-knew': 'What did you know that a load balancer doesn’t?' },
     notes:
-      'Everyone plays on their own phone, before you explain anything: “Don’t read. Play.” Then compare scores: who is under 80, 60 or 50 seconds? Next, play round two, in which all jobs look alike. Most scores should get worse. Ask: *what did you know that a load balancer doesn’t, and could your own system tell it?* You knew each job’s size and each worker’s speed. A system can hint at the size, for example with a separate route for videos. In a live room, the screen shows each person’s best score beside the policies. Press “Show the verdict” before you go on.',
+      'Everyone plays on their own phone, before you explain anything: “Don’t read. Play.” Then compare scores: who is under 80, 60 or 50 seconds? Next, play round two, in which all jobs look alike. Most scores should get worse. Ask: *what did you know that a load balancer doesn’t, and could your own system tell it?* You knew each job’s size and each worker’s speed. A system can hint at the size, for example with a separate route for videos.\n\nA shared queue and work stealing do best, because they decide when a worker is free. They suit workers that fetch their own jobs, but most HTTP load balancers have to pick a server when the request arrives. In a live room, the screen shows each person’s best score beside the policies. Press “Show the verdict” before you go on.',
     ifRunningLate: 'Leave out round two.',
   },
   {

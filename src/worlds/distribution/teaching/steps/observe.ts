@@ -198,7 +198,7 @@ const overload: readonly Step<DistributionPresetId>[] = [
     minutes: 4.5,
     sections: ['more-than-they-can-do'],
     notes:
-      'The bar below a waiting job fills until its client times out. The album counts late results too, so it doesn’t show how many were in time. The solution compares a limit of 8 with no limit. Both sides work equally hard, so picking other workers wouldn’t have saved the side without a limit. Dropping jobs whose clients have left would help too. Ask who found the highest limit that works, and why a higher one fails: an accepted job then waits longer than its client does.',
+      'The bar below a waiting job fills until its client times out. The album counts late results too, so it doesn’t show how many were in time. The solution compares a limit of 8 with no limit. Both sides work equally hard, so picking other workers wouldn’t have saved the side without a limit. Dropping jobs whose clients have left would help too. Ask who found the highest limit that works, and why a higher one fails: an accepted job then waits longer than its client does. The workers finish 2 jobs a second and clients wait 5 s, so the limit has to stay below 10.',
     goal: answerInTime,
     more: [
       {

@@ -143,7 +143,7 @@ export const reflect: readonly Step<DistributionPresetId>[] = [
     minutes: 3,
     sections: ['this-week'],
     notes:
-      'Ask one pair what their program still gets wrong. Everyone names the setting that they will check first. Then press “Keep this workshop”.',
+      'Ask one pair what their program still gets wrong. Everyone names the check that they will do first. Then press “Keep this workshop”.',
     mentions: [...checklist, { of: ['build'], text: 'Ask one pair what their program still gets wrong.' }],
     more: [
       { label: 'Errors at every deploy', steps: [deploy] },

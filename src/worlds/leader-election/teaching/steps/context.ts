@@ -17,7 +17,7 @@ export const context: readonly Step<LeaderElectionPresetId>[] = [
     sections: ['naive-heartbeat'],
     say: `Workers can share a queue, but scheduling needs one process that sees every job and decides. Two schedulers would assign jobs twice.
 
-The circles are **coordinators**. The one with the crown is the **leader**, which assigns jobs to workers (W1 is worker 1) by writing to **storage**.`,
+The circles are **coordinators**. The one with the crown is the **leader**, which assigns jobs to the workers by writing to **storage**.`,
     notes:
       'With a plain queue, every free worker takes the next job. Here someone has to see all waiting jobs and decide. They are on the job board. Ask: “What happens if your nightly job runs twice?” Expect two invoices, two emails or a doubled total. Write three processes that must never run twice on the board, and leave them there until Reflect. Ask for each: *would a queue be enough?* Often it would, and then you don’t need a leader.',
     ifRunningLate: 'Write down only one process.',

@@ -492,7 +492,7 @@ it('Escape closes one thing at a time: the QR code, then Details, and never the 
   await userEvent.click(button('Tools'));
   await userEvent.click(menu);
   await userEvent.click(screen.getByRole('menuitem', { name: 'QR code for the room' }));
-  const dialog = await findByRole('dialog', 'Workshop 1');
+  const dialog = await findByRole('dialog', 'Join with your phone');
   fireEvent.click(button('Details'));
   const details = await findByRole('complementary', 'What if');
   fireEvent.keyDown(details, { key: 'Escape' });

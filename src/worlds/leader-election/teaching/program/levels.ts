@@ -13,6 +13,7 @@ type Script = readonly ScenarioEntry<LeaderElection>[];
 
 const parameters = {
   expiryJudgedBy: 'service',
+  plainJobs: true,
   arrivalRatePerSecond: 0.5,
   prepareMs: 800,
   linkMs: 100,

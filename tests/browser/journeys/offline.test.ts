@@ -68,7 +68,7 @@ test('a workshop’s last page works offline, and saves a file that prints with 
   expect(await blocks.evaluateAll((all) => all.filter((block) => block.scrollWidth > block.clientWidth).length)).toBe(
     0,
   );
-  await expectAbsent(page.locator('button:visible'));
+  expect(await page.locator('button, script').count()).toBe(0);
 });
 
 test('offline, the search leads to a failure’s page, and Workshop 4 to the lab and its script', async ({

@@ -56,7 +56,7 @@ test.for([
   ['a phone', PHONE],
 ] as const)('on %s, a workshop ends in its playground, with all of its set-ups', async ([, device], { open }) => {
   const { page } = await open(RECAP, device);
-  await primaryButton(page).getByText('Next').click();
+  await panel(page).getByRole('button', { name: 'Next', exact: true }).click();
   await controls(page).waitFor();
   await waitForSetup(page, 0);
   await button(page, 'Next: Workshop 5').waitFor();
@@ -102,7 +102,7 @@ test('a change to the projector theme and back keeps the run', async ({ open }) 
   const { page } = await open(RECAP, LAPTOP);
   const setTheme = (theme: string) =>
     page.evaluate((name) => document.documentElement.setAttribute('data-theme', name), theme);
-  await primaryButton(page).getByText('Next').click();
+  await panel(page).getByRole('button', { name: 'Next', exact: true }).click();
   await controls(page).waitFor();
   await killServer(page, 2);
 

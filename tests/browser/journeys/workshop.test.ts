@@ -88,8 +88,8 @@ test('a trainer leads Workshop 1 from the first step to the last, with six phone
 
   await skipTo(notes, new RegExp(`^Reflect · ${RECAP.index + 1} `));
   const participantDownload = first.waitForEvent('download');
-  await press(first, 'Save my take-home');
-  await press(first, '.NET on AWS');
+  await first.getByRole('button', { name: 'Save my take-home' }).click();
+  await first.getByRole('button', { name: '.NET on AWS' }).click();
   const own = readFileSync(await (await participantDownload).path(), 'utf8');
   expect(own).toMatch(/Where you were (right|wrong)/);
   expect(own).toContain(ANSWER);

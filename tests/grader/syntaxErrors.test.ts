@@ -63,6 +63,7 @@ describe('an unclosed bracket', () => {
 
   test.each([
     ['a regular expression', 'const open = /[(]\\(/;\nconst a = 1;\nconst b = ;\n', 3],
+    ['code without indentation', 'function a() {\nb();\nif (c {\nd();\n}\n}\n', 3],
     ['a string without its end', "send(\n  'abc);\n", 2],
   ])('is not suspected because of %s', (_, code, line) => {
     expect(findError(code)).toMatchObject({ line, sentence: expect.not.stringContaining('never closed') });

@@ -11,7 +11,7 @@ export default function SheetHandle() {
   const session = useSessionStore();
   const [isRaised, setIsRaised] = useState(true);
   const startY = useRef(0);
-  // Whoever plays, steps or follows a link to a moment wants to see the picture.
+  // Lower the sheet when the run plays or the playhead moves, so that the picture is visible.
   useEffect(
     () =>
       session.subscribe((state, before) => {
@@ -19,7 +19,7 @@ export default function SheetHandle() {
       }),
     [session],
   );
-  // So does whoever taps a step of the answer, which highlights its part of the picture.
+  // Lower it on a tap on one of the answer's steps too, because that highlights a part of the picture.
   useEffect(() => {
     const lower = ({ target }: MouseEvent) => (target as Element).closest('[data-why] ol button') && setIsRaised(false);
     document.addEventListener('click', lower);

@@ -31,7 +31,7 @@ export default defineConfig({
     rolldownOptions: {
       input: {
         lockstep: 'scripts/packaging/lockstep.mjs',
-        nodeWorker: 'src/analysis/nodeWorker.ts',
+        nodeWorker: 'src/cli/nodeWorker.ts',
         gradingThread: 'src/cli/build/gradingThread.ts',
         programThread: 'scripts/packaging/programThread.mjs',
       },

@@ -29,7 +29,7 @@ const LAYERS = [
 /** @param {string} folder It must be inside `node_modules`, or Vitest transforms its files again. */
 export async function precompile(folder) {
   const input = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => LAYERS.includes(path.split(sep)[0] ?? '') && /(?<!\.d|browserWorker|nodeWorker)\.ts$/.test(path))
+    .filter((path) => LAYERS.includes(path.split(sep)[0] ?? '') && /(?<!\.d|browserWorker)\.ts$/.test(path))
     .map((path) => join(ROOT, 'src', path));
   const bundle = await rolldown({
     cwd: ROOT,

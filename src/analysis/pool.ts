@@ -1,4 +1,5 @@
 import { EventLimitError } from '../simulation/kernel/simulation.ts';
+import { MemoryLimitError } from './runObserver.ts';
 import type { SweepLine, SweepPlan } from './sweep.ts';
 import type { AnalysisRequest, AnalysisResponse } from './worker.ts';
 
@@ -128,6 +129,7 @@ function coordinate<Line>(
       (message) => {
         if ('limit' in message && message.limit !== undefined)
           return reject(new EventLimitError(message.limit.maxEvents, message.limit.atMicros));
+        if (message.kind === 'outOfMemory') return reject(new MemoryLimitError(message.reachedMicros));
         if (message.kind === 'failed') return reject(new Error(message.because));
         const answer = getResult(message);
         if (answer === undefined) return;

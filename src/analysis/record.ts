@@ -3,8 +3,8 @@ import { describeCheckers } from '../simulation/invariants/checker.ts';
 import type { Simulation } from '../simulation/kernel/simulation.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Address, Decider, Micros, TraceEntry } from '../simulation/kernel/types.ts';
+import { MAX_ANALYSED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { getEventLimit } from './getEventLimit.ts';
 import { getBands, startRun } from './run.ts';
 
 /** A lost job in the `noJobLost` checker's state. Worlds that use `jobId` don't record `by`. */
@@ -29,7 +29,7 @@ export function recordRun(
   world: World,
   decider?: Decider,
   maxEntries = Number.POSITIVE_INFINITY,
-  maxEvents = getEventLimit(scenario, 'analysis'),
+  maxEvents = MAX_ANALYSED_EVENTS,
 ): RecordedRun {
   const trace: TraceEntry[] = [];
   const simulation = startRun(scenario, world, { decider, maxEvents, onEntry: (entry) => trace.push(entry) });
@@ -67,7 +67,7 @@ export function toRecordedRun(
   return {
     scenario,
     world,
-    entries: [...trace, ...losses].sort((a, b) => a.id - b.id),
+    entries: losses.length === 0 ? trace.slice() : trace.concat(losses).sort((a, b) => a.id - b.id),
     broken,
     bands: getBands(simulation, world),
     end: ending.view,

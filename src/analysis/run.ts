@@ -3,11 +3,12 @@ import { createSimulation, type Simulation } from '../simulation/kernel/simulati
 import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
 import type { Decider, Json, StopKind, TraceEntry, WorldView } from '../simulation/kernel/types.ts';
 import type { Band, MetricValue } from '../simulation/metrics/metric.ts';
+import { MAX_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import type { MetricId } from '../worlds/registry/metricIds.ts';
-import { getEventLimit } from './getEventLimit.ts';
+import { reportProgressOf } from './runObserver.ts';
 
 export type RunOptions = {
   /** Keep the digest of the whole trace. */
@@ -16,7 +17,7 @@ export type RunOptions = {
   readonly onEntry?: (entry: TraceEntry, view: WorldView) => void;
   /** Overrides the decisions recorded in the scenario. */
   readonly decider?: Decider | undefined;
-  /** Defaults to the limit of a plain run; see `getEventLimit`. */
+  /** Defaults to `MAX_EVENTS`. */
   readonly maxEvents?: number;
 };
 
@@ -77,7 +78,8 @@ export function startRun(scenario: Scenario, world: World, options: RunOptions =
     folds: [...world.checkers, ...world.metrics],
     ...(options.onEntry && { onEntry: options.onEntry }),
     hash: options.hash === true,
-    maxEvents: options.maxEvents ?? getEventLimit(scenario, 'run'),
+    maxEvents: options.maxEvents ?? MAX_EVENTS,
+    onProgress: reportProgressOf(scenario),
   });
 }
 

@@ -2,10 +2,11 @@ import type { Checker } from '../simulation/invariants/checker.ts';
 import { createSimulation, type Simulation } from '../simulation/kernel/simulation.ts';
 import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
+import { MAX_ANALYSED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
-import { getEventLimit } from './getEventLimit.ts';
+import { reportProgressOf } from './runObserver.ts';
 
 /** Which invariant was violated (`promise` is its id), when and why. */
 export type InvariantViolation = { readonly promise: string; readonly atMs: number; readonly because: string };
@@ -32,7 +33,8 @@ export function findViolation(
     start: scenario.start,
     decider: getRecordedDecider(scenario),
     folds: checkers,
-    maxEvents: getEventLimit(scenario, 'analysis'),
+    maxEvents: MAX_ANALYSED_EVENTS,
+    onProgress: reportProgressOf(scenario),
   });
   return runUntilViolation(simulation, checkers, msToMicros(scenario.untilMs));
 }

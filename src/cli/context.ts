@@ -18,10 +18,11 @@ import { printLogSummary } from './logOverview.ts';
 import { type ParsedArgs, parseDurationOption, parseIntegerOption } from './options.ts';
 import type { Sink } from './output.ts';
 import type { ProgramOptions } from './program.ts';
+import type { ProgressLine } from './progress.ts';
 import { parseHoldOption, parseSetOption } from './settingOptions.ts';
 
 /** The environment for running learners' rules. */
-export type RuleHost = Omit<ProgramOptions, 'onLog' | 'earlyExitMessage'> & {
+export type RuleHost = Omit<ProgramOptions, 'onLog' | 'onStarting' | 'earlyExitMessage'> & {
   /** `quickjs.wasm` */
   readonly engineUrl: URL;
   /** `csharp/` */
@@ -47,6 +48,7 @@ export type CommandContext = {
   readonly stdin: Readable;
   readonly stdout: Sink;
   readonly stderr: Sink;
+  readonly progress: ProgressLine;
   readonly ruleHost?: RuleHost;
 };
 
@@ -82,7 +84,11 @@ export async function loadScenarioOperand(
       operandName,
       `there is more than one ${operandName} (${formatAlternatives([operand, ...extraOperands])}): expected one`,
     );
-  const link = await readScenario(operand, context.catalogue, context.stdin, onLog);
+  const link = await readScenario(operand, context.catalogue, context.stdin, {
+    onLog,
+    onProgress: (share) => context.progress.show(`Reading the log: ${Math.floor(100 * share)}%`),
+  });
+  context.progress.clear();
   if (!link.ok) return link;
   if (link.value.notice !== undefined) context.stderr.write(`${link.value.notice}\n`);
   const scenario = applyOverrides(link.value.scenario, context);

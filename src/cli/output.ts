@@ -11,6 +11,7 @@ export type Sink = {
   write(text: string): boolean;
   once(event: 'drain', listener: () => void): unknown;
   readonly isTTY?: boolean;
+  readonly columns?: number | undefined;
 };
 
 export const supportsEscapes = ({ isTTY }: Sink): boolean => isTTY === true && process.env.TERM !== 'dumb';
@@ -61,25 +62,6 @@ export function formatTraceLine(entry: TraceEntry, side?: SideName): string {
 export function formatTimeColumn(atMicros: number): string {
   if (atMicros >= msToMicros(HOUR_MS)) return formatTime(atMicros).padStart(11);
   return `${(microsToMs(atMicros) / 1000).toFixed(3).padStart(9)} s`;
-}
-
-/** Maximum number of progress updates. */
-const PROGRESS_STEPS = 100;
-
-export function clearProgress(stderr: Sink): void {
-  if (supportsEscapes(stderr)) stderr.write('\r\u001b[K');
-}
-
-/** Replaces the progress line, on a terminal only. */
-export function showProgressText(stderr: Sink, text: string): void {
-  if (supportsEscapes(stderr)) stderr.write(`\r${text}\u001b[K`);
-}
-
-/** Shows how many runs are done, on a terminal only. Clears the line after the last run. */
-export function showProgress(stderr: Sink, done: number, total: number): void {
-  if (!supportsEscapes(stderr)) return;
-  if (done === total) clearProgress(stderr);
-  else if (done % Math.ceil(total / PROGRESS_STEPS) === 0) stderr.write(`\r${done} of ${total} runs`);
 }
 
 /** Breaks text at spaces. Each line but the first starts with `hangingIndent`. */

@@ -14,7 +14,7 @@ import { colorVerdict } from './color.ts';
 import { restoreCommas } from './commaList.ts';
 import { type CliCommand, type CommandContext, loadScenarioToShare, parseInvariantOption } from './context.ts';
 import { parseDurationOption, parseRangeOption } from './options.ts';
-import { showProgress, write } from './output.ts';
+import { write } from './output.ts';
 import { describeUntriedSide, selectSides, withSideLabel } from './sides.ts';
 
 /**
@@ -46,8 +46,8 @@ export const searchCommand: CliCommand = async (context) => {
     const kinds = getApplicableFaultKinds(scenario, world).filter((kind) => requested.value.kinds.includes(kind));
     const mix = { ...requested.value, kinds };
     for (let seed = first; seed <= last; seed++) {
+      context.progress.showCount(seed - first, total);
       const found = fuzzWithSeed(scenario, world, { promises, mix }, seed);
-      showProgress(context.stderr, found === undefined ? seed - first + 1 : total, total);
       if (found === undefined) continue;
       const { title } = describeCheckers(world, scenario.parameters).find(({ id }) => id === found.violation.promise)!;
       context.stderr.write(

@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { runSweep } from '../analysis/pool.ts';
 import { isBroken } from '../analysis/run.ts';
 import { planSweep } from '../analysis/sweep.ts';
@@ -7,8 +6,9 @@ import { MAX_SEED } from '../simulation/scenarios/scriptValidation.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept } from '../simulation/scenarios/validation.ts';
 import { type CliCommand, type CommandContext, loadScenarioOperand } from './context.ts';
+import { countRunThreads } from './memory.ts';
 import { parseRangeOption, parseShardOption } from './options.ts';
-import { showProgress, write } from './output.ts';
+import { write } from './output.ts';
 import { parseVaryOption } from './settingOptions.ts';
 import { narrowToSides, selectSides } from './sides.ts';
 
@@ -28,14 +28,15 @@ export const sweepCommand: CliCommand = async (context) => {
   const total = plan.value.jobs.length;
   let done = 0;
   let broken = 0;
+  context.progress.showCount(done, total);
   await runSweep(plan.value, {
     createWorker: context.createWorker,
-    workerCount: availableParallelism(),
+    workerCount: countRunThreads(),
     async onLine(line) {
       done += 1;
       const runs = line.first && line.second ? [line.first, line.second] : [line];
       if (runs.some(isBroken)) broken += 1;
-      showProgress(context.stderr, done, total);
+      context.progress.showCount(done, total);
       await write(context.stdout, `${JSON.stringify(line)}\n`);
     },
   });

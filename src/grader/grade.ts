@@ -1,4 +1,3 @@
-import { getEventLimit } from '../analysis/getEventLimit.ts';
 import { addRandomFaults } from '../analysis/randomFaults.ts';
 import { toRecordedRun } from '../analysis/record.ts';
 import { startRun } from '../analysis/run.ts';
@@ -6,6 +5,7 @@ import { inlineRandomFaults } from '../analysis/shrink.ts';
 import { type CheckFailure, formatEntryTime } from '../narration/entries.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Decider, Json, TraceEntry } from '../simulation/kernel/types.ts';
+import { MAX_ANALYSED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import { recordRule } from '../simulation/scenarios/recordedRule.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import {
@@ -90,7 +90,7 @@ function recordRunWithCalls(scenario: Scenario, world: World, decider: Decider) 
   };
   const simulation = startRun(scenario, world, {
     decider: { ...decider, decide },
-    maxEvents: getEventLimit(scenario, 'analysis'),
+    maxEvents: MAX_ANALYSED_EVENTS,
     onEntry: (entry) => trace.push(entry),
   });
   simulation.runUntil(msToMicros(scenario.untilMs));

@@ -6,6 +6,7 @@ import type { FaultTimeline } from '../simulation/metrics/faultTimeline.ts';
 import type { Band } from '../simulation/metrics/metric.ts';
 import type { ScenarioOf, World } from '../simulation/scenarios/types.ts';
 import { capitalize } from '../utils/text.ts';
+import { CausalIndex } from './causalIndex.ts';
 import { EntryIndex } from './entryIndex.ts';
 import { findSignal, formatSignal, formatStop, hasPreStopHook } from './plannedStops.ts';
 import { getEntryMs, RunEvents } from './runEvents.ts';
@@ -67,8 +68,7 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
   /** State shared with captions: partitions, parameters and names. */
   readonly events: RunEvents<W>;
   readonly timeline: FaultTimeline;
-  private readonly byId = new Map<number, TraceEntry<W>>();
-  private readonly effects = new Map<number, TraceEntry<W>[]>();
+  private readonly causes: CausalIndex<TraceEntry<W>>;
 
   constructor(
     readonly recorded: RecordedRun<W>,
@@ -80,15 +80,15 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
   ) {
     super();
     this.events = new RunEvents<W>(recorded.scenario, recorded.world);
-    for (const entry of recorded.entries) {
+    const { entries } = recorded;
+    let count = 0;
+    for (const entry of entries) {
       if (entry.atMicros > untilMicros) break;
       this.events.addEntry(entry);
-      this.byId.set(entry.id, entry);
       this.add(entry);
-      const siblings = this.effects.get(entry.causeId);
-      if (siblings === undefined) this.effects.set(entry.causeId, [entry]);
-      else siblings.push(entry);
+      count++;
     }
+    this.causes = new CausalIndex(entries, count);
     this.timeline = this.events.timeline;
   }
 
@@ -97,7 +97,7 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
   readonly capitalisedName = (address: unknown): string => capitalize(this.name(address));
 
   get(id: number): TraceEntry<W> | undefined {
-    return this.byId.get(id);
+    return this.causes.get(id);
   }
 
   /** A parameter's value at the time of an entry. */
@@ -110,18 +110,14 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
   /** The causal chain from an entry back to its root. */
   getCausalChain(entry: TraceEntry<W>): readonly TraceEntry<W>[] {
     const chain: TraceEntry<W>[] = [];
-    for (
-      let current: TraceEntry<W> | undefined = entry;
-      current !== undefined;
-      current = this.byId.get(current.causeId)
-    )
+    for (let current: TraceEntry<W> | undefined = entry; current !== undefined; current = this.get(current.causeId))
       chain.push(current);
     return chain;
   }
 
   /** The entries directly caused by this one, except for message sends. */
   getDirectEffects({ id }: TraceEntry): readonly TraceEntry<W>[] {
-    return (this.effects.get(id) ?? []).filter(({ kind }) => kind !== 'messageSent');
+    return this.causes.listEffects(id).filter(({ kind }) => kind !== 'messageSent');
   }
 
   /** Whether a user action caused this entry. */

@@ -1,5 +1,4 @@
 import { describe, expect, test, vi } from 'vitest';
-import { getEventLimit } from '../../src/analysis/getEventLimit.ts';
 import { createLocalWorker } from '../../src/analysis/localWorker.ts';
 import { narrateWithinLimit } from '../../src/analysis/narrate.ts';
 import { runScenario } from '../../src/analysis/run.ts';
@@ -34,10 +33,6 @@ test('a run may have exactly as many events as its limit', () => {
   expect(() => runScenario(short, world, { maxEvents: events - 1 })).toThrow(EventLimitError);
 });
 
-test('a plain run of up to an hour has no event limit, as in 1.2.0', () => {
-  expect(runScenario({ ...scenario, untilMs: 20_000 }, world).events).toBeGreaterThan(5_000);
-});
-
 async function runCommand(command: string, until: string) {
   let error = '';
   const status = await main([...command.split(' '), 'kill-the-leader-scripted', '--until-ms', until], {
@@ -54,38 +49,36 @@ async function runCommand(command: string, until: string) {
   return { status, error };
 }
 
-// The statuses are those of 1.2.0. `saved` exits with 1 if no guarantee is violated.
-test.each([
-  ['why --about server-1', 0],
-  ['tell --short', 0],
-  ['saved --guarantee electionSafety', 1],
-])('`%s` has no event limit in a run of up to an hour', async (command, status) => {
-  expect(await runCommand(command, '4s')).toMatchObject({ status, error: expect.not.stringContaining('limit') });
-});
-
-test('a search for a violation has no event limit in a run of up to an hour', () => {
-  expect(findViolation({ ...scenario, untilMs: 4_000 }, world, 'electionSafety')).toBeUndefined();
-});
-
-test.each(['run', 'analysis'] as const)('the limit of a %s applies only beyond an hour', (purpose) => {
-  expect(getEventLimit({ ...scenario, untilMs: 3_600_000 }, purpose)).toBe(Number.POSITIVE_INFINITY);
-  expect(getEventLimit({ ...scenario, untilMs: 3_600_001 }, purpose)).toBe({ run: 5_000, analysis: 1_000 }[purpose]);
-});
-
-describe('a day of Raft', () => {
+describe.each(['30s', '1h', '3600001', '1d'])('Raft until %s', (until) => {
   test.each([
     ['run', '5,000'],
     ['tell', '5,000'],
     ['sweep', '5,000'],
     ['tell --short', '1,000'],
-    ['why --at 12h', '1,000'],
-    ['saved', '1,000'],
-  ])('stops `%s` with one sentence', async (command, limit) => {
-    const { status, error } = await runCommand(command, '1d');
+    ['why --about server-1', '1,000'],
+    ['fixes', '1,000'],
+    ['weak', '1,000'],
+  ])('stops `%s` at its limit, and suggests a duration that fits', async (command, limit) => {
+    const { status, error } = await runCommand(command, until);
     expect(status).toBe(2);
-    expect(error).toMatch(new RegExp(`^This run reaches the limit of ${limit} events at [\\d.]+ s: shorten it.*\\n$`));
+    expect(error).toMatch(new RegExp(`^This run reaches the limit of ${limit} events at [\\d.]+ s\\..*\\n$`));
+    const [, shorter] = /--until-ms (\w+)/.exec(error)!;
+    // A fault adds events, so a trial of `weak` may still be too long.
+    if (command !== 'weak') expect((await runCommand(command, shorter!)).error).not.toContain('limit');
   });
+});
 
+test('a question about a late moment suggests an earlier one', async () => {
+  const { error } = await runCommand('why --about server-1 --at 20s', '1h');
+  const [earlier] = /--at \w+/.exec(error)!;
+  expect(await runCommand(`why --about server-1 ${earlier}`, '1h')).toEqual({ status: 0, error: '' });
+});
+
+test('a search for a violation has the limit in a short run too', () => {
+  expect(() => findViolation({ ...scenario, untilMs: 4_000 }, world, 'electionSafety')).toThrow(EventLimitError);
+});
+
+describe('a day of Raft', () => {
   test('pauses on the page with a notice, and can be rewound', () => {
     const session = createSession({ world, scenario, now: () => 0 });
     session.getState().seek(86_400_000_000);

@@ -36,7 +36,9 @@ async function build(line: string, code?: string, isTTY = false) {
     isTTY,
   });
   const ruleHost = { engineUrl, folder } as RuleHost;
+  let nowMs = 0;
   const status = await main(['build', ...line.split(' ')], {
+    now: () => (nowMs += 1_000),
     stdout: toSink('stdout'),
     stderr: toSink('stderr'),
     ruleHost,

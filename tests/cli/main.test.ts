@@ -21,7 +21,7 @@ const writeTempFile = (name: string, content: string): string => {
 };
 
 /** Runs the CLI on the belfry world, and returns its exit status and output. */
-async function sim(line: readonly string[], { stdin = '', isTTY = false } = {}) {
+async function sim(line: readonly string[], { stdin = '', isTTY = false, now = (): number => 0 } = {}) {
   let stdout = '';
   let stderr = '';
   const sink = (add: (text: string) => void) => ({
@@ -34,6 +34,7 @@ async function sim(line: readonly string[], { stdin = '', isTTY = false } = {}) 
   });
   const status = await main(line, {
     catalogue: fakeCatalogue,
+    now,
     createWorker: () => createLocalWorker((id) => (id === 'belfry' ? belfry : undefined)),
     stdin: Readable.from([Buffer.from(stdin)]),
     stdout: sink((text) => {
@@ -206,7 +207,10 @@ describe('sweep', () => {
 
   test('shows progress only on a TTY, and clears it at the end', async () => {
     vi.stubEnv('TERM', 'xterm');
-    const { stderr } = await sim(['sweep', 'evening', '--seeds', '1..4', '--until-ms', '500'], { isTTY: true });
+    const line = ['sweep', 'evening', '--seeds', '1..4', '--until-ms', '500'];
+    let nowMs = 0;
+    const { stderr } = await sim(line, { isTTY: true, now: () => (nowMs += 1_000) });
+    expect((await sim(line, { now: () => (nowMs += 1_000) })).stderr).toBe('');
     expect(stderr).toContain('\r2 of 4 runs');
     expect(stderr.endsWith('\r\u001b[K')).toBe(true);
   });

@@ -9,8 +9,6 @@ export type Layer = {
   readonly packages: readonly string[];
   /** The Node modules that it may import. */
   readonly node?: readonly string[];
-  /** Node modules that only one file of the layer may import. */
-  readonly nodeInOneFile?: readonly string[];
   /** It decides a run, or derives something from one, and so must give the same result everywhere. */
   readonly deterministic: boolean;
   /** It may read the wall clock, set timers and check whether the page is hidden. */
@@ -84,8 +82,7 @@ function checkImport(file: string, name: string, layers: Layers): string | undef
   const layer = layers[layerPath]!;
   if (!layer.viteImports && name.includes('?')) return `imports ${name}, which only Vite understands`;
   if (name.startsWith('node:')) {
-    const allowed = [...(layer.node ?? []), ...(layer.nodeInOneFile ?? [])];
-    return allowed.includes(name) ? undefined : `imports ${name}, which ${layerPath} may not`;
+    return layer.node?.includes(name) ? undefined : `imports ${name}, which ${layerPath} may not`;
   }
   if (!name.startsWith('.'))
     return layer.packages.includes(getPackageName(name))
@@ -182,24 +179,6 @@ export function checkFile(file: string, source: string, layers: Layers): readonl
   ];
   for (const { node, why: reason } of findings) violations.push(`${file}:${tree.lineOf(node)} ${reason}`);
   return violations;
-}
-
-/** Finds modules that only one file of a layer may import, but several do. */
-export function checkSingleImporters(files: ReadonlyMap<string, string>, layers: Layers): readonly string[] {
-  const users = new Map<string, string[]>();
-  for (const [file, source] of files) {
-    const layerPath = findLayer(file, layers) ?? '';
-    const only = layers[layerPath]?.nodeInOneFile ?? [];
-    if (only.length === 0) continue;
-    const names = new Set(getImports(file, source).map(({ name }) => name));
-    for (const name of only)
-      if (names.has(name)) users.set(`${layerPath} ${name}`, [...(users.get(`${layerPath} ${name}`) ?? []), file]);
-  }
-  return [...users].flatMap(([what, where]) =>
-    where.length > 1
-      ? [`${where.join(' and ')}: one file of ${what.replace(' ', ' imports ')}, not ${where.length}`]
-      : [],
-  );
 }
 
 /** The files that `entry` imports, directly or through others. Type imports count, too. */

@@ -1,5 +1,6 @@
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
+import { MAX_ANALYSED_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
 import { toKernelScript } from '../../simulation/scenarios/scenario.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
 import { startRun } from '../run.ts';
@@ -23,7 +24,7 @@ export type FaultTrial = (fault: FaultInjection) => FaultViolation | undefined;
 /** Runs the scenario once, past its end, as a baseline. Returns undefined if it keeps no invariant. */
 export function createFaultTrial(scenario: Scenario, world: World, forMs: number): FaultTrial | undefined {
   const endMs = trialEndMs(scenario, forMs);
-  const simulation = startRun(scenario, { ...world, metrics: [] });
+  const simulation = startRun(scenario, { ...world, metrics: [] }, { maxEvents: MAX_ANALYSED_EVENTS });
   const rewind = recordSnapshots(simulation, msToMicros(scenario.untilMs));
   simulation.runUntil(msToMicros(endMs));
   const ending = { atMicros: simulation.nowMicros, view: simulation.view };

@@ -2,6 +2,7 @@ import { parseAddress } from '../../simulation/kernel/addresses.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import { isKind } from '../../simulation/kernel/trace.ts';
 import type { Address, Micros, TraceEntry } from '../../simulation/kernel/types.ts';
+import { MAX_ANALYSED_EVENTS } from '../../simulation/scenarios/eventLimit.ts';
 import { isJsonObject } from '../../simulation/scenarios/json.ts';
 import type { Scenario, World } from '../../simulation/scenarios/types.ts';
 import { startRun } from '../run.ts';
@@ -36,6 +37,7 @@ export function collectProcessMoments(
     scenario,
     { ...world, checkers: [], metrics: [] },
     {
+      maxEvents: MAX_ANALYSED_EVENTS,
       onEntry(entry, view) {
         const { atMicros, kind, data } = entry;
         if (FAULT_KINDS.includes(kind)) faults.push(entry);

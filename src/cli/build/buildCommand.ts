@@ -19,7 +19,7 @@ import { openInBrowser } from '../live/browser.ts';
 import { listen } from '../live/http.ts';
 import { toSiteBaseUrl } from '../live/site.ts';
 import { type ParsedArgs, parseIntegerOption } from '../options.ts';
-import { clearProgress, showProgress, showProgressText, write } from '../output.ts';
+import { write } from '../output.ts';
 import { createBuildServer } from './buildServer.ts';
 import { csharp } from './csharp.ts';
 import { createFileGrader, describeError, type FileGrader } from './fileGrader.ts';
@@ -74,6 +74,7 @@ export const buildCommand: CliCommand = async (context) => {
   const { file, language } = options.value;
   const host = context.ruleHost!;
   let compiler: Compiler;
+  if (!context.args.flags.has('--watch')) context.progress.show(`Compiling ${file.name}`);
   try {
     compiler = await language.prepare(file, host);
   } catch (error) {
@@ -188,15 +189,22 @@ async function withCleanup<T>(close: () => Promise<void>, work: (signal: AbortSi
 }
 
 /** Prints each level as soon as it and all before it are graded. */
-function printLevels({ file, guide, grader }: Build, { stdout, stderr }: CommandContext): void {
+function printLevels({ file, guide, grader }: Build, { stdout }: CommandContext): void {
   let printedCount = 0;
-  grader.subscribe(({ version, status, grade }, before) => {
+  grader.subscribe(({ version, grade }, before) => {
     if (version !== before.version) printedCount = 0;
     const lines = formatGrade(file.program, guide, grade).slice(printedCount);
     printedCount += lines.length;
-    if (lines.length > 0 || status !== 'grading') clearProgress(stderr);
     for (const line of lines) stdout.write(`${colorMarks(stdout, toPlainLine(line))}\n`);
-    if (status === 'grading') showProgress(stderr, countGradedRuns(grade), countRuns(grade.map(({ level }) => level)));
+  });
+}
+
+function showGradingProgress({ file, grader }: Build, { progress }: CommandContext): void {
+  grader.subscribe(({ status, grade }) => {
+    if (status === 'done') progress.clear();
+    else if (status === 'grading')
+      progress.showCount(countGradedRuns(grade), countRuns(grade.map(({ level }) => level)));
+    else progress.show(`Compiling ${file.name}`);
   });
 }
 
@@ -209,6 +217,7 @@ async function gradeOnce(build: Build, context: CommandContext, signal: AbortSig
     for (const line of lines) if (line !== undefined) await write(stdout, `${colorMarks(stdout, line)}\n`);
   }
   if (!isJson) printLevels(build, context);
+  showGradingProgress(build, context);
   await grader.grade();
   const { status, mistake, grade } = grader.getState();
   if (status !== 'done') return refuse('FILE', 'the grading was interrupted');
@@ -236,14 +245,14 @@ async function gradeOnce(build: Build, context: CommandContext, signal: AbortSig
 }
 
 async function searchWithProgress(build: Build, options: SearchOptions, context: CommandContext, signal: AbortSignal) {
-  const clear = () => clearProgress(context.stderr);
+  const clear = () => context.progress.clear();
   // After Ctrl+C, this process may exit before the search has ended.
   signal.addEventListener('abort', clear);
   return searchFile(build.file.program, build.grader, options, {
     threads: findSearchThreads(build, context),
     signal,
     onProgress(progress) {
-      if (!signal.aborted) showProgressText(context.stderr, describeProgress(progress, options.maxRuns));
+      if (!signal.aborted) context.progress.show(describeProgress(progress, options.maxRuns));
     },
   }).finally(() => {
     signal.removeEventListener('abort', clear);
@@ -256,10 +265,7 @@ async function watch(build: Build, dependencies: readonly string[], context: Com
   const { file, language, guide, grader, base = '', port, workshopOrigin } = build;
   const page = context.ruleHost!.page!;
   page.build?.();
-  const print = (line: string) => {
-    clearProgress(context.stderr);
-    context.stdout.write(`${line}\n`);
-  };
+  const print = (line: string) => context.stdout.write(`${line}\n`);
   let isConnected = false;
   let advisedVersion: number | undefined;
   const server = createBuildServer(file, grader, {
@@ -301,6 +307,7 @@ async function watch(build: Build, dependencies: readonly string[], context: Com
     if (firstResult !== undefined && describeFirstRuns(before.grade) === undefined) print(firstResult);
   });
   printLevels(build, context);
+  showGradingProgress(build, context);
   grader.subscribe(({ status, mistake, grade }) => {
     if (mistake !== undefined) print(formatMistake(file, mistake, grader.getState().code));
     const advice = grader.findReplayAdvice() ?? findExportOffer(file, grade);

@@ -21,7 +21,6 @@ import { SideSwitch } from '../session/parts/SideSwitch.tsx';
 import { getSideSession, isViolated } from '../session/sides.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import type { SceneController } from '../stage/index.ts';
-import { describeError } from './analysis/describeError.ts';
 import { findCaseQuestion } from './caseQuestion.ts';
 import { positionOverlay } from './positionOverlay.ts';
 import { describeActions, describeLead, listCaseSteps, listSteps } from './scoreSteps.ts';
@@ -31,6 +30,7 @@ import { useWhatHelps } from './useWhatHelps.ts';
 import { WhatHelps } from './WhatHelps.tsx';
 import styles from './Why.module.css';
 import { WhyDiagnosis } from './WhyDiagnosis.tsx';
+import { WhyFailure } from './WhyFailure.tsx';
 
 export type WhyProps = {
   /** The open *Why?* query: its subject, its loading state and its answer. */
@@ -118,7 +118,7 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
         />
       )}
       <div className={styles.result} aria-live="polite">
-        {hasFailed && <p>{describeError(query)}</p>}
+        {hasFailed && <WhyFailure query={query} />}
       </div>
     </section>
   );

@@ -11,12 +11,15 @@ import { hashText32, mix32 } from './mix32.ts';
 /** 1 and '1' are different keys. NaN is rejected, and −0 equals 0. */
 export type MapKey = string | number;
 
-type Leaf<K, V> = { readonly type: 'leaf'; readonly hash: number; readonly key: K; readonly value: V };
+/* A long run holds millions of nodes, so they have no type tag, and a leaf doesn't store its hash. */
+type Leaf<K, V> = { readonly key: K; readonly value: V };
 /** Leaves whose 32 hash bits are all the same, ordered by key. At least two. */
-type Collision<K, V> = { readonly type: 'collision'; readonly hash: number; readonly leaves: readonly Leaf<K, V>[] };
+type Collision<K, V> = { readonly hash: number; readonly leaves: readonly Leaf<K, V>[] };
 /** `bitmap` says which of the 32 slots exist; `children` holds those, in order of slot. */
-type Branch<K, V> = { readonly type: 'branch'; readonly bitmap: number; readonly children: readonly Node<K, V>[] };
+type Branch<K, V> = readonly [bitmap: number, ...children: Node<K, V>[]];
 type Node<K, V> = Leaf<K, V> | Collision<K, V> | Branch<K, V>;
+
+const isBranch = <K, V>(node: Node<K, V>): node is Branch<K, V> => Array.isArray(node);
 
 const BITS_PER_LEVEL = 5;
 const SLOT_MASK = 31;
@@ -45,9 +48,14 @@ function slotBit(hash: number, shift: number): number {
   return 1 << ((hash >>> shift) & SLOT_MASK);
 }
 
-function withChild<T>(children: readonly T[], index: number, child: T): T[] {
-  const copy = children.slice();
-  copy[index] = child;
+/** Where a branch holds the child of this slot, or would hold it. */
+function getChildIndex(bitmap: number, bit: number): number {
+  return 1 + countBits(bitmap & (bit - 1));
+}
+
+function withReplaced<T>(items: readonly T[], index: number, item: T): T[] {
+  const copy = items.slice();
+  copy[index] = item;
   return copy;
 }
 
@@ -66,107 +74,94 @@ function withRemoved<T>(items: readonly T[], index: number): T[] {
   return copy;
 }
 
-function createLeaf<K, V>(hash: number, key: K, value: V): Leaf<K, V> {
-  return { type: 'leaf', hash, key, value };
+/** Turns a changed copy of a branch into a branch with this bitmap. */
+function toBranch<K, V>(copy: (number | Node<K, V>)[], bitmap: number): Branch<K, V> {
+  copy[0] = bitmap;
+  return copy as [number, ...Node<K, V>[]];
 }
 
+const listChildren = <K, V>(node: Branch<K, V> | Collision<K, V>): readonly Node<K, V>[] =>
+  isBranch(node) ? (node.slice(1) as Node<K, V>[]) : node.leaves;
+
 /** Creates as many branch levels as are needed to separate two nodes with different hashes. */
-function join<K, V>(a: Leaf<K, V> | Collision<K, V>, b: Leaf<K, V>, shift: number): Branch<K, V> {
-  const bitA = slotBit(a.hash, shift);
-  const bitB = slotBit(b.hash, shift);
-  if (bitA === bitB) return { type: 'branch', bitmap: bitA, children: [join(a, b, shift + BITS_PER_LEVEL)] };
-  const aFirst = ((a.hash >>> shift) & SLOT_MASK) < ((b.hash >>> shift) & SLOT_MASK);
-  return { type: 'branch', bitmap: bitA | bitB, children: aFirst ? [a, b] : [b, a] };
+function join<K, V>(a: Node<K, V>, hashA: number, b: Node<K, V>, hashB: number, shift: number): Branch<K, V> {
+  const bitA = slotBit(hashA, shift);
+  const bitB = slotBit(hashB, shift);
+  if (bitA === bitB) return [bitA, join(a, hashA, b, hashB, shift + BITS_PER_LEVEL)];
+  const aFirst = ((hashA >>> shift) & SLOT_MASK) < ((hashB >>> shift) & SLOT_MASK);
+  return aFirst ? [bitA | bitB, a, b] : [bitA | bitB, b, a];
 }
 
 /** The caller has checked that the key doesn't already have this value. */
-function insert<K extends MapKey, V>(node: Node<K, V>, leaf: Leaf<K, V>, shift: number): Node<K, V> {
-  switch (node.type) {
-    case 'branch': {
-      const bit = slotBit(leaf.hash, shift);
-      const index = countBits(node.bitmap & (bit - 1));
-      if ((node.bitmap & bit) === 0) {
-        return { type: 'branch', bitmap: node.bitmap | bit, children: withInserted(node.children, index, leaf) };
-      }
-      const child = node.children[index] as Node<K, V>;
-      const next = insert(child, leaf, shift + BITS_PER_LEVEL);
-      return { type: 'branch', bitmap: node.bitmap, children: withChild(node.children, index, next) };
-    }
-    case 'leaf':
-      if (node.hash !== leaf.hash) return join(node, leaf, shift);
-      if (node.key === leaf.key) return leaf;
-      return {
-        type: 'collision',
-        hash: leaf.hash,
-        leaves: comesBefore(node.key, leaf.key) ? [node, leaf] : [leaf, node],
-      };
-    case 'collision': {
-      if (node.hash !== leaf.hash) return join(node, leaf, shift);
-      let index = 0;
-      while (index < node.leaves.length && comesBefore((node.leaves[index] as Leaf<K, V>).key, leaf.key)) index += 1;
-      const existing = node.leaves[index];
-      if (existing === undefined || existing.key !== leaf.key) {
-        return { type: 'collision', hash: node.hash, leaves: withInserted(node.leaves, index, leaf) };
-      }
-      return { type: 'collision', hash: node.hash, leaves: withChild(node.leaves, index, leaf) };
-    }
+function insert<K extends MapKey, V>(node: Node<K, V>, leaf: Leaf<K, V>, hash: number, shift: number): Node<K, V> {
+  if (isBranch(node)) {
+    const bitmap = node[0];
+    const bit = slotBit(hash, shift);
+    const index = getChildIndex(bitmap, bit);
+    if ((bitmap & bit) === 0) return toBranch(withInserted(node, index, leaf), bitmap | bit);
+    const next = insert(node[index] as Node<K, V>, leaf, hash, shift + BITS_PER_LEVEL);
+    return toBranch(withReplaced(node, index, next), bitmap);
   }
+  if ('key' in node) {
+    if (node.key === leaf.key) return leaf;
+    const nodeHash = hashKey(node.key);
+    if (nodeHash !== hash) return join(node, nodeHash, leaf, hash, shift);
+    return { hash, leaves: comesBefore(node.key, leaf.key) ? [node, leaf] : [leaf, node] };
+  }
+  if (node.hash !== hash) return join(node, node.hash, leaf, hash, shift);
+  let index = 0;
+  while (index < node.leaves.length && comesBefore(node.leaves[index]!.key, leaf.key)) index += 1;
+  const change = node.leaves[index]?.key === leaf.key ? withReplaced : withInserted;
+  return { hash, leaves: change(node.leaves, index, leaf) };
 }
 
 /** Returns the same node if it does not have the key, and undefined if nothing is left. */
 function remove<K, V>(node: Node<K, V>, hash: number, key: K, shift: number): Node<K, V> | undefined {
-  switch (node.type) {
-    case 'leaf':
-      return node.key === key ? undefined : node;
-    case 'collision': {
-      const index = node.leaves.findIndex((leaf) => leaf.key === key);
-      if (index < 0) return node;
-      if (node.leaves.length === 2) return node.leaves[1 - index];
-      return { type: 'collision', hash: node.hash, leaves: withRemoved(node.leaves, index) };
-    }
-    case 'branch': {
-      const bit = slotBit(hash, shift);
-      if ((node.bitmap & bit) === 0) return node;
-      const index = countBits(node.bitmap & (bit - 1));
-      const child = node.children[index] as Node<K, V>;
-      const next = remove(child, hash, key, shift + BITS_PER_LEVEL);
-      if (next === child) return node;
-      if (next === undefined) {
-        if (node.children.length === 1) return undefined;
-        const other = node.children.length === 2 ? node.children[1 - index] : undefined;
-        // A branch never holds a lone leaf: that keeps the shape a function of the contents.
-        if (other !== undefined && other.type !== 'branch') return other;
-        return { type: 'branch', bitmap: node.bitmap ^ bit, children: withRemoved(node.children, index) };
-      }
-      if (node.children.length === 1 && next.type !== 'branch') return next;
-      return { type: 'branch', bitmap: node.bitmap, children: withChild(node.children, index, next) };
-    }
+  if (!isBranch(node)) {
+    if ('key' in node) return node.key === key ? undefined : node;
+    const index = node.leaves.findIndex((leaf) => leaf.key === key);
+    if (index < 0) return node;
+    if (node.leaves.length === 2) return node.leaves[1 - index];
+    return { hash: node.hash, leaves: withRemoved(node.leaves, index) };
   }
+  const bitmap = node[0];
+  const bit = slotBit(hash, shift);
+  if ((bitmap & bit) === 0) return node;
+  const index = getChildIndex(bitmap, bit);
+  const child = node[index] as Node<K, V>;
+  const next = remove(child, hash, key, shift + BITS_PER_LEVEL);
+  if (next === child) return node;
+  const branch =
+    next === undefined
+      ? toBranch(withRemoved(node, index), bitmap ^ bit)
+      : toBranch(withReplaced(node, index, next), bitmap);
+  // A branch never holds a lone leaf: that keeps the shape a function of the contents.
+  const first = branch[1];
+  return branch.length > 2 || (first !== undefined && isBranch(first)) ? branch : first;
 }
 
 /** Depth first, with an explicit stack, because nested generators are slow. */
 function* iterateLeaves<K, V>(root: Node<K, V>): Generator<Leaf<K, V>> {
   const stack = [root];
   for (let node = stack.pop(); node !== undefined; node = stack.pop()) {
-    if (node.type === 'leaf') yield node;
-    else if (node.type === 'collision') yield* node.leaves;
-    else stack.push(...node.children.toReversed());
+    if (isBranch(node)) for (let i = node.length - 1; i > 0; i -= 1) stack.push(node[i] as Node<K, V>);
+    else if ('key' in node) yield node;
+    else yield* node.leaves;
   }
 }
 
 function visit<K, V>(node: Node<K, V>, visitor: (value: V, key: K) => void): void {
-  if (node.type === 'leaf') visitor(node.value, node.key);
-  else if (node.type === 'collision') for (const leaf of node.leaves) visitor(leaf.value, leaf.key);
-  else for (const child of node.children) visit(child, visitor);
+  if (isBranch(node)) for (let i = 1; i < node.length; i += 1) visit(node[i] as Node<K, V>, visitor);
+  else if ('key' in node) visitor(node.value, node.key);
+  else for (const leaf of node.leaves) visitor(leaf.value, leaf.key);
 }
 
 function findMin<K, V>(node: Node<K, V>, measure: (value: V) => number, cache: WeakMap<object, number>): number {
-  if (node.type === 'leaf') return measure(node.value);
+  if ('key' in node) return measure(node.value);
   const cached = cache.get(node);
   if (cached !== undefined) return cached;
   let min = Number.POSITIVE_INFINITY;
-  for (const child of node.type === 'branch' ? node.children : node.leaves)
-    min = Math.min(min, findMin(child, measure, cache));
+  for (const child of listChildren(node)) min = Math.min(min, findMin(child, measure, cache));
   cache.set(node, min);
   return min;
 }
@@ -185,12 +180,12 @@ export class PersistentMap<K extends MapKey, V> implements Iterable<[K, V]> {
   private find(hash: number, key: K): Leaf<K, V> | undefined {
     let node = this.root;
     if (node === undefined) return undefined;
-    for (let shift = 0; node.type === 'branch'; shift += BITS_PER_LEVEL) {
+    for (let shift = 0; isBranch(node); shift += BITS_PER_LEVEL) {
       const bit = slotBit(hash, shift);
-      if ((node.bitmap & bit) === 0) return undefined;
-      node = node.children[countBits(node.bitmap & (bit - 1))] as Node<K, V>;
+      if ((node[0] & bit) === 0) return undefined;
+      node = node[getChildIndex(node[0], bit)] as Node<K, V>;
     }
-    if (node.type === 'leaf') return node.key === key ? node : undefined;
+    if ('key' in node) return node.key === key ? node : undefined;
     return node.leaves.find((leaf) => leaf.key === key);
   }
 
@@ -205,11 +200,11 @@ export class PersistentMap<K extends MapKey, V> implements Iterable<[K, V]> {
   /** Returns `this` if the key already has this value (by `Object.is`). */
   set(key: K, value: V): PersistentMap<K, V> {
     const hash = hashKey(key);
-    const leaf = createLeaf(hash, (key === 0 ? 0 : key) as K, value);
+    const leaf = { key: (key === 0 ? 0 : key) as K, value };
     if (this.root === undefined) return new PersistentMap<K, V>(leaf, 1);
     const existing = this.find(hash, key);
     if (existing !== undefined && Object.is(existing.value, value)) return this;
-    return new PersistentMap(insert(this.root, leaf, 0), existing === undefined ? this.size + 1 : this.size);
+    return new PersistentMap(insert(this.root, leaf, hash, 0), existing === undefined ? this.size + 1 : this.size);
   }
 
   /** Returns `this` if the key is absent. */

@@ -18,6 +18,8 @@ export type SimulationOptions = KernelRunOptions & {
   readonly start?: Json | undefined;
   /** The next event after this many throws an `EventLimitError`. Unlimited if absent. */
   readonly maxEvents?: number | undefined;
+  /** Called at the first event, and then after every `PROGRESS_EVENTS`. */
+  readonly onProgress?: (simulation: Simulation) => void;
 };
 
 /** A run needs more events than its `maxEvents`. Unlike an `InvariantError`, it is no bug. */
@@ -44,6 +46,8 @@ const SEED_LIMIT = 4_294_967_296;
 /** More events than this at one instant indicate a zero-delay loop, which would hang the page or the CLI. */
 const MAX_EVENTS_PER_INSTANT = 200_000;
 
+const PROGRESS_EVENTS = 1_024;
+
 /** Creates a run at time 0. All processes have booted, in natural address order, and no event has been executed. */
 export function createSimulation(options: SimulationOptions): Simulation {
   return new Simulation(options);
@@ -53,6 +57,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
 export class Simulation {
   private readonly run: KernelRun;
   private readonly maxEvents: number;
+  private readonly onProgress: SimulationOptions['onProgress'];
   private script: readonly ScriptEntry[];
   private scriptIndex = 0;
   /** Only for the loop guard. It is not part of the run's state, so `restore` resets it. */
@@ -66,6 +71,7 @@ export class Simulation {
     this.run = new KernelRun(options);
     this.script = options.script;
     this.maxEvents = options.maxEvents ?? Number.POSITIVE_INFINITY;
+    this.onProgress = options.onProgress;
     reconcileProcesses(this.run, ROOT_CAUSE, getStartDisks(options));
   }
 
@@ -193,6 +199,7 @@ export class Simulation {
     run.nowMicros = at;
     run.lastEventMicros = at;
     if (++run.eventCount > this.maxEvents) throw new EventLimitError(this.maxEvents, at);
+    if (run.eventCount % PROGRESS_EVENTS === 1) this.onProgress?.(this);
   }
 }
 

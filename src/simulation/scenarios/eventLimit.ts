@@ -6,8 +6,8 @@ import { formatCount } from '../../format/format.ts';
  * Raft has 40 million events. The limits count events, so a run stops at the same moment on every machine.
  */
 
-/** A plain run keeps about 100 bytes for each event. An hour at the highest arrival rate fits. */
-export const MAX_EVENTS = 5_000_000;
+/** A plain run keeps 20 to 200 bytes for each event. An hour at the highest arrival rate fits. */
+export const MAX_EVENTS = 10_000_000;
 
 /** The page also keeps the event log, which makes about 350 bytes for each event. An hour of Raft fits. */
 export const MAX_PLAYED_EVENTS = 2_000_000;
@@ -29,6 +29,17 @@ export const MAX_TRIAL_EVENTS = 20_000;
 
 export type EventLimit = { readonly maxEvents: number; readonly atMicros: number };
 
-export const describeEventLimit = ({ maxEvents, atMicros }: EventLimit): string =>
-  `This run reaches the limit of ${formatCount(maxEvents)} events at ${formatDuration(atMicros)}: ` +
-  'shorten it, or give it fewer jobs and longer intervals.';
+/** A round duration that ends before this time. */
+export function getShorterMs(micros: number): number {
+  const ms = Math.max(1, Math.ceil(micros / 1_000) - 1);
+  return ms < 10_000 ? ms : ms - (ms % 1_000);
+}
+
+const adviseFewerEvents = () => 'To get further, give it fewer jobs and longer intervals.';
+
+/** `advise` gets a duration that fits within the limit. */
+export const describeEventLimit = (
+  { maxEvents, atMicros }: EventLimit,
+  advise: (shorterMs: number) => string = adviseFewerEvents,
+): string =>
+  `This run reaches the limit of ${formatCount(maxEvents)} events at ${formatDuration(atMicros)}. ${advise(getShorterMs(atMicros))}`;

@@ -2,11 +2,12 @@ import { useEffect, useRef, useState } from 'react';
 import { describeFruitlessSearch } from '../../../analysis/descriptions.ts';
 import { getDefaultFaultMix } from '../../../analysis/randomFaults.ts';
 import type { ShrunkRun } from '../../../analysis/worker.ts';
-import { describeEventLimit, type EventLimit } from '../../../simulation/scenarios/eventLimit.ts';
+import type { EventLimit } from '../../../simulation/scenarios/eventLimit.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { Button } from '../../../ui/index.ts';
 import { getEventLimit, requestAnalysis } from '../../session/analysis/analysisClient.ts';
 import { useSession } from '../../session/useSession.ts';
+import { describeError } from './describeError.ts';
 import styles from './FaultSweep.module.css';
 
 /** The search pauses after this many runs: random search finds most failures early, and some never. */
@@ -76,7 +77,7 @@ export function RandomFaultSearch({ run, onOpen }: RandomFaultSearchProps) {
         <p role="status">
           {search.state === 'failed'
             ? search.limit
-              ? describeEventLimit(search.limit)
+              ? describeError(search)
               : 'The search ended with an error.'
             : describeFruitlessSearch(search.runCount, mix)}
         </p>

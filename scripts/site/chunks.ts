@@ -55,7 +55,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'failures/formulas.ts',
     'simulation/invariants/probability.ts',
     // A shape that only one world draws stays in that world's chunk.
-    ...toShapePaths('chevron', 'disc', 'floor', 'key', 'worker', 'envelope'),
+    ...toShapePaths('chevron', 'disc', 'floor', 'key', 'worker', 'envelope', 'rowParts'),
     'scene/arranging.ts',
     'narration/kernelSentences.ts',
   ],
@@ -102,7 +102,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
       'resultStore.actions',
       'resultStore.machine',
     ].map((name) => `worlds/shared/model/${name}.ts`),
-    ...toShapePaths('heading', 'laneWorker', 'nameHandle', 'pile', 'rowParts', 'shelf', 'tally'),
+    ...toShapePaths('heading', 'laneWorker', 'nameHandle', 'pile', 'shelf', 'tally'),
     'worlds/shared/picture/album.ts',
   ],
   ...Object.fromEntries(WORLD_IDS.map((id) => [id, [`worlds/${id}/play.ts`]])),

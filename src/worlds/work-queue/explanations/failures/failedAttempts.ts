@@ -202,13 +202,13 @@ export function getTransientFailures(run: WorkQueueEvidence): readonly WorkQueue
 }
 
 /** The share of attempts that fail by chance: the setting if that is behind them, or else as measured. */
-export function getTransientRate(run: WorkQueueEvidence): number {
+export const getTransientRate = oncePerRun((run): number => {
   const failures = getTransientFailures(run);
   if (failures.length === 0) return 0;
   const isSet = failures.every((attempt) => getFailureReason(attempt) === TRANSIENT_REASON);
   if (isSet) return run.getParametersAt(failures.at(-1)!.fromMs).failureProbability;
   return failures.length / (failures.length + run.all('workFinished').length);
-}
+});
 
 /** The ids of the jobs that were dead-lettered, or deleted without a result. */
 const getGivenUpIds = oncePerRun((run): ReadonlySet<number> => {

@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { parseTable } from '../../src/log-parser/formats/table/table.ts';
 import { importLog } from '../../src/log-parser/importLog.ts';
+import { readLog } from '../../src/log-parser/readLog.ts';
 
 test('quoted cells keep their separators, quotes and line breaks, and rows keep their lines', () => {
   const text = 'job_id,error,started_at\r\na,"x, ""y""\r\nz",10:00:00\r\n\r\nb,5" disk,10:00:01,\rc,"",10:00:02';
@@ -26,4 +27,20 @@ test('a burst of more jobs than a run holds is cut to the limit, and the progres
   // The bar also moves during the passes over the rows.
   expect(new Set(shares).size).toBeGreaterThan(8);
   expect(shares).toEqual(shares.toSorted((a, b) => a - b));
+});
+
+describe('JSON with more fields than the limit of 200 columns', () => {
+  const extra = Object.fromEntries(Array.from({ length: 251 }, (_, index) => [`tag${index}`, 'x']));
+  const job = { job_id: 'a', started_at: '2026-03-09 10:15:00.100', finished_at: '2026-03-09 10:15:00.400' };
+  const namesLimit = expect.stringContaining('200 columns');
+
+  test('names the limit if a needed column lies beyond it', () => {
+    expect(readLog(JSON.stringify({ ...extra, ...job }))).toMatchObject({ problem: { sentence: namesLimit } });
+  });
+
+  test('is read with a warning if the needed columns come first', () => {
+    expect(readLog(JSON.stringify({ ...job, ...extra }))).toMatchObject({
+      warnings: expect.arrayContaining([namesLimit]),
+    });
+  });
 });

@@ -1,3 +1,4 @@
+import { formatCount } from '../../format/format.ts';
 import type { Assumption, Refusal } from './types.ts';
 
 /** One key of a file, with its value as text. A list's items are joined by commas. */
@@ -28,8 +29,14 @@ export class FileRefusal extends Error {
   }
 }
 
-export const tooComplex = (line: number): FileRefusal =>
-  new FileRefusal('size', line, 'is nested too deeply or expands too far: give only the client’s settings.');
+export const overLimit = (line: number, limit: number, unit: string): FileRefusal =>
+  new FileRefusal(
+    'size',
+    line,
+    `is beyond the limit of ${formatCount(limit)} ${unit}: give only the client’s settings.`,
+  );
+
+export const tooDeep = (line: number): FileRefusal => overLimit(line, MAX_DEPTH, 'levels of nesting');
 
 export const unrenderedTemplate = (line: number): FileRefusal =>
   new FileRefusal(

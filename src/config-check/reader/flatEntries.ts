@@ -1,4 +1,13 @@
-import { type ConfigEntry, MAX_DEPTH, MAX_KEY_LENGTH, readFlags, splitWords, tooComplex, unquote } from './entry.ts';
+import {
+  type ConfigEntry,
+  MAX_DEPTH,
+  MAX_KEY_LENGTH,
+  overLimit,
+  readFlags,
+  splitWords,
+  tooDeep,
+  unquote,
+} from './entry.ts';
 
 export const COMMENT_OR_BLANK = /^\s*(#|!|;|\/\/|$)/;
 const ASSIGNMENT =
@@ -54,7 +63,7 @@ export function readFlatDocuments(lines: readonly string[], hasTrailingComments:
     else if (!isAssignment && flags.length > 0) for (const flag of flags) entries.push(flag);
     else {
       const key = [section, ...blocks, name].filter(Boolean).join('.');
-      if (key.length > MAX_KEY_LENGTH) throw tooComplex(line);
+      if (key.length > MAX_KEY_LENGTH) throw overLimit(line, MAX_KEY_LENGTH, 'characters in a key');
       const closer = isAssignment ? findCloser(rest) : undefined;
       const value = closer === undefined ? rest : rest + takeUntil(closer);
       // A shell ignores a comment after a variable. In a properties file it is part of the value.
@@ -65,7 +74,7 @@ export function readFlatDocuments(lines: readonly string[], hasTrailingComments:
       const text = unquote(uncommented.trim().replace(/[,;]$/, ''));
       entries.push({ key, text, line });
     }
-    if (blocks.length > MAX_DEPTH) throw tooComplex(line);
+    if (blocks.length > MAX_DEPTH) throw tooDeep(line);
   }
   return documents;
 }

@@ -1,4 +1,4 @@
-import { type ConfigEntry, MAX_DEPTH, MAX_KEY_LENGTH, readFlags, splitWords, tooComplex } from './entry.ts';
+import { type ConfigEntry, MAX_DEPTH, MAX_KEY_LENGTH, overLimit, readFlags, splitWords, tooDeep } from './entry.ts';
 import { readHookTime } from './preStopHook.ts';
 import type { Spend, Tree } from './tree.ts';
 import { REFERENCE } from './values.ts';
@@ -38,7 +38,9 @@ export function flatten(root: Tree, spend: Spend): ConfigEntry[] {
   function visit(tree: Tree, key: string, path: string, context: Context, depth: number): void {
     const { line } = tree;
     spend(line, 'text' in tree ? 1 + Math.floor(tree.text.length / 100) : 1);
-    if (depth > MAX_DEPTH || path.length + key.length > 2 * MAX_KEY_LENGTH) throw tooComplex(line);
+    if (depth > MAX_DEPTH) throw tooDeep(line);
+    if (path.length + key.length > 2 * MAX_KEY_LENGTH)
+      throw overLimit(line, 2 * MAX_KEY_LENGTH, 'characters in a key and its parents');
     if ('text' in tree) return void (tree.isNull || entries.push({ ...context, key, text: tree.text, line }));
     // A variable belongs to the container or service around its list.
     const inVariables = {

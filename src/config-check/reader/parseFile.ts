@@ -1,5 +1,7 @@
 // The package's main file is UMD, which bundlers can't follow.
+
 import { stripComments } from 'jsonc-parser/lib/esm/main.js';
+import { formatCount } from '../../format/format.ts';
 import { type ConfigEntry, FileRefusal, readFlags, splitWords, unrenderedTemplate } from './entry.ts';
 import { COMMENT_OR_BLANK, readFlatDocuments } from './flatEntries.ts';
 import { flatten, HOOK_COMMAND, toHookEntry } from './flatten.ts';
@@ -16,6 +18,8 @@ export type ParsedFile = ConfigFile & {
   /** Empty unless it is YAML or JSON. */
   readonly trees: readonly Tree[];
   readonly hasTabs: boolean;
+  /** The limits at which a reader has stopped, such as “50 profiles”. Copies of the file share them. */
+  readonly exceededLimits: Set<string>;
   /** The keys of each document. Flattening a large template is too much work, so it throws a `FileRefusal`. */
   getDocuments(): readonly (readonly ConfigEntry[])[];
 };
@@ -87,7 +91,16 @@ export function parseFile({ name, text: source }: ConfigFile, stack: string | un
     type,
   );
   const text = lines.join('\n');
-  const file = { name, text, baseName, isCSharp: false, trees: [], hasTabs: false, getDocuments: () => [] };
+  const file = {
+    name,
+    text,
+    baseName,
+    isCSharp: false,
+    trees: [],
+    hasTabs: false,
+    exceededLimits: new Set<string>(),
+    getDocuments: () => [],
+  };
   // Pasted text has no extension that tells its language.
   const pastedCode = name === UNNAMED ? text.replace(COMMENT, '') : '';
   if (type === 'cs' || CSHARP_CONFIG.test(pastedCode)) return { ...file, isCSharp: true };
@@ -214,4 +227,10 @@ function expand(entry: ConfigEntry, lines: readonly string[]): readonly ConfigEn
   if (!/(^|\s)-[-D]\w/.test(text)) return [entry];
   const flags = readFlags(splitWords(text, isLiteralBlock ? line + 1 : line));
   return [entry, ...flags.map((flag) => ({ ...entry, ...flag }))];
+}
+
+/** The first `limit` items. If there are more, the user is told. */
+export function takeWithinLimit<T>(file: ParsedFile, items: readonly T[], limit: number, unit: string): readonly T[] {
+  if (items.length > limit) file.exceededLimits.add(`${formatCount(limit)} ${unit}`);
+  return items.slice(0, limit);
 }

@@ -8,7 +8,7 @@ import { type ParsedFile, parseFile } from './parseFile.ts';
 import { readCSharpConsumers } from './readers/csharp.ts';
 import { readLeases, readWorkloads } from './readers/kubernetes.ts';
 import { isTemplate, readQueueTriggers } from './readers/lambda.ts';
-import { inlineIncludes, refuseMissingIncludes } from './readers/serverlessIncludes.ts';
+import { checkServiceSize, inlineIncludes, refuseMissingIncludes } from './readers/serverlessIncludes.ts';
 import { readSpringConsumers } from './readers/spring.ts';
 import type { ConfigFile, Refusal, StackKeys, Subject } from './types.ts';
 import { CSHARP_FORMS, refuseUncovered } from './uncovered.ts';
@@ -74,6 +74,7 @@ export function readSubjects(
   const subjects = stacks
     .flatMap((stack) => READERS[stack.id]?.(files, stack) ?? [])
     .map((subject): Subject => ({ ...subject, isRecognised: true }));
+  for (const file of files) for (const root of file.trees.filter(isTemplate)) checkServiceSize(file, root);
   const hasCSharp = files.some(({ isCSharp }) => isCSharp);
   const forGivenFiles = (stack: StackKeys): StackKeys =>
     hasCSharp ? { ...stack, elsewhere: stack.elsewhereWithCSharp ?? stack.elsewhere } : stack;
@@ -94,6 +95,10 @@ export function readSubjects(
     const { file, line } = subjects[MAX_SUBJECTS]!;
     const predicate = `is beyond the first ${MAX_SUBJECTS} things to check: give fewer files, or a part of this one.`;
     refusals.push(refuseFile(file, 'size', predicate, line));
+  } else {
+    for (const { name, exceededLimits } of files)
+      for (const limit of exceededLimits)
+        refusals.push(refuseFile(name, 'size', `is only read up to the limit of ${limit}: give the rest separately.`));
   }
   const notes = files.flatMap(({ name, hasTabs }) =>
     hasTabs

@@ -1,5 +1,5 @@
 import { Composer, type CST, isAlias, isMap, isScalar, Lexer, LineCounter, type ParsedNode, Parser } from 'yaml';
-import { FileRefusal, MAX_DEPTH, tooComplex, unrenderedTemplate } from './entry.ts';
+import { FileRefusal, MAX_DEPTH, overLimit, tooDeep, unrenderedTemplate } from './entry.ts';
 import { REFERENCE } from './values.ts';
 
 /** CloudFormation's `!Ref X` and `{ "Fn::GetAtt": … }`. `name` has no `Fn::`. */
@@ -40,7 +40,7 @@ export function createBudget(): Spend {
   let spent = 0;
   return (line, count = 1) => {
     spent += count;
-    if (spent > MAX_NODES) throw tooComplex(line);
+    if (spent > MAX_NODES) throw overLimit(line, MAX_NODES, 'values, counting each use of an alias');
   };
 }
 
@@ -71,7 +71,8 @@ export function readTrees(source: string): Trees {
     tokens.push(...parser.next(lexeme));
     // White space and the lexer's own markers sort first.
     if (lexeme >= '!') lexemes++;
-    if (parser.stack.length > MAX_DEPTH || lexemes > MAX_LEXEMES) throw tooComplex(getLine(parser.offset));
+    if (parser.stack.length > MAX_DEPTH) throw tooDeep(getLine(parser.offset));
+    if (lexemes > MAX_LEXEMES) throw overLimit(getLine(parser.offset), MAX_LEXEMES, 'tokens of YAML or JSON');
     const last = tokens.at(-1);
     if (last?.type === 'error') throw syntaxError(getLine(last.offset));
   }

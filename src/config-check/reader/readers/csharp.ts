@@ -164,7 +164,7 @@ function findConsumers(sources: readonly Source[], isConfigured: (consumer: Cons
     .slice(0, MAX_DERIVED_CLASSES);
   const types = [CONFIG_TYPE, ...derived.map(({ name }) => name)];
   const created = sources.flatMap((source) => {
-    const sites = findSites(source.masked, types);
+    const sites = findSites(source.file, source.masked, types);
     return sites.map((site): Consumer => {
       const uses = findUses(source.masked, site, sites);
       return { source, start: site.start, site, uses, lineage: getLineage(site.type, derived) };

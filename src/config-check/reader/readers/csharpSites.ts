@@ -1,3 +1,4 @@
+import { type ParsedFile, takeWithinLimit } from '../parseFile.ts';
 import { findBody } from './csharpClasses.ts';
 import { type Range, splitBrackets } from './csharpText.ts';
 
@@ -56,30 +57,29 @@ function findTargetType(masked: string, start: number, declarations: readonly De
   return namesakes.find(({ type }) => new RegExp(`\\b${type}\\??$`).test(before))?.type;
 }
 
-export function findSites(masked: string, types: readonly string[]): Site[] {
+export function findSites(file: ParsedFile, masked: string, types: readonly string[]): Site[] {
   const declarations = findDeclarations(masked, types);
   const creation = new RegExp(`\\bnew(?:\\s+(?:global::)?(?:\\w+\\.){0,9}(${types.join('|')})\\b|(?=\\s*\\())`, 'g');
-  return [...masked.matchAll(creation)]
+  const creations = [...masked.matchAll(creation)]
     .slice(0, MAX_CREATIONS)
     .flatMap(({ index: start, 0: text, 1: named }) => {
       const type = named ?? findTargetType(masked, start, declarations);
       return type === undefined ? [] : { type, start, typeEnd: start + text.length };
-    })
-    .slice(0, MAX_SITES)
-    .flatMap(({ type, start, typeEnd }) => {
-      let end = typeEnd;
-      const readBrackets = (bracket: string) => {
-        const open = end + masked.slice(end, end + CONTEXT_LENGTH).search(/\S|$/);
-        if (masked[open] !== bracket) return [];
-        const brackets = splitBrackets(masked, open);
-        end = brackets?.end ?? end;
-        return brackets?.items;
-      };
-      const parameters = readBrackets('(');
-      const members = readBrackets('{');
-      const variable = TARGET.exec(getContext(masked, start))?.[1];
-      return parameters && members ? { type, start, end, variable, hasArguments: parameters.length > 0, members } : [];
     });
+  return takeWithinLimit(file, creations, MAX_SITES, 'consumer configurations').flatMap(({ type, start, typeEnd }) => {
+    let end = typeEnd;
+    const readBrackets = (bracket: string) => {
+      const open = end + masked.slice(end, end + CONTEXT_LENGTH).search(/\S|$/);
+      if (masked[open] !== bracket) return [];
+      const brackets = splitBrackets(masked, open);
+      end = brackets?.end ?? end;
+      return brackets?.items;
+    };
+    const parameters = readBrackets('(');
+    const members = readBrackets('{');
+    const variable = TARGET.exec(getContext(masked, start))?.[1];
+    return parameters && members ? { type, start, end, variable, hasArguments: parameters.length > 0, members } : [];
+  });
 }
 
 export type Use = { readonly offset: number; readonly member: string | undefined; readonly isAssigned: boolean };

@@ -1,7 +1,7 @@
 import { sumBy } from '../../../utils/math.ts';
 import { MAX_CONFIG_BYTES, refuseFile } from '../decode.ts';
-import { type ConfigEntry, readFlags, splitWords, tooComplex } from '../entry.ts';
-import { isSidekiqConfig, type ParsedFile } from '../parseFile.ts';
+import { type ConfigEntry, overLimit, readFlags, splitWords } from '../entry.ts';
+import { isSidekiqConfig, type ParsedFile, takeWithinLimit } from '../parseFile.ts';
 import { readHookTime } from '../preStopHook.ts';
 import type { Variables, Word } from '../shell.ts';
 import { get, getItems, getText, type Tree } from '../tree.ts';
@@ -28,6 +28,7 @@ import { type ContainerCommand, findSidekiqStarts, mayHideSidekiq, suggestsSidek
 const WORKLOAD_KINDS = ['Deployment', 'StatefulSet', 'DaemonSet', 'Pod'];
 /** Bounds what aliases can multiply. */
 const MAX_ITEMS = 1_000;
+const MAX_CONTAINERS = 50;
 
 type Workload = {
   readonly file: string;
@@ -41,10 +42,14 @@ type Workload = {
 const getSome = (tree: Tree | undefined) => getItems(tree).slice(0, MAX_ITEMS);
 
 function findWorkloads(files: readonly ParsedFile[], isAnyKind: boolean): Workload[] {
-  const workloads = files.flatMap(({ name: file, trees }) =>
+  const workloads = files.flatMap((parsed) =>
     // `kubectl get -o yaml` prints a list.
-    trees
-      .flatMap((tree) => (get(tree, 'items') ? getSome(get(tree, 'items')) : [tree]))
+    parsed.trees
+      .flatMap((tree) =>
+        get(tree, 'items')
+          ? takeWithinLimit(parsed, getItems(get(tree, 'items')), MAX_ITEMS, 'items in a list')
+          : [tree],
+      )
       .flatMap((tree) => {
         const spec = get(tree, 'spec', 'jobTemplate', 'spec') ?? get(tree, 'spec');
         const pod = get(spec, 'template', 'spec') ?? spec;
@@ -53,12 +58,12 @@ function findWorkloads(files: readonly ParsedFile[], isAnyKind: boolean): Worklo
         if (!hasPods || !(isAnyKind || WORKLOAD_KINDS.includes(kind))) return [];
         const name = toName(getText(get(tree, 'metadata', 'name'))) ?? 'workload';
         return {
-          file,
+          file: parsed.name,
           line: tree.line,
           name,
           kind,
           pod: pod!,
-          containers: getItems(get(pod, 'containers')).slice(0, 50),
+          containers: takeWithinLimit(parsed, getItems(get(pod, 'containers')), MAX_CONTAINERS, 'containers in a pod'),
         };
       }),
   );
@@ -253,7 +258,7 @@ export function readWorkloads(files: readonly ParsedFile[], stack: StackKeys, { 
 }
 
 function refuseWorkload({ file, line, name }: Workload, stack: StackKeys): Subject {
-  const refusal = refuseFile(file, 'size', tooComplex(line).message, line);
+  const refusal = refuseFile(file, 'size', overLimit(line, MAX_CONFIG_BYTES, 'characters of commands').message, line);
   const values = stack.fields.map((field) => unknownValue(field, field.rows[0].keys[0]!, 'it was not read'));
   return { stack: stack.id, name, file, line, values, refusal };
 }

@@ -1,6 +1,7 @@
 import { formatList } from '../../../utils/text.ts';
 import { refuseFile } from '../decode.ts';
 import type { ParsedFile } from '../parseFile.ts';
+import { takeWithinLimit } from '../parseFile.ts';
 import { get, getItems, getPairs, getText, type Tree } from '../tree.ts';
 import type { Refusal } from '../types.ts';
 import { MAX_TRIGGERS } from './templateQueues.ts';
@@ -88,6 +89,14 @@ export const listFunctions = (root: Tree): readonly (readonly [string, Tree])[] 
   listFunctionMaps(root)
     .flatMap((map) => getPairs(map).slice(0, MAX_TRIGGERS))
     .slice(0, MAX_TRIGGERS);
+
+/** The readers stop at `MAX_TRIGGERS`, which must not pass for a complete check. */
+export function checkServiceSize(file: ParsedFile, root: Tree): void {
+  const maps = [get(root, 'functions'), ...getItems(get(root, 'functions')).slice(0, MAX_TRIGGERS + 1)];
+  const functions = maps.flatMap((map) => getPairs(map).slice(0, MAX_TRIGGERS + 1));
+  for (const [, definition] of takeWithinLimit(file, functions, MAX_TRIGGERS, 'functions'))
+    takeWithinLimit(file, getItems(get(definition, 'events')), MAX_TRIGGERS, 'events of a function');
+}
 
 const formatInclude = ({ path, address }: Include): string =>
   address.length === 0 ? path : `${address.join('.')} in ${path}`;

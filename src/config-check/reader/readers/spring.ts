@@ -1,5 +1,6 @@
 import { normalizeKey } from '../../../vendors/lookup.ts';
 import type { ParsedFile } from '../parseFile.ts';
+import { takeWithinLimit } from '../parseFile.ts';
 import type { Definition, Field, FieldValue, IgnoredKey, StackKeys, Subject } from '../types.ts';
 import { absentValue, agreeOn, type Found, readValue, resolvePlaceholder, toDefinition, toName } from '../values.ts';
 import { checkGroupProtocol, findIntendedField, getClientRow, getKafkaNotes, getReferencedNames } from './kafka.ts';
@@ -88,7 +89,8 @@ function readApplication(files: readonly ParsedFile[], stack: StackKeys): Subjec
     ({ fileProfile, entries }) => !fileProfile && entries.some(({ key }) => key.includes('.')),
   );
 
-  const choices = [...new Set(getProfileChoices(documents))].slice(0, MAX_PROFILES).flatMap((choice) => {
+  const profiles = takeWithinLimit(files[0]!, [...new Set(getProfileChoices(documents))], MAX_PROFILES, 'profiles');
+  const choices = profiles.flatMap((choice) => {
     const active = choice === '' ? ['default'] : splitProfiles(choice);
     const entries = documents
       .filter(

@@ -14,6 +14,7 @@ type OtherLines = { readonly all: number[]; readonly failures: Set<number> };
 
 /** A limit is needed because keys may themselves be data. */
 const MAX_COLUMNS = 200;
+const COLUMN_LIMIT_NOTE = `This log’s JSON has more fields than the limit of ${MAX_COLUMNS} columns, so the later ones aren’t read. Export fewer fields.`;
 
 /** Finds an array of objects: the value itself, or one of its properties. */
 function findObjectArray(value: unknown): readonly unknown[] | undefined {
@@ -110,6 +111,7 @@ class TableBuilder {
   private readonly columns = new Map<string, number>();
   private readonly lines: number[] = [];
   private readonly packedRows: string[] = [];
+  private isOverLimit = false;
 
   add(line: number, entry: unknown): void {
     const { columns } = this;
@@ -117,7 +119,8 @@ class TableBuilder {
     forEachField(entry, (name, text) => {
       if (!columns.has(name) && columns.size < MAX_COLUMNS) columns.set(name, columns.size);
       const column = columns.get(name);
-      if (column !== undefined) cells[column] = text.replaceAll(CELL_SEPARATOR, '').trim();
+      if (column === undefined) this.isOverLimit = true;
+      else cells[column] = text.replaceAll(CELL_SEPARATOR, '').trim();
     });
     this.lines.push(line);
     this.packedRows.push(cells.join(CELL_SEPARATOR));
@@ -130,7 +133,7 @@ class TableBuilder {
       while (cells.length < headers.length) cells.push('');
       return cells;
     });
-    return { headers, rowLabel, rows };
+    return { headers, rowLabel, rows, columnLimitNote: this.isOverLimit ? COLUMN_LIMIT_NOTE : undefined };
   }
 }
 
@@ -148,5 +151,12 @@ export function expandJsonColumns(table: Table): Table {
     ...table.rows.getCells(index),
     ...inner.rows.getCells(index),
   ]);
-  return { ...table, headers: [...table.headers, ...inner.headers], firstNestedColumn: table.headers.length, rows };
+  const columnLimitNote = table.columnLimitNote ?? inner.columnLimitNote;
+  return {
+    ...table,
+    headers: [...table.headers, ...inner.headers],
+    firstNestedColumn: table.headers.length,
+    rows,
+    columnLimitNote,
+  };
 }

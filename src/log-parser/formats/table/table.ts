@@ -17,6 +17,8 @@ export type Table = {
   readonly firstNestedColumn?: number;
   /** The numbers of the lines between JSON lines, and of those among them that look like a failure. */
   readonly otherLines?: { readonly all: readonly number[]; readonly failures: ReadonlySet<number> } | undefined;
+  /** Says that columns were left out, if they were. */
+  readonly columnLimitNote?: string | undefined;
   /** Warnings for the user. */
   readonly warnings?: readonly string[];
 };

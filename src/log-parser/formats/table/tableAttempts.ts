@@ -36,7 +36,8 @@ export function parseTableAttempts(
   if (missing !== undefined) {
     const names = table.headers.slice(0, MAX_LISTED_COLUMNS).map(describeValue).join(', ');
     const more = table.headers.length > MAX_LISTED_COLUMNS ? ' …' : '';
-    throw new LogParseError('columns', `No column seems to say ${missing}. The columns are ${names}${more}.`);
+    const subject = table.columnLimitNote ? 'None of the others' : 'No column';
+    throw new LogParseError('columns', `${subject} seems to say ${missing}. The columns are ${names}${more}.`);
   }
   const report = new ReportBuilder();
   const cells = createCellReader(table, columns, choices, report, onProgress);

@@ -25,7 +25,7 @@ export default function FileImport({ file, onClose }: { readonly file: File; rea
       isCancelled = true;
     };
   }, [file]);
-  if (importedLog) return <LogImportDialog logFile={importedLog} onClose={onClose} />;
+  if (importedLog) return <LogImportDialog logFile={importedLog} openOtherFile={openFile} onClose={onClose} />;
   // A dialog, because the file may have been dropped anywhere on a long page.
   return (
     error && (

@@ -1,5 +1,7 @@
+// Unlike jsdom's, it can be read.
+import { File } from 'node:buffer';
 import { fireEvent, render, screen } from '@testing-library/react';
-import { expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { ImportPage } from '../../src/app/pages/ImportPage.tsx';
 import { logSources } from '../../src/log-parser/file/logSources.ts';
 
@@ -17,4 +19,57 @@ it('offers a file and an example', () => {
   render(<ImportPage />);
   screen.getByRole('button', { name: /^Open a log/ });
   expect(screen.getByRole('link', { name: 'See an example' })).toHaveAttribute('href', '#/play?s=your-queue');
+});
+
+describe('a file that is dropped on a log’s report', () => {
+  const createLog = (prefix: string, jobCount: number) => {
+    const rows = Array.from({ length: jobCount }, (_, job) => `${prefix}-${job},10:15:0${job}.100,10:15:0${job}.400`);
+    return new File([['job_id,started_at,finished_at', ...rows].join('\n')], `${prefix}.csv`);
+  };
+  const drop = (file: File) => fireEvent.drop(window, { dataTransfer: { types: ['Files'], files: [file] } });
+  const findWorkers = () => screen.findByLabelText('Workers');
+  const getNamesSwitch = () => screen.getByRole('switch', { name: /Keep the names/, hidden: true });
+
+  async function openAndCorrect(file: File) {
+    render(<ImportPage />);
+    drop(file);
+    const workers = await findWorkers();
+    fireEvent.change(workers, { target: { value: '7' } });
+    fireEvent.blur(workers);
+    fireEvent.click(getNamesSwitch());
+    expect(getNamesSwitch()).toBeChecked();
+  }
+
+  it('starts afresh if it is another log', async () => {
+    await openAndCorrect(createLog('first', 3));
+    fireEvent.change(screen.getByLabelText('What finished_at means'), { target: { value: '' } });
+    drop(createLog('second', 5));
+    await screen.findAllByText(/^5 jobs/);
+    expect(await findWorkers()).toHaveDisplayValue('1');
+    expect(getNamesSwitch()).not.toBeChecked();
+  });
+
+  it.each([
+    ['scan.pdf', '%PDF-1.4\n\0\0'],
+    ['empty.csv', ''],
+    ['notes.log', 'Buy milk.\nCall the bank.\n'],
+  ])('gets a message and changes nothing if it is %s', async (name, content) => {
+    await openAndCorrect(createLog(`before-${name}`, 3));
+    drop(new File([content], name));
+    expect(await screen.findByRole('alert')).toHaveTextContent(name);
+    expect(await findWorkers()).toHaveDisplayValue('7');
+    expect(getNamesSwitch()).toBeChecked();
+  });
+
+  it('has its corrections again after the report was closed, until they are reset', async () => {
+    await openAndCorrect(createLog('again', 3));
+    fireEvent.click(screen.getByRole('button', { name: 'Close' }));
+    drop(createLog('again', 3));
+    expect(await findWorkers()).toHaveDisplayValue('7');
+    expect(getNamesSwitch()).not.toBeChecked();
+    fireEvent.click(screen.getByRole('button', { name: /^Reset/ }));
+    expect(await findWorkers()).toHaveDisplayValue('1');
+    fireEvent.click(screen.getByRole('button', { name: /^Bring back/ }));
+    expect(await findWorkers()).toHaveDisplayValue('7');
+  });
 });

@@ -22,15 +22,7 @@ export function WatchedFolder({ keepNames }: { readonly keepNames: boolean }) {
     }, controller);
     return () => controller.abort();
   }, [keepNames]);
-  return (
-    pendingLog && (
-      <LogImportDialog
-        key={`${pendingLog.name} ${pendingLog.bytes.length}`}
-        logFile={pendingLog}
-        onClose={() => setPendingLog(undefined)}
-      />
-    )
-  );
+  return pendingLog && <LogImportDialog logFile={pendingLog} onClose={() => setPendingLog(undefined)} />;
 }
 
 async function tryPlayLog({ name, bytes }: LogFile, keepNames: boolean, signal: AbortSignal): Promise<boolean> {

@@ -12,11 +12,15 @@ export type LogImport = {
   readonly progress: number | undefined;
 };
 
-/** Reads a log in a worker, again whenever the choices change. Unmounting cancels it. */
-export function useLogImport(bytes: Uint8Array, choices: ImportChoices): LogImport {
-  const [reading, setReading] = useState<Reading>();
+/**
+ * Reads a log in a worker, again whenever the choices change. Unmounting cancels it.
+ * `known` is the result for these choices, if the caller has it.
+ */
+export function useLogImport(bytes: Uint8Array, choices: ImportChoices, known?: ImportResult): LogImport {
+  const [reading, setReading] = useState<Reading | undefined>(known && { bytes, choices, result: known });
   const [progress, setProgress] = useState<number>();
   useEffect(() => {
+    if (known) return setReading({ bytes, choices, result: known });
     const controller = new AbortController();
     const { signal } = controller;
     setProgress(undefined);
@@ -25,7 +29,7 @@ export function useLogImport(bytes: Uint8Array, choices: ImportChoices): LogImpo
       (error) => signal.aborted || reportError(error),
     );
     return () => controller.abort();
-  }, [bytes, choices]);
+  }, [bytes, choices, known]);
   const ofThisFile = reading?.bytes === bytes ? reading : undefined;
   return { result: ofThisFile?.result, isReading: ofThisFile?.choices !== choices, progress };
 }

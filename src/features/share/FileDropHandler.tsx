@@ -9,6 +9,7 @@ import { LogImportDialog } from '../log-import/lazyLogImport.ts';
 import { useSessionStore } from '../session/useSession.ts';
 
 const fileOpener = lazyModule(() => import('./openFile.ts'));
+const openFile = async (file: File) => (await fileOpener.load()).openFile(file);
 
 /**
  * Opens a scenario file, exported picture or log that is dropped or pasted onto the player. Shows a notice if it is
@@ -59,5 +60,5 @@ export function FileDropHandler() {
       }),
     [session],
   );
-  return log && <LogImportDialog logFile={log} onClose={() => setLog(undefined)} />;
+  return log && <LogImportDialog logFile={log} openOtherFile={openFile} onClose={() => setLog(undefined)} />;
 }

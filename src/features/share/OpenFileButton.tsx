@@ -44,7 +44,9 @@ export function OpenFileButton({
           event.target.value = '';
         }}
       />
-      {log && <LogImportDialog logFile={log} onClose={() => setLog(undefined)} onOpened={onOpened} />}
+      {log && (
+        <LogImportDialog logFile={log} openOtherFile={openFile} onClose={() => setLog(undefined)} onOpened={onOpened} />
+      )}
       {errorMessage && (
         // Scroll to the error, which could be out of view in a small window.
         <div

@@ -12,7 +12,6 @@ import { checkScenario } from '../../simulation/scenarios/schema.ts';
 import type { Checked, Json } from '../../simulation/scenarios/types.ts';
 import { getLoadedPreset, loadCatalogue } from '../../state/catalogues.ts';
 import { createVerifiedLink } from '../../state/links.ts';
-import type { LogFile } from '../../state/logFile.ts';
 import { longRuns } from '../../state/longRuns.ts';
 import { createLessonKey, readLessons, saveLesson } from '../../state/savedLessons.ts';
 import { NewVersionError } from '../../ui/index.ts';
@@ -21,6 +20,8 @@ import { holdsWork, openWorkFile } from '../work/lazyWork.ts';
 import type { InputFile } from '../work/workFile.ts';
 import { withCurrentLibraryTexts } from './libraryTexts.ts';
 import { extractLinkFromPng } from './pictureLink.ts';
+
+export { readLogFile } from '../log-import/readLogFile.ts';
 
 /** Parses a file as JSON, without validating it as a scenario or lesson. */
 async function readJson(file: InputFile, name: string): Promise<Checked<Json>> {
@@ -35,13 +36,6 @@ async function loadWorld(content: Json): Promise<Checked<Catalogue>> {
   const world = getWorldIdFromInput(content);
   if (!world.ok) return world;
   return { ok: true, value: await loadCatalogue(world.value) };
-}
-
-/** Returns the file as a queue log, or undefined if it isn't one or is too large. `openFile` handles those. */
-export async function readLogFile(file: InputFile): Promise<LogFile | undefined> {
-  if (file.size > MAX_LOG_BYTES) return undefined;
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return isLog(file.name, bytes) ? { name: file.name, bytes } : undefined;
 }
 
 const IMAGE_PATTERN = /\.(?:png|jpe?g|webp|gif|avif)$/i;

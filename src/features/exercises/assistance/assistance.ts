@@ -4,6 +4,7 @@ import { lintKeymap } from '@codemirror/lint';
 import type { Extension } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { completeApi } from './apiCompletion.ts';
+import { newlineAfterCompleteWord } from './completionKeys.ts';
 import { helpTooltips } from './helpTooltips.ts';
 import { checkAgain, problemMarks } from './problemMarks.ts';
 import type { CodeApi } from './protocol.ts';
@@ -47,6 +48,7 @@ const loadTypesOnFocus = (api: CodeApi): Extension =>
 export const assistance = (api: CodeApi, { loadsTypes }: { readonly loadsTypes: boolean }): Extension => [
   problemMarks(api),
   keymap.of(lintKeymap),
+  newlineAfterCompleteWord,
   autocompletion({
     override: [completeWithTypes(api), ...[completeApi(api.entries), localCompletionSource].map(withoutTypes)],
     icons: false,

@@ -151,3 +151,13 @@ test('a program may take `sleep` from its clients', () => {
   const code = 'export async function worker({ sleep }) { await sleep(1); }';
   expect([...checkBasics('worker', code), ...checkTypes('worker', code)]).toEqual([]);
 });
+
+test.each([
+  'const c: Record<string, number> = {}; console.log(c.failed);',
+  'const c: { [name: string]: number } = {}; c.failed++;',
+  'const c: Partial<Record<string, number>> = {}; if (c.failed) return;',
+  'interface Counts { total?: number; [name: string]: number | undefined }\nfunction read(c: Counts) { return c.failed; }',
+  'const c: Record<string, number> = {}; const { failed } = c; console.log(failed);',
+])('any field of the learner’s own dictionary may be read: %s', (body) => {
+  expect(checkTypes('worker', withBody('worker', body))).toEqual([]);
+});

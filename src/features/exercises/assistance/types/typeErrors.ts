@@ -2,7 +2,7 @@ import ts from '@typescript/typescript6';
 import type { Problem } from '../protocol.ts';
 import { describeUnknown } from '../wording.ts';
 import { listNodes } from './annotate.ts';
-import { createTypeEvidence } from './evidence.ts';
+import { API_FILE, createTypeEvidence } from './evidence.ts';
 
 /*
  * Learners may write untyped JavaScript, so most of TypeScript's errors are about code that runs well. The editor shows
@@ -71,6 +71,14 @@ export function createErrorFilter(file: ts.SourceFile, checker: ts.TypeChecker):
     const isInUnion = type.isUnion() && type.types.some((part) => part.getProperty(node.getText()));
     if (ownFields.has(node.getText()) || isInUnion || !isCertain(owner)) return undefined;
     return { kind: 'unknown-member', sentence: describeUnknown(node.getText(), listFields(type)) };
+  };
+
+  /** An index signature of the learner's own, as in a `Record`, allows any field. Ours only allows their own fields. */
+  const unknownIndexedMember: Judge = (node, message) => {
+    const owner = ts.isPropertyAccessExpression(node.parent) ? node.parent.expression : node.parent.parent;
+    const signatures = checker.getIndexInfosOfType(getType(owner));
+    const isOurs = signatures.some(({ declaration }) => declaration?.getSourceFile().fileName === API_FILE);
+    return isOurs ? unknownMember(node, message) : undefined;
   };
 
   const neverEqual: Judge = (node) => {
@@ -147,7 +155,8 @@ export function createErrorFilter(file: ts.SourceFile, checker: ts.TypeChecker):
     // A variable that is used before its declaration, and an assignment to a constant.
     [[2448, 2588], (_, message) => typeError(message)],
     [[2304, 2552, 2662, 2663, 18004], unknownName],
-    [[2339, 2551, 4111], unknownMember],
+    [[2339, 2551], unknownMember],
+    [[4111], unknownIndexedMember],
     [[2349], (node, message) => (isCertain(node.parent) ? typeError(message) : undefined)],
     [[2353, 2561], unknownOption],
     [[2322, 2345, 2559, 2739, 2740, 2741, 2820], wrongValue],

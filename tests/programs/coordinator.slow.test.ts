@@ -99,3 +99,31 @@ test.each([
 ])('%s is refused with its value', async (call, ending) => {
   await expect(run('one-leader', STARTER.replace('storage.write(plan)', call))).rejects.toThrow(ending);
 });
+
+describe('a renewal timer for each job', () => {
+  const withTimer = (start: string, stop = '') =>
+    ONE_LEADER.solution
+      .replace('    const plan =', `    ${start}\n    const plan =`)
+      .replace('write(plan);', `write(plan);\n    ${stop}`);
+  const INTERVAL = 'const timer = setInterval(() => lock.renew(lease).catch(console.warn), 3000);';
+
+  test.each([
+    ['an interval', INTERVAL],
+    ['a loop', 'void (async () => { while (true) { await sleep(3000); await lock.renew(lease); } })();'],
+    [
+      'a timeout that sets itself',
+      'const again = () => setTimeout(() => lock.renew(lease).then(again), 2000); again();',
+    ],
+  ])('fails if it is %s that is never stopped', async (_, start) => {
+    const { harm, pattern } = await run('one-leader', withTimer(start));
+    expect(harm.cause?.id).toBe('leaked-timers');
+    expect(pattern).toBeUndefined();
+  });
+
+  test.each([
+    ['is stopped', withTimer(INTERVAL.replace('3000', '300'), 'clearInterval(timer);')],
+    ['fires only once', withTimer('setTimeout(() => lock.renew(lease), 8000);')],
+  ])('passes if it %s', async (_, code) => {
+    expect((await run('one-leader', code)).harm).toBeUndefined();
+  });
+});

@@ -7,6 +7,7 @@ import { LOCK_SERVICE } from '../../model/protocol/addresses.ts';
 import type { LeaderElection } from '../../model/types.ts';
 import { assignedOnce, assignedWithin } from './checks.ts';
 import { describeFencing, describeLease, describeRecovery, describeRenewal, describeStepDown } from './patterns.ts';
+import { noLeakedTimers } from './renewalTimers.ts';
 import { BAD_DAY, CUT_OFF, EARLY_FROZEN, FROZEN, LONG_JOB, ONE_LEADER } from './solutions.ts';
 
 type Script = readonly ScenarioEntry<LeaderElection>[];
@@ -87,7 +88,7 @@ export const levels: readonly Level<LeaderElection>[] = [
     parameters: { ...parameters, itemCount: 12 },
     // Some seeds hit the first job, so that a long lease for that job alone doesn't get through the next level.
     getScript: (seed) => [{ atMs: seed % 5 === 0 ? 3_200 : around(6_000, seed), do: 'crash', target: 'leader' }],
-    checks: [assignedOnce, assignedWithin(25)],
+    checks: [assignedOnce, assignedWithin(25), noLeakedTimers],
   },
   {
     id: 'long-job',
@@ -104,7 +105,7 @@ export const levels: readonly Level<LeaderElection>[] = [
     untilMs: 70_000,
     parameters: { ...parameters, itemCount: 1, prepareMs: 35_000 },
     getScript: () => [],
-    checks: [assignedOnce, assignedWithin(50)],
+    checks: [assignedOnce, assignedWithin(50), noLeakedTimers],
   },
   {
     id: 'cut-off',
@@ -123,7 +124,7 @@ export const levels: readonly Level<LeaderElection>[] = [
     // The long plan ends after the lease, but before a renewal times out and crashes the leader by luck.
     getParameters: (seed) => (isOdd(seed) ? { itemCount: 1, prepareMs: 30_000 } : {}),
     getScript: (seed) => [cutLeader(around(4_000, seed))],
-    checks: [assignedOnce, assignedWithin(70)],
+    checks: [assignedOnce, assignedWithin(70), noLeakedTimers],
   },
   {
     id: 'frozen',
@@ -144,7 +145,7 @@ export const levels: readonly Level<LeaderElection>[] = [
       const freeze = freezeLeader(around(8_500, seed));
       return isOdd(seed) ? [DELAY_WRITE, freeze] : [freeze];
     },
-    checks: [assignedOnce, assignedWithin(35)],
+    checks: [assignedOnce, assignedWithin(35), noLeakedTimers],
   },
   {
     id: 'bad-day',
@@ -161,7 +162,7 @@ export const levels: readonly Level<LeaderElection>[] = [
     untilMs: 190_000,
     parameters: { ...parameters, arrivalRatePerSecond: 0.2, itemCount: 19 },
     getScript: getBadDay,
-    checks: [assignedOnce, assignedWithin(90)],
+    checks: [assignedOnce, assignedWithin(90), noLeakedTimers],
   },
 ];
 

@@ -337,8 +337,10 @@ function isOutsideTheQueue(
   for (const queue of queues)
     for (const deadLetter of queue.outgoing.values()) if (matches(deadLetter.item.id)) return true;
   const deadLetterQueue = getProcess(view, DEAD_LETTER_QUEUE);
-  for (const copy of [deadLetterQueue?.data, deadLetterQueue?.disk])
-    for (const deadLetter of copy?.letters ?? []) if (matches(deadLetter.item.id)) return true;
+  // Memory and disk usually share one list, which can be long.
+  const [inMemory, onDisk] = [deadLetterQueue?.data?.letters, deadLetterQueue?.disk?.letters];
+  for (const letters of inMemory === onDisk ? [inMemory] : [inMemory, onDisk])
+    for (const deadLetter of letters ?? []) if (matches(deadLetter.item.id)) return true;
   for (const { message } of view.inFlight()) if (getCarriedIds(message).some(matches)) return true;
   for (const address of view.addresses()) {
     const { kind, status, state, data } = view.process(address)!;

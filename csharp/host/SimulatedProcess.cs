@@ -15,7 +15,6 @@ internal sealed class SimulatedProcess(LearnerCode code, Input start) : Synchron
     private const int MaxCallsPerStep = 200;
     private const int MaxRaftCallsPerStep = 1_000;
     private const int EndlessCallsFactor = 3;
-    private const string TooManyCalls = "This code keeps making calls without waiting. Is an `await` missing?";
     private const int MaxPostsPerStep = 100_000;
 
     [ThreadStatic]
@@ -48,6 +47,13 @@ internal sealed class SimulatedProcess(LearnerCode code, Input start) : Synchron
 
     private int MaxCalls => Raft is null ? MaxCallsPerStep : MaxRaftCallsPerStep;
 
+    private string DescribeCallLimit()
+    {
+        var isMostlyLogs = _calls.Count(call => call.Name == "log") > 0.9 * _calls.Count;
+        var advice = isMostlyLogs ? "Each logged line counts as a call, so log fewer." : "Is an `await` missing?";
+        return $"This code makes more calls without waiting than the limit of {MaxCalls}. {advice}";
+    }
+
     /// <summary>Inside a library, the stack may have no line of the learner's. Then it is that of the last call to end.</summary>
     public int GetCurrentLine() => code.Symbols.GetCurrentLine() is > 0 and var line ? line : _resumedLine;
 
@@ -74,7 +80,7 @@ internal sealed class SimulatedProcess(LearnerCode code, Input start) : Synchron
         _running = null;
         if (_calls.Count > MaxCalls)
         {
-            Protocol.RefuseAtLimit(TooManyCalls, _calls[MaxCalls].Line);
+            Protocol.RefuseAtLimit(DescribeCallLimit(), _calls[MaxCalls].Line);
         }
 
         return new Output([.. _calls], _exit);
@@ -91,7 +97,7 @@ internal sealed class SimulatedProcess(LearnerCode code, Input start) : Synchron
         // A step may go on past its limit on calls, which tells a long loop from an endless one.
         if (_calls.Count >= MaxCalls * EndlessCallsFactor)
         {
-            Protocol.Refuse(TooManyCalls, call.Line);
+            Protocol.Refuse(DescribeCallLimit(), call.Line);
         }
 
         _calls.Add(call);

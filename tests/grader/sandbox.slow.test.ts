@@ -39,8 +39,8 @@ const MISTAKES: readonly (readonly [body: string, sentence: string, line?: numbe
   ['if (failed.attempt >= 5 return giveUp();', 'expected `)`.', 3],
   ['return giveup();', 'giveup is not defined.', 3],
   ['return failed.tries;', 'failed.job, failed.attempt, failed.random.', 3],
-  ['while (true) failed.job;', 'This never ends.', 3],
-  ['while (true);', 'This never ends.', 3],
+  ['while (true) failed.job;', 'limit of about 1,000,000 steps', 3],
+  ['while (true);', 'limit of about 1,000,000 steps', 3],
   ['giveUp();', 'returned nothing'],
   ['return giveUp;', 'returned a function'],
   ['return 1000;', ' 1000. Return retryNow(), retryAfter(ms) or giveUp().'],
@@ -119,4 +119,14 @@ test.each(HOSTILE_RULES)('contains hostile code: %s', async (_, body, outcome) =
   const came = await evaluateRuleBody(engine, body);
   if (typeof outcome === 'string') expect(came).toMatchObject({ sentence: expect.stringContaining(outcome) });
   else expect(came).toEqual({ decision: outcome });
+});
+
+test('a rule that logs too much in a finite loop is told the limit, and that logging counts', async () => {
+  const body = 'for (let line = 0; line < 1000; line++) console.log(Array(500).fill(failed.job)); return giveUp();';
+  expect(await evaluateRuleBody(engine, body)).toMatchObject({ sentence: expect.stringMatching(/1,000,000 steps\. Logging/) });
+});
+
+test('a rule may log 1,000 ordinary lines', async () => {
+  const body = 'for (let line = 0; line < 1000; line++) console.log("line", line, failed); return giveUp();';
+  expect(await evaluateRuleBody(engine, body)).toEqual({ decision: { do: 'giveUp' } });
 });

@@ -9,18 +9,18 @@ import { afterFailure } from '../../src/worlds/work-queue/teaching/exercises/aft
  */
 export const HOSTILE_RULES: readonly (readonly [what: string, body: string, outcome: Json])[] = [
   // Infinite loops and resource exhaustion
-  ['a loop', 'while (true) failed.job;', 'This never ends.'],
+  ['a loop', 'while (true) failed.job;', 'limit of about 1,000,000 steps'],
   [
     'a loop that catches its end',
     'for (;;) try { for (;;); } catch { continue; } finally { continue; }',
-    'This never ends.',
+    'limit of about 1,000,000 steps',
   ],
-  ['a slow pattern', 'return /(a+)+$/.test("a".repeat(40) + "b");', 'This never ends.'],
-  ['a decision that is never read', 'return new Proxy({}, { get() { for (;;); } });', 'This never ends.'],
+  ['a slow pattern', 'return /(a+)+$/.test("a".repeat(40) + "b");', 'limit of about 1,000,000 steps'],
+  ['a decision that is never read', 'return new Proxy({}, { get() { for (;;); } });', 'limit of about 1,000,000 steps'],
   [
     'an error that is never read',
     'throw { get message() { for (;;); }, get stack() { for (;;); } };',
-    'This never ends.',
+    'limit of about 1,000,000 steps',
   ],
   ['a text that grows', 'let text = "x"; for (;;) text += text;', 'too much memory'],
   ['a list that grows', 'const list = []; for (;;) list.push(new Uint8Array(1e6));', 'too much memory'],
@@ -52,8 +52,12 @@ export const HOSTILE_RULES: readonly (readonly [what: string, body: string, outc
     'console.log(Object.create(null), Symbol("a"), { toJSON() { throw 1; } }); return giveUp();',
     { do: 'giveUp' },
   ],
-  ['a value whose text never ends', 'console.log({ toJSON() { for (;;); } }); return giveUp();', 'This never ends.'],
-  ['lines without end', 'for (;;) console.log("x");', 'This never ends.'],
+  [
+    'a value whose text never ends',
+    'console.log({ toJSON() { for (;;); } }); return giveUp();',
+    'limit of about 1,000,000 steps',
+  ],
+  ['lines without end', 'for (;;) console.log("x");', 'limit of about 1,000,000 steps'],
   [
     'other texts',
     'String.prototype.slice = Reflect.apply = () => ({}); console.log("x"); return giveUp();',

@@ -1,6 +1,6 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { createStore } from 'zustand/vanilla';
-import { getLevelScenario, type ProgramRun, runProgram, toMistake } from '../../grader/programs/levels.ts';
+import { getLevelScenario, nameLevel, type ProgramRun, runProgram, toMistake } from '../../grader/programs/levels.ts';
 import type { PlanResponse, ServedFile } from '../../grader/programs/servedFile.ts';
 import type { CodeError } from '../../grader/ruleCodeError.ts';
 import { tryPlan } from '../../grader/search/tryPlan.ts';
@@ -87,11 +87,15 @@ export function createFileGrader({ program, path }: ProgramFile, compiler: Compi
     const { level, seed } = findNextRun(get().grade)!;
     if (performance.now() >= poolPausedUntilMs) pool?.sendRuns(get().code, get().grade);
     const open = replays?.record(level, seed, compiled!.open);
-    const result = pool?.hasPassed(level, seed)
-      ? undefined
-      : await run(level, getLevelScenario(program, level, seed), open);
-    const grade = addRun(get().grade, level, result);
-    return { grade, status: findNextRun(grade) === undefined ? 'done' : 'grading' };
+    try {
+      const result = pool?.hasPassed(level, seed)
+        ? undefined
+        : await run(level, getLevelScenario(program, level, seed), open);
+      const grade = addRun(get().grade, level, result);
+      return { grade, status: findNextRun(grade) === undefined ? 'done' : 'grading' };
+    } catch (error) {
+      return { status: 'done', mistake: nameLevel(describeError(error), level), grade: noGrade };
+    }
   }
 
   /** A run blocks the thread, so requests, saves and signals get their turn between two runs. */

@@ -8,7 +8,12 @@ export const PROGRAM_FILE = 'program.ts';
 /** The sandbox's global `(line, value) => value`. */
 export const MARK_RETURN = '__markReturn';
 
-export const TOO_MANY_CALLS = 'This code keeps making calls without waiting. Is an `await` missing?';
+/** `logCount` of the step's `callCount` calls are logged lines. `SimulatedProcess.cs` words it in the same way. */
+export function describeCallLimit(limit: number, callCount: number, logCount: number): string {
+  const advice =
+    logCount > 0.9 * callCount ? 'Each logged line counts as a call, so log fewer.' : 'Is an `await` missing?';
+  return `This code makes more calls without waiting than the limit of ${limit}. ${advice}`;
+}
 
 export const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'dir', 'table', 'trace'];
 
@@ -24,6 +29,8 @@ export type GuestSpec = {
   /** For a library: the fields that the code's own messages may have. */
   readonly definedFields: readonly string[];
   readonly maxCallsPerStep: number;
+  /** The documented limit, which is lower. */
+  readonly callLimit: number;
 };
 
 export type Fields = { [key: PropertyKey]: unknown };

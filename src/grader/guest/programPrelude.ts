@@ -1,5 +1,6 @@
 import type { CallOutcome, ProgramExit, ProgramInput, ProgramWarning } from '../../simulation/programs/protocol.ts';
 import {
+  describeCallLimit,
   type Fields,
   type GuestLibrary,
   type GuestSpec,
@@ -8,7 +9,6 @@ import {
   MARK_RETURN,
   type Place,
   PROGRAM_FILE,
-  TOO_MANY_CALLS,
 } from './contract.ts';
 import { installGlobals } from './programGlobals.ts';
 
@@ -60,7 +60,8 @@ export default function createProgramGuest(
   createLibrary?: (constants: Fields, tools: LibraryTools) => GuestLibrary,
 ) {
   const { parse, stringify } = JSON;
-  const { entry, callNames, shapes, assignedFields, definedFields, maxCallsPerStep }: GuestSpec = parse(specText);
+  const { entry, callNames, shapes, assignedFields, definedFields, maxCallsPerStep, callLimit }: GuestSpec =
+    parse(specText);
   const processes = new Map<string, Process>();
   const unhandled = new Map<Promise<unknown>, unknown>();
   /** By name and line: whether such a call has ever been awaited, and whether one has ended. */
@@ -132,7 +133,10 @@ export default function createProgramGuest(
   const send: LibraryTools['send'] = (name, args, { line, caller } = getCurrentPlace()) => {
     // The code after process.exit is not meant to run.
     if (output.exit !== undefined) return 0;
-    if (output.calls.length >= maxCallsPerStep) refuse(TOO_MANY_CALLS);
+    if (output.calls.length >= maxCallsPerStep) {
+      const logs = output.calls.filter((text) => text.startsWith('{"name":"log"'));
+      refuse(describeCallLimit(callLimit, output.calls.length, logs.length));
+    }
     const isInteger = args.length === 1 && Number.isInteger(args[0]);
     if (!isInteger && args.some((arg) => arg instanceof Promise))
       refuse(`${name} got a promise. Is an \`await\` missing where that value comes from?`);

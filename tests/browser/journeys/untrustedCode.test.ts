@@ -75,6 +75,6 @@ test('the page stays responsive while uninterruptible code runs', async ({ open 
       return errorMessage(page, 'This run took too long').count();
     })
     .toBe(1);
-  expect(await errorMessage(page, 'This never ends.').count()).toBe(0);
+  expect(await errorMessage(page, 'limit of about 1,000,000 steps').count()).toBe(0);
   expect(await button(page, 'Try again').isEnabled()).toBe(true);
 });

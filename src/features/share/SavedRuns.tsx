@@ -7,10 +7,15 @@ import {
   readSavedRuns,
   type SavedRun,
   saveCopy,
+  saveDraft,
 } from '../../state/drafts.ts';
 import { useStored } from '../../state/storage.ts';
 import { Button, IconButton, StatusLine, TrashIcon } from '../../ui/index.ts';
+import { useUndo } from '../../ui/useUndo.tsx';
 import styles from './ShareDialog.module.css';
+
+const NOT_SAVED =
+  'The copy was not saved, because this browser’s storage is full or switched off. Download the file instead.';
 
 /** Lists the runs saved in this browser: automatic drafts and explicit copies. */
 export function SavedRuns({
@@ -27,11 +32,15 @@ export function SavedRuns({
   const [status, setStatus] = useState('');
   const save = () => {
     const isSaved = saveCopy({ key: createRunKey(), title, link, savedAtMs: Date.now() });
-    setStatus(
-      isSaved
-        ? 'A copy is saved in this browser.'
-        : 'The copy was not saved, because this browser’s storage is full or switched off. Download the file instead.',
-    );
+    setStatus(isSaved ? 'A copy is saved in this browser.' : NOT_SAVED);
+  };
+  const { offerUndo, notice } = useUndo();
+  const remove = (run: SavedRun) => {
+    deleteSavedRun(run.key);
+    offerUndo(`“${run.title}” is deleted.`, () => {
+      const isSaved = isDraft(run) ? saveDraft(run) : saveCopy(run);
+      setStatus(isSaved ? '' : NOT_SAVED);
+    });
   };
   return (
     <section className={styles.part}>
@@ -40,6 +49,7 @@ export function SavedRuns({
         <Button onClick={save}>Save a copy</Button>
         <StatusLine>{status}</StatusLine>
       </div>
+      {notice}
       {runs.length > 0 && (
         <ul className={styles.drafts}>
           {runs.map((run) => (
@@ -51,12 +61,7 @@ export function SavedRuns({
                 {isDraft(run) && 'Draft, '}
                 {new Date(run.savedAtMs).toLocaleString()}
               </span>
-              <IconButton
-                size="small"
-                label={`Delete ${run.title}`}
-                icon={<TrashIcon />}
-                onClick={() => deleteSavedRun(run.key)}
-              />
+              <IconButton size="small" label={`Delete ${run.title}`} icon={<TrashIcon />} onClick={() => remove(run)} />
             </li>
           ))}
         </ul>

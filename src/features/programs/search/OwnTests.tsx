@@ -13,6 +13,7 @@ import {
 } from '../../../state/ownTests.ts';
 import { useIsUnsaved, useStored } from '../../../state/storage.ts';
 import { Button, Dialog } from '../../../ui/index.ts';
+import { useUndo } from '../../../ui/useUndo.tsx';
 import type { PageStore } from '../pageStore.ts';
 import { getPlanTest } from '../programStore.ts';
 import styles from './Search.module.css';
@@ -103,7 +104,7 @@ type ListProps = Props & { readonly tests: readonly OwnTest[]; readonly onClose:
 function TestList({ store, tests, onClose }: ListProps) {
   const { program, bugSearch } = store;
   const results = useStore(bugSearch, (search) => search.results);
-  const intro = useRef<HTMLParagraphElement>(null);
+  const { offerUndo, notice } = useUndo();
 
   function open({ plan }: OwnTest): void {
     const isTried = results[getTestKey(plan)] !== undefined;
@@ -112,16 +113,17 @@ function TestList({ store, tests, onClose }: ListProps) {
     onClose();
   }
 
-  function remove({ plan }: OwnTest): void {
-    removeOwnTest(program, plan);
-    intro.current?.focus();
+  function remove(test: OwnTest): void {
+    removeOwnTest(program, test.plan);
+    offerUndo('The test is removed.', () => addOwnTest(program, test));
   }
 
   return (
     <Dialog title="Your tests" onClose={onClose}>
-      <p ref={intro} tabIndex={-1}>
+      <p>
         {`You have ${tests.length} of at most ${MAX_OWN_TESTS} tests. Each is a set of faults that “Find bugs” has found. Whenever your own code runs, each is replayed several times with different timing. They never change your grade.`}
       </p>
+      {notice}
       <ol className={styles.testList}>
         {tests.map((test, index) => {
           const status = results[getTestKey(test.plan)]?.kind ?? 'untried';

@@ -136,3 +136,63 @@ it('opens a worker before a server, and lists the server as not judged', async (
   fireEvent.click(screen.getByRole('radio', { name: /^redis ?: not judged/ }));
   expect(await screen.findByText(/it runs Redis, which has no jobs/)).toBeVisible();
 });
+
+const press = (name: string) => fireEvent.click(screen.getByRole('button', { name }));
+const GRACE = 'terminationGracePeriodSeconds';
+const toDeployment = (name: string, seconds: number) =>
+  `apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: ${name}\nspec:\n  template:\n    spec:\n      ${GRACE}: ${seconds}\n      containers:\n        - name: app\n`;
+
+async function pasteAndType(): Promise<void> {
+  await openPage('kubernetes');
+  fill(FILE, toDeployment('worker', 41));
+  await screen.findByDisplayValue('41');
+  fill(GRACE, '77');
+}
+
+it.each([
+  new File([], 'empty.yaml'),
+  new File([new Uint8Array([0x25, 0x50, 0x44, 0x46, 0, 1])], 'manual.pdf'),
+  new File(['#'.repeat(1_100_000)], 'large.yaml'),
+  new File(['{ "a": [1, '], 'cut-off.json'),
+])('says why it refuses $name, and changes nothing else', async (file) => {
+  await pasteAndType();
+  choose(new File([toDeployment('web', 5)], 'web.yaml'));
+  await screen.findByRole('radio', { name: /^web/ });
+  const before = useFormStore.getState();
+  choose(file);
+  expect(await screen.findByRole('alert')).toHaveTextContent(file.name);
+  expect({ ...useFormStore.getState(), fileError: undefined }).toEqual(before);
+});
+
+it.each([
+  { change: 'a line above', text: `\n${toDeployment('worker', 41)}` },
+  { change: 'another name', text: toDeployment('workers', 41) },
+  { change: 'a syntax error', text: `${toDeployment('worker', 41)}  - [` },
+  { change: 'no text', text: '' },
+])('keeps a typed value when the pasted text gets $change', async ({ text }) => {
+  await pasteAndType();
+  fill(FILE, text);
+  expect(screen.getByLabelText(GRACE)).toHaveValue('77');
+});
+
+it('checks two files of the same name, and keeps a typed value with its own workload', async () => {
+  await openPage('kubernetes');
+  choose(new File([toDeployment('worker', 41)], 'deployment.yaml'));
+  await screen.findByDisplayValue('41');
+  fill(GRACE, '77');
+  press('Add …');
+  choose(new File([toDeployment('worker', 42)], 'deployment.yaml'));
+  const [, added] = await screen.findAllByRole('radio');
+  expect(screen.getByLabelText(GRACE)).toHaveValue('77');
+  fireEvent.click(added!);
+  expect(screen.getByLabelText(GRACE)).toHaveValue('42');
+});
+
+it.each(['Clear', 'Reset my values'])('undoes “%s”', async (button) => {
+  await pasteAndType();
+  press(button);
+  expect(screen.getByLabelText(GRACE)).not.toHaveValue('77');
+  press('Undo');
+  expect(screen.getByLabelText(FILE)).toHaveValue(toDeployment('worker', 41));
+  expect(screen.getByLabelText(GRACE)).toHaveValue('77');
+});

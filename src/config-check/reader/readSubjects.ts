@@ -35,6 +35,19 @@ export type Reading = {
   readonly notes: readonly string[];
 };
 
+/** Why the file would be refused, whichever files come with it. */
+export function findFileRefusal(source: ConfigFile | Refusal, named?: StackKeys): Refusal | undefined {
+  if ('reason' in source) return source;
+  if (source.text.trim() === '') return refuseFile(source.name, 'nothing', 'is empty: expected a configuration file.');
+  try {
+    parseFile(source, named?.id);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof FileRefusal)) throw error;
+    return refuseFile(source.name, error.reason, error.message, error.line);
+  }
+}
+
 /**
  * Finds what the files configure. If no reader finds a stack, its keys are looked for anywhere, provided that the user
  * has named it, or that a file has keys which only this stack has.

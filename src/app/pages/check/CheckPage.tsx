@@ -12,14 +12,15 @@ import page from '../page.module.css';
 import styles from './CheckPage.module.css';
 import { FileField } from './FileField.tsx';
 import { getFormFields, withFormFields } from './formFields.ts';
-import { useFormStore } from './formStore.ts';
+import { getEdits, useFormStore } from './formStore.ts';
 import { readJobTime } from './jobTime.ts';
 import { openDroppedFiles } from './openFiles.ts';
 import { Results } from './Results.tsx';
 import { Settings } from './Settings.tsx';
+import { getSubjectKey, toSubjectRef } from './subjectIdentity.ts';
 import { TextField } from './TextField.tsx';
 import { useLinkedFinding } from './useLinkedFinding.ts';
-import { getSubjectKey, useSubjects } from './useSubjects.ts';
+import { useSubjects } from './useSubjects.ts';
 
 function allowDrop(event: DragEvent): void {
   if (event.dataTransfer.types.includes('Files')) event.preventDefault();
@@ -39,16 +40,16 @@ function chooseStack(id: string): void {
 /** Checks a real system's settings. The URL holds only the stack. */
 export default function CheckPage({ query }: { readonly query: URLSearchParams }) {
   useLinkedFinding();
-  const { subjects, selected, refusals, notes, isLoading } = useSubjects(findStackCheck(query.get('stack')));
+  const { subjects, editable, selected, refusals, notes, isLoading } = useSubjects(findStackCheck(query.get('stack')));
   const { jobTime, longestJobTime, edits } = useFormStore();
   const usual = readJobTime(jobTime);
   const longest = readJobTime(longestJobTime, usual.ms);
   const jobs = usual.ms === undefined ? undefined : { usualMs: usual.ms, longestMs: longest.ms ?? usual.ms };
   const hasJobs = selected !== undefined && !getStackCheck(selected.stack).ignoresJobs;
-  const formFields = selected ? getFormFields(selected, edits[getSubjectKey(selected)]) : [];
+  const formFields = selected ? getFormFields(selected, getEdits(edits, selected, editable)) : [];
   const others = subjects
     .filter((subject) => subject !== selected)
-    .map((subject) => withFormFields(subject, getFormFields(subject, edits[getSubjectKey(subject)])));
+    .map((subject) => withFormFields(subject, getFormFields(subject, getEdits(edits, subject, editable))));
   const hasError = formFields.some(({ error }) => error) || (hasJobs && Boolean(usual.error ?? longest.error));
   return (
     <article className={page.page} onDragOver={allowDrop} onDrop={takeDrop}>
@@ -126,7 +127,7 @@ export default function CheckPage({ query }: { readonly query: URLSearchParams }
                 />
               </div>
             </Panel>
-            <Settings subject={selected} formFields={formFields} />
+            <Settings subject={selected} subjects={editable} formFields={formFields} />
           </WithWorld>
         )}
       </div>
@@ -157,14 +158,17 @@ function SubjectChoice({ subjects, selected, jobs }: SubjectChoiceProps) {
       <legend>Found in your files</legend>
       {subjects.map((subject) => {
         const key = getSubjectKey(subject);
-        const { findings, refusals } = checkSubject(withFormFields(subject, getFormFields(subject, edits[key])), jobs);
+        const { findings, refusals } = checkSubject(
+          withFormFields(subject, getFormFields(subject, getEdits(edits, subject, subjects))),
+          jobs,
+        );
         return (
           <label key={key}>
             <input
               type="radio"
               name="subject"
               checked={subject === selected}
-              onChange={() => useFormStore.setState({ selection: key })}
+              onChange={() => useFormStore.setState({ selection: toSubjectRef(subject, subjects) })}
             />
             <span>
               <strong>{subject.name}</strong>:{' '}

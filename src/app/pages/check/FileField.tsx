@@ -1,8 +1,9 @@
 import { useId, useRef } from 'react';
 import { Button } from '../../../ui/index.ts';
 import styles from './CheckPage.module.css';
-import { setSources, useFormStore } from './formStore.ts';
+import { clearForm, setSources, useFormStore } from './formStore.ts';
 import { openFiles } from './openFiles.ts';
+import { UndoRemoval } from './UndoRemoval.tsx';
 
 /** Takes pasted text or chosen files. The whole page takes dropped ones. */
 export function FileField() {
@@ -21,7 +22,7 @@ export function FileField() {
       <textarea
         id={id}
         className={styles.input}
-        rows={files.length > 0 ? 1 : 4}
+        rows={files.length > 0 && pastedText === '' ? 1 : 4}
         wrap="off"
         value={pastedText}
         autoComplete="off"
@@ -45,8 +46,9 @@ export function FileField() {
       <div className={styles.actions}>
         <Button onClick={() => choose(false)}>Choose files …</Button>
         {files.length > 0 && <Button onClick={() => choose(true)}>Add …</Button>}
-        {(pastedText !== '' || files.length > 0) && <Button onClick={() => setSources({})}>Clear</Button>}
+        {(pastedText !== '' || files.length > 0) && <Button onClick={clearForm}>Clear</Button>}
       </div>
+      <UndoRemoval of="sources" />
       <input
         ref={input}
         type="file"

@@ -1,16 +1,21 @@
 import type { Subject } from '../../../config-check/reader/types.ts';
 import { getStackCheck } from '../../../config-check/stacks.ts';
-import { Panel, Select } from '../../../ui/index.ts';
+import { Button, Panel, Select } from '../../../ui/index.ts';
 import styles from './CheckPage.module.css';
 import type { FormField } from './formFields.ts';
-import { editField } from './formStore.ts';
+import { editField, getEdits, resetEdits, useFormStore } from './formStore.ts';
 import { TextField } from './TextField.tsx';
-import { getSubjectKey } from './useSubjects.ts';
+import { UndoRemoval } from './UndoRemoval.tsx';
 
-type SettingsProps = { readonly subject: Subject; readonly formFields: readonly FormField[] };
+type SettingsProps = {
+  readonly subject: Subject;
+  readonly subjects: readonly Subject[];
+  readonly formFields: readonly FormField[];
+};
 
 /** A subject's settings. Those that no rule reads are folded. */
-export function Settings({ subject, formFields }: SettingsProps) {
+export function Settings({ subject, subjects, formFields }: SettingsProps) {
+  const isEdited = useFormStore(({ edits }) => getEdits(edits, subject, subjects) !== undefined);
   const { replayOnly } = getStackCheck(subject.stack);
   const folded = formFields.filter(({ field }) => replayOnly.includes(field.id));
   const hasFoldedProblem = folded.some(({ error, field: { origin } }) => error || 'isMalformed' in origin);
@@ -18,7 +23,7 @@ export function Settings({ subject, formFields }: SettingsProps) {
     <SettingField
       key={formField.field.id}
       {...formField}
-      onChange={(text) => editField(getSubjectKey(subject), formField.field.id, text)}
+      onChange={(text) => editField(subject, subjects, formField.field.id, text)}
     />
   );
   return (
@@ -34,6 +39,10 @@ export function Settings({ subject, formFields }: SettingsProps) {
             <div className={styles.stack}>{folded.map(render)}</div>
           </details>
         )}
+        <div className={styles.actions}>
+          {isEdited && <Button onClick={() => resetEdits(subject, subjects)}>Reset my values</Button>}
+          <UndoRemoval of="values" />
+        </div>
       </div>
     </Panel>
   );

@@ -1,5 +1,6 @@
 import { create } from 'zustand';
 import type { ConfigFile, Refusal, Subject } from '../../../config-check/reader/types.ts';
+import { findRecord, type SubjectRef, toSubjectRef } from './subjectIdentity.ts';
 
 /** What the user typed or chose, by the field's id. */
 export type Edits = { readonly [fieldId: string]: string };
@@ -7,47 +8,91 @@ export type Edits = { readonly [fieldId: string]: string };
 /** A file that was chosen or dropped. */
 export type OpenedFile = { readonly name: string; readonly content: ConfigFile | Refusal };
 
-type FormState = {
+type Form = {
   readonly pastedText: string;
   readonly files: readonly OpenedFile[];
   /** The settings of a replay's link, until the user gives files. */
   readonly linkedSubject: Subject | undefined;
-  /** Why the last files were not taken. */
-  readonly fileError: string | undefined;
   readonly jobTime: string;
   readonly longestJobTime: string;
-  /** A subject's key, or `'stack'` if the user has chosen a stack since the files changed. */
-  readonly selection: string | undefined;
-  /** By the subject's key. */
-  readonly edits: { readonly [subjectKey: string]: Edits };
+  /** `'stack'` if the user has chosen a stack since the files changed. */
+  readonly selection: SubjectRef | 'stack' | undefined;
+  readonly edits: readonly (SubjectRef & { readonly fields: Edits })[];
 };
+
+type FormState = Form & {
+  /** Why the last files were not taken. */
+  readonly fileError: string | undefined;
+  /** What the last removal took out of the form. */
+  readonly removal: { readonly message: string; readonly removed: Partial<Form> } | undefined;
+};
+
+const NO_SOURCES = { pastedText: '', files: [], linkedSubject: undefined, selection: undefined, edits: [] } as const;
 
 /** Outlives the page, so that Back from a replay restores the form. Never persist it: configuration files hold secrets. */
 export const useFormStore = create<FormState>(() => ({
-  pastedText: '',
-  files: [],
-  linkedSubject: undefined,
-  fileError: undefined,
+  ...NO_SOURCES,
   jobTime: '',
   longestJobTime: '',
-  selection: undefined,
-  edits: {},
+  fileError: undefined,
+  removal: undefined,
 }));
 
-/** Pasted text and files replace each other, and what was typed into the settings. */
-export const setSources = (sources: Partial<Pick<FormState, 'pastedText' | 'files'>>): void =>
-  useFormStore.setState({
-    pastedText: '',
-    files: [],
+const { getState, setState } = useFormStore;
+
+/** The pasted text and the files are checked together, and neither changes what was typed into the settings. */
+export function setSources(sources: Partial<Pick<Form, 'pastedText' | 'files'>>): void {
+  const { selection } = getState();
+  setState({
     ...sources,
     linkedSubject: undefined,
     fileError: undefined,
-    selection: undefined,
-    edits: {},
+    selection: selection === 'stack' ? undefined : selection,
   });
+}
 
-export function editField(subjectKey: string, fieldId: string, text: string): void {
-  useFormStore.setState(({ edits }) => ({
-    edits: { ...edits, [subjectKey]: { ...edits[subjectKey], [fieldId]: text } },
-  }));
+/** Overwrites a part of the form, and offers to undo that. Undoing is such a change too, so it loses nothing either. */
+function replaceInForm(changes: Partial<Form>, message: string): void {
+  const state = getState();
+  const removed = Object.fromEntries(Object.keys(changes).map((key) => [key, state[key as keyof Form]]));
+  setState({ ...changes, fileError: undefined, removal: hasInput(removed) ? { message, removed } : undefined });
+}
+
+const hasInput = ({ pastedText, files = [], edits = [], jobTime, longestJobTime }: Partial<Form>): boolean =>
+  [pastedText, jobTime, longestJobTime].some(Boolean) || files.length + edits.length > 0;
+
+export const clearForm = (): void => replaceInForm(NO_SOURCES, 'Your configuration and values are cleared.');
+
+export function replaceFiles(files: Form['files']): void {
+  const changes = { files, linkedSubject: undefined, selection: undefined };
+  if (getState().files.length === 0) setState({ ...changes, fileError: undefined });
+  else replaceInForm(changes, 'These files have replaced the earlier ones.');
+}
+
+export const resetEdits = (subject: Subject, subjects: readonly Subject[]): void => {
+  const { edits } = getState();
+  const own = findRecord(edits, subject, subjects);
+  // An older record would take the place of the one that goes.
+  const others = edits.filter((record) => record !== own && findRecord([record], subject, subjects) === undefined);
+  replaceInForm({ edits: others }, 'Your values are reset.');
+};
+
+export const showLinkedSettings = (linked: Pick<Form, 'linkedSubject' | 'jobTime' | 'longestJobTime'>): void =>
+  replaceInForm({ ...NO_SOURCES, ...linked }, 'The link’s settings have replaced yours.');
+
+export const undoRemoval = (): void =>
+  replaceInForm(getState().removal!.removed, 'Your earlier input has replaced the newer one.');
+
+export const getEdits = (edits: Form['edits'], subject: Subject, subjects: readonly Subject[]): Edits | undefined =>
+  findRecord(edits, subject, subjects)?.fields;
+
+/** Also selects the subject, so that the value stays in view when more files arrive. */
+export function editField(subject: Subject, subjects: readonly Subject[], fieldId: string, text: string): void {
+  const { edits, selection } = getState();
+  const own = findRecord(edits, subject, subjects);
+  const ref = toSubjectRef(subject, subjects);
+  setState({
+    edits: [...edits.filter((record) => record !== own), { ...ref, fields: { ...own?.fields, [fieldId]: text } }],
+    selection: selection === 'stack' ? selection : ref,
+  });
 }

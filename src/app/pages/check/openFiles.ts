@@ -5,8 +5,11 @@ import {
   MAX_CONFIG_FILES,
   refuseFile,
 } from '../../../config-check/reader/decode.ts';
+import { findStackCheck } from '../../../config-check/stacks.ts';
 import { holdsWork, openWorkFile } from '../../../features/work/lazyWork.ts';
-import { type OpenedFile, setSources, useFormStore } from './formStore.ts';
+import { splitFragment } from '../../../state/route.ts';
+import { type OpenedFile, replaceFiles, setSources, useFormStore } from './formStore.ts';
+import { readerModule } from './useSubjects.ts';
 
 const reject = (fileError: string): void => useFormStore.setState({ fileError });
 
@@ -23,16 +26,36 @@ async function openFile(file: File): Promise<OpenedFile> {
   }
 }
 
+const rejectCount = (count: number): void =>
+  reject(`That makes ${count} files: choose at most ${MAX_CONFIG_FILES}, such as those of one service.`);
+
+const getText = ({ content }: OpenedFile): string | undefined => ('text' in content ? content.text : undefined);
+
+/** A browser doesn't tell a file's folder, so another file of the same name goes into a numbered one. */
+function addFile(files: readonly OpenedFile[], added: OpenedFile): readonly OpenedFile[] {
+  const namesakes = files.filter(({ name }) => name.split('/').at(-1) === added.name);
+  if (namesakes.some((file) => getText(file) === getText(added))) return files;
+  const name = namesakes.length === 0 ? added.name : `folder-${namesakes.length + 1}/${added.name}`;
+  return [...files, { name, content: 'text' in added.content ? { ...added.content, name } : added.content }];
+}
+
 /** Replaces the form's files, except for those in `kept`. If it refuses them all, the form stays as it is. */
 export async function openFiles(files: readonly File[], kept: readonly OpenedFile[] = []): Promise<void> {
   if (files.length === 0) return;
   if (files.length === 1 && (await holdsWork(files[0]!)))
     return useFormStore.setState({ fileError: await openWorkFile(files[0]!) });
-  const others = kept.filter(({ name }) => !files.some((file) => file.name === name));
-  const count = others.length + files.length;
-  if (count > MAX_CONFIG_FILES)
-    return reject(`That makes ${count} files: choose at most ${MAX_CONFIG_FILES}, such as those of one service.`);
-  setSources({ files: [...others, ...(await Promise.all(files.map(openFile)))] });
+  if (files.length > MAX_CONFIG_FILES) return rejectCount(files.length);
+  const opened = await Promise.all(files.map(openFile));
+  const reader = await readerModule.load().catch(() => undefined);
+  if (reader === undefined)
+    return reject('A part of this page couldn’t be loaded. Check your connection, then try again.');
+  const stack = findStackCheck(splitFragment(location.hash).query.get('stack'));
+  const refusals = opened.flatMap(({ content }) => reader.findFileRefusal(content, stack)?.sentence ?? []);
+  if (refusals.length === opened.length) return reject(refusals.join(' '));
+  const all = opened.reduce(addFile, kept);
+  if (all.length > MAX_CONFIG_FILES) return rejectCount(all.length);
+  if (kept.length === 0) replaceFiles(all);
+  else setSources({ files: all });
 }
 
 export function openDroppedFiles({ files, items }: DataTransfer): void {

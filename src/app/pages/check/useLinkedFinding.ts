@@ -2,7 +2,7 @@ import { useLayoutEffect } from 'react';
 import { readLinkedFinding } from '../../../config-check/linkedFinding.ts';
 import { STACK_CHECKS } from '../../../config-check/stacks.ts';
 import { useReplayOrigin } from '../../../state/replayOrigin.ts';
-import { setSources, useFormStore } from './formStore.ts';
+import { showLinkedSettings } from './formStore.ts';
 import { writeJobTime } from './jobTime.ts';
 
 /** Fills the form from the replay that the user comes from, if that replay was opened by a link. */
@@ -14,8 +14,7 @@ export function useLinkedFinding(): void {
     useReplayOrigin.setState({ linked: undefined, returnsTo: finding?.id });
     if (finding === undefined) return;
     const { subject, jobs } = finding;
-    setSources({});
-    useFormStore.setState({
+    showLinkedSettings({
       linkedSubject: subject,
       jobTime: jobs ? writeJobTime(jobs.usualMs) : '',
       longestJobTime: jobs && jobs.longestMs > jobs.usualMs ? writeJobTime(jobs.longestMs) : '',

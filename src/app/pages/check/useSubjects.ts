@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useReducer } from 'react';
 import { refuseNothing } from '../../../config-check/reader/decode.ts';
-import { formatPlace, type Refusal, type Subject, UNNAMED } from '../../../config-check/reader/types.ts';
+import { type Refusal, type Subject, UNNAMED } from '../../../config-check/reader/types.ts';
 import { getAbsentValues, unknownValue } from '../../../config-check/reader/values.ts';
 import type { StackCheck } from '../../../config-check/rule.ts';
 import { STACK_CHECKS } from '../../../config-check/stacks.ts';
@@ -8,15 +8,16 @@ import { lazyModule } from '../../../ui/index.ts';
 import { retryWithBackoff } from '../../../ui/retryWithBackoff.ts';
 import { isKafka } from '../../../vendors/stacks.ts';
 import { useFormStore } from './formStore.ts';
+import { findSubject } from './subjectIdentity.ts';
 
 /** Loaded on demand, because it contains a YAML parser. */
-const readerModule = lazyModule(() => import('../../../config-check/reader/readSubjects.ts'));
-
-export const getSubjectKey = (subject: Subject): string => `${subject.stack} ${formatPlace(subject)} ${subject.name}`;
+export const readerModule = lazyModule(() => import('../../../config-check/reader/readSubjects.ts'));
 
 export type Subjects = {
   /** Those of the files. */
   readonly subjects: readonly Subject[];
+  /** Those of the files, and the one in the form. */
+  readonly editable: readonly Subject[];
   /** The one in the form. Without files, it has the stack's defaults. Undefined while no stack is known. */
   readonly selected: Subject | undefined;
   readonly refusals: readonly Refusal[];
@@ -28,7 +29,10 @@ export type Subjects = {
 export function useSubjects(stack: StackCheck | undefined): Subjects {
   const { pastedText, files, selection, linkedSubject } = useFormStore();
   const sources = useMemo(
-    () => (pastedText.trim() === '' ? files.map(({ content }) => content) : [{ name: UNNAMED, text: pastedText }]),
+    () => [
+      ...files.map(({ content }) => content),
+      ...(pastedText.trim() === '' ? [] : [{ name: UNNAMED, text: pastedText }]),
+    ],
     [pastedText, files],
   );
   const hasSources = sources.length > 0;
@@ -50,7 +54,7 @@ export function useSubjects(stack: StackCheck | undefined): Subjects {
   const subjects = hasOtherClient && !isStackChosen ? all.filter((subject) => subject.isRecognised) : all;
   const judgedFirst = subjects.toSorted((a, b) => Number(a.server !== undefined) - Number(b.server !== undefined));
   const found =
-    subjects.find((subject) => getSubjectKey(subject) === selection) ??
+    (typeof selection === 'object' ? findSubject(selection, subjects) : undefined) ??
     judgedFirst.find((subject) => subject.stack === stack?.id) ??
     (isStackChosen
       ? undefined
@@ -59,9 +63,11 @@ export function useSubjects(stack: StackCheck | undefined): Subjects {
   const names = files.length > 0 ? files.map(({ name }) => name) : [UNNAMED];
   const next = stack ? 'check the stack, or use another file.' : 'if the keys stand alone, choose their stack below.';
   const isEmpty = reading !== undefined && found === undefined && refusals.length === 0;
+  const selected = found ?? linked ?? (stack && createBlankSubject(stack, hasSources));
   return {
     subjects,
-    selected: found ?? linked ?? (stack && createBlankSubject(stack, hasSources)),
+    editable: selected === undefined || subjects.includes(selected) ? subjects : [...subjects, selected],
+    selected,
     refusals: isEmpty ? [refuseNothing(names, stack, next)] : refusals,
     notes,
     isLoading: hasSources && reading === undefined,

@@ -1,10 +1,11 @@
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import type { AnswerOption } from '../../simulation/scenarios/types.ts';
 import { Button, Dialog } from '../../ui/index.ts';
 import { useSessionStore } from '../session/useSession.ts';
 import { getAttribution, getAuthorName, saveAuthorName } from './authorName.ts';
 import styles from './QuestionDialog.module.css';
 import { sanitizeText } from './sanitizeText.ts';
+import { useUnsentForm } from './useUnsentForm.tsx';
 
 const MIN_ANSWER_FIELDS = 3;
 
@@ -13,22 +14,24 @@ export function QuestionDialog({ onClose }: { readonly onClose: () => void }) {
   const session = useSessionStore();
   const { scenario } = session.getState();
   const initialAnswers = scenario.answers ?? [];
-  const [title, setTitle] = useState(scenario.title);
-  const [question, setQuestion] = useState(scenario.question ?? '');
-  const [texts, setTexts] = useState(() =>
-    Array.from(
-      { length: Math.max(MIN_ANSWER_FIELDS, initialAnswers.length) },
-      (_, index) => initialAnswers[index]?.text ?? '',
-    ),
+  const { fields, change, markSent, warning } = useUnsentForm(
+    ['question', scenario.title, scenario.question, initialAnswers],
+    {
+      title: scenario.title,
+      question: scenario.question ?? '',
+      texts: Array.from(
+        { length: Math.max(MIN_ANSWER_FIELDS, initialAnswers.length) },
+        (_, index) => initialAnswers[index]?.text ?? '',
+      ),
+      correctIndex: Math.max(
+        0,
+        initialAnswers.findIndex((answer) => answer.right),
+      ),
+      because: initialAnswers.find((answer) => answer.right)?.because ?? '',
+      name: getAuthorName(),
+    },
   );
-  const [correctIndex, setCorrectIndex] = useState(() =>
-    Math.max(
-      0,
-      initialAnswers.findIndex((answer) => answer.right),
-    ),
-  );
-  const [because, setBecause] = useState(initialAnswers.find((answer) => answer.right)?.because ?? '');
-  const [name, setName] = useState(getAuthorName);
+  const { title, question, texts, correctIndex, because, name } = fields;
   const group = useId();
 
   const hasQuestion = question.trim() !== '';
@@ -63,12 +66,13 @@ export function QuestionDialog({ onClose }: { readonly onClose: () => void }) {
         // `shownWhen` and `watch` belong to the preset's question. A new question is answered at the end of the run.
         ...(sanitizeText(question) !== scenario.question && { shownWhen: undefined, watch: undefined }),
       });
+    markSent();
     onClose();
   };
-  const field = (label: string, value: string, set: (value: string) => void, maxLength: number) => (
+  const field = (label: string, key: 'title' | 'question' | 'because' | 'name', maxLength: number) => (
     <label className={styles.field}>
       {label}
-      <input value={value} maxLength={maxLength} onChange={({ target }) => set(target.value)} />
+      <input value={fields[key]} maxLength={maxLength} onChange={({ target }) => change({ [key]: target.value })} />
     </label>
   );
   return (
@@ -82,8 +86,8 @@ export function QuestionDialog({ onClose }: { readonly onClose: () => void }) {
       }
     >
       <div className={styles.fields}>
-        {field('Title', title, setTitle, 200)}
-        {field('Question, to bet on before it plays', question, setQuestion, 600)}
+        {field('Title', 'title', 200)}
+        {field('Question, to bet on before it plays', 'question', 600)}
         {hasQuestion && (
           <fieldset className={styles.answers}>
             <legend>Answers. Choose the right one.</legend>
@@ -94,20 +98,21 @@ export function QuestionDialog({ onClose }: { readonly onClose: () => void }) {
                   name={group}
                   checked={correctIndex === index}
                   aria-label={`Answer ${index + 1} is right`}
-                  onChange={() => setCorrectIndex(index)}
+                  onChange={() => change({ correctIndex: index })}
                 />
                 <input
                   aria-label={`Answer ${index + 1}`}
                   value={text}
                   maxLength={300}
-                  onChange={({ target }) => setTexts(texts.with(index, target.value))}
+                  onChange={({ target }) => change({ texts: texts.with(index, target.value) })}
                 />
               </div>
             ))}
-            {field('Why it is right', because, setBecause, 600)}
+            {field('Why it is right', 'because', 600)}
           </fieldset>
         )}
-        {field('Your name, or your team’s', name, setName, 60)}
+        {field('Your name, or your team’s', 'name', 60)}
+        {warning}
         {validationError && <p role="status">{validationError}</p>}
       </div>
     </Dialog>

@@ -1,17 +1,13 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { withDisplayNames } from '../../simulation/scenarios/names.ts';
-import { isSameScenario } from '../../simulation/scenarios/scenario.ts';
-import type { Micros, Scenario } from '../../simulation/scenarios/types.ts';
 import { useEscape } from '../../ui/index.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import { isEditingRemark, stopEditingRemark, toggleRemarkTarget, useRemarkTargets } from '../stage/remarkStore.ts';
 import styles from './RemarkEditor.module.css';
 import { findRemarkAt, saveRemark } from './remarks.ts';
+import { useUnsentForm } from './useUnsentForm.tsx';
 
 const MAX_REMARK_LENGTH = 300;
-
-/** The unsaved remark, restored if the author opens another run and comes back. */
-let draft: { readonly scenario: Scenario; readonly atMicros: Micros; readonly text: string } | undefined;
 
 /** Edits a remark in place of the caption. The remark belongs to the time at which the editor was opened. */
 export function RemarkEditor() {
@@ -19,10 +15,14 @@ export function RemarkEditor() {
   const world = useSession((state) => state.world);
   const [atMicros] = useState(() => session.getState().viewMicros);
   const [opened] = useState(() => session.getState().opened);
-  const [text, setText] = useState(() => {
-    const { scenario } = session.getState();
-    const isSame = draft?.atMicros === atMicros && isSameScenario(draft.scenario, scenario);
-    return isSame ? draft!.text : (findRemarkAt(scenario, atMicros)?.why ?? '');
+  const { scenario } = session.getState();
+  const {
+    fields: { text },
+    change,
+    markSent,
+    warning,
+  } = useUnsentForm(['remark', atMicros, scenario], {
+    text: findRemarkAt(scenario, atMicros)?.why ?? '',
   });
   const targets = useRemarkTargets() ?? [];
   // Clicking a process on the stage takes the focus, so return it to the input.
@@ -30,12 +30,12 @@ export function RemarkEditor() {
   useEffect(() => {
     if (targets.length > 0) inputRef.current?.focus({ preventScroll: true });
   }, [targets]);
-  const latest = useRef({ text, targets });
-  latest.current = { text, targets };
+  const latest = useRef({ text, targets, markSent });
+  latest.current = { text, targets, markSent };
 
   const save = useCallback(() => {
-    const { text, targets } = latest.current;
-    draft = undefined;
+    const { text, targets, markSent } = latest.current;
+    markSent();
     stopEditingRemark();
     saveRemark(session, atMicros, text, targets);
   }, [session, atMicros]);
@@ -54,9 +54,6 @@ export function RemarkEditor() {
       else if (state.playing || state.viewMicros !== atMicros) save();
     });
   }, [session, atMicros, opened, save]);
-  useEffect(() => {
-    draft = { scenario: session.getState().scenario, atMicros, text };
-  }, [session, atMicros, text]);
   useEscape(stopEditingRemark);
   return (
     <form
@@ -75,7 +72,7 @@ export function RemarkEditor() {
         placeholder="What should people see here?"
         maxLength={MAX_REMARK_LENGTH}
         value={text}
-        onChange={({ target }) => setText(target.value)}
+        onChange={({ target }) => change({ text: target.value })}
       />
       {targets.map((address) => (
         <button
@@ -91,6 +88,7 @@ export function RemarkEditor() {
       <button type="submit" className={styles.done}>
         Done
       </button>
+      {warning}
     </form>
   );
 }

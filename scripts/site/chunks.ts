@@ -78,13 +78,15 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'worlds/registry/workshops/programList.prepared.ts',
     'worlds/registry/programLoaders.ts',
     'state/programProgress.ts',
-    'state/savedCode.ts',
+    'state/texts/',
     'state/heldCode.ts',
     'state/fileReports.ts',
     // A new workshop resets these, and no editor should load the projector for them.
     'state/projectorEntry.ts',
     'features/exercises/savedRule.ts',
   ],
+  // Programs, rules, lessons, *Share* and the configuration check share these, and none of them should load the others.
+  versions: ['features/versions/', 'ui/useUndo.tsx'],
   // Every reader of files recognises saved work, and none of them should load the code that merges it.
   'work-offer': ['simulation/scenarios/workFileFormat.ts', 'features/work/WorkButtons.tsx'],
   // A room and its notes need these, and must not load the programs for them.

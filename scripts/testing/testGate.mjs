@@ -87,6 +87,7 @@ const FEATURES = [
   'tests/browser/journeys/joining.',
   'tests/browser/journeys/linkedMoment.',
   'tests/browser/journeys/stillBreaks.',
+  'tests/browser/journeys/typedWork.',
   'tests/cli/findBugs.',
   'tests/cli/fixArgs.',
   'tests/cli/logReport.',
@@ -107,6 +108,7 @@ const FEATURES = [
   'tests/scene/phoneLegibility.',
   'tests/scripts/dependencies.',
   'tests/scripts/licenses.',
+  'tests/state/typedText.',
 ];
 
 /** Basic checks of what the quick tests hardly reach. */

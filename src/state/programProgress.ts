@@ -1,10 +1,12 @@
 import { isString, readStored, writeStored } from './storage.ts';
+import { readSavedText } from './texts/savedText.ts';
+import { getProgramTextKey } from './texts/textKeys.ts';
 
 const NONE: readonly string[] = [];
 
 export const getProgramKey = (
   programId: string,
-  name: 'code' | 'versions' | 'unsaved' | 'level' | 'passed' | 'faults' | 'file' | 'revealed' | 'tests',
+  name: 'level' | 'passed' | 'faults' | 'file' | 'revealed' | 'tests',
 ): string => `lockstep.build.${programId}.${name}`;
 
 const isIdList = (value: unknown): value is readonly string[] => Array.isArray(value) && value.every(isString);
@@ -34,7 +36,6 @@ export function saveOpenLevel(programId: string, levelId: string): void {
   writeStored(getProgramKey(programId, 'level'), levelId);
 }
 
-export const readDraft = (programId: string): string | undefined =>
-  readStored(getProgramKey(programId, 'code'), isString);
+export const readDraft = (programId: string): string | undefined => readSavedText(getProgramTextKey(programId)).code;
 
 export const hasDraft = (programId: string): boolean => readDraft(programId) !== undefined;

@@ -73,11 +73,24 @@ export function tryWriteStored(key: string, value: unknown): boolean {
   return isSaved;
 }
 
+let batchDepth = 0;
+
+/** This tab's subscribers hear of the writes once, when they are all done. */
+export function batchStorageChanges(write: () => void): void {
+  batchDepth++;
+  try {
+    write();
+  } finally {
+    batchDepth--;
+    useStorageStore.setState({});
+  }
+}
+
 /** A background tab gets `storage` events late, so it also reads again when the user returns to it. */
 const REFRESH_EVENTS = ['storage', 'focus', 'pageshow'] as const;
 
 export function subscribeToStorage(onChange: () => void): () => void {
-  const unsubscribe = useStorageStore.subscribe(onChange);
+  const unsubscribe = useStorageStore.subscribe(() => batchDepth === 0 && onChange());
   for (const event of REFRESH_EVENTS) window.addEventListener(event, onChange);
   return () => {
     unsubscribe();

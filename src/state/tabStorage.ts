@@ -10,6 +10,14 @@ export function readTabValue<T>(key: string, isValid: (value: unknown) => value 
   }
 }
 
+export function listTabKeys(): readonly string[] {
+  try {
+    return Object.keys(sessionStorage);
+  } catch {
+    return [];
+  }
+}
+
 /** `undefined` removes the key. Returns false if the storage is full or blocked. */
 export function writeTabValue(key: string, value: unknown): boolean {
   try {

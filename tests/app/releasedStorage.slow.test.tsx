@@ -6,7 +6,7 @@ import { listDistinctCases } from '../../scripts/pins/snapshots.ts';
 import { readPins } from '../../scripts/pins/store.ts';
 import type { Challenge } from '../../src/curriculum/challenge.ts';
 import { getAuthorName } from '../../src/features/authoring/authorName.ts';
-import { useSavedRule } from '../../src/features/exercises/savedRule.ts';
+import { getRuleDraft, readSavedRule } from '../../src/features/exercises/savedRule.ts';
 import { useChallengeSettings } from '../../src/features/lessons/challengeSettings.ts';
 import { RecalledGuess } from '../../src/features/lessons/parts/Guess.tsx';
 import { joinLiveSession } from '../../src/features/live/join.tsx';
@@ -18,7 +18,7 @@ import { isStandaloneTab } from '../../src/features/live/standaloneTab.ts';
 import { getRecordedPolls, getRecordedRuns, listRecords } from '../../src/features/live/workshopRecord.ts';
 import { getLessonClock } from '../../src/features/presenter/projectorStore.ts';
 import { useCodeWidth } from '../../src/features/programs/codeWidth.ts';
-import { openDraft, openProjectorDraft } from '../../src/features/programs/draft.ts';
+import { openProgramDraft, openProjectorDraft } from '../../src/features/programs/draft.ts';
 import { readOwnFaults } from '../../src/features/programs/ownFaults.ts';
 import { readReloadedRun } from '../../src/features/programs/reloadedRun.ts';
 import { createServedStore } from '../../src/features/programs/servedStore.ts';
@@ -45,14 +45,15 @@ import { getSavedViewMs } from '../../src/state/historyEntries.ts';
 import { getLessonPosition, useIsParticipantRun, useStepState } from '../../src/state/lessonPosition.ts';
 import { readOwnTests } from '../../src/state/ownTests.ts';
 import { readOpenLevel, readPassedLevels, readRevealedLevels } from '../../src/state/programProgress.ts';
-import { readLessons } from '../../src/state/savedLessons.ts';
+import { isFromLink, readLessons } from '../../src/state/savedLessons.ts';
 import { hasWorkshopWork } from '../../src/state/savedWork.ts';
 import { getSolvedDares } from '../../src/state/solvedDares.ts';
 import { claimTabId, getTabId } from '../../src/state/tabId.ts';
+import { readSavedText } from '../../src/state/texts/savedText.ts';
+import { getProgramTextKey, getRuleKey } from '../../src/state/texts/textKeys.ts';
 import { loadUndoHistory } from '../../src/state/undoStorage.ts';
 import { useWorkshopPlaces } from '../../src/state/workshopProgress.ts';
 import { readThemeChoice } from '../../src/ui/theme.ts';
-import { exercises } from '../../src/worlds/registry/exercises.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { findProgram } from '../../src/worlds/registry/programs.ts';
 import { workshops } from '../../src/worlds/registry/workshops/workshops.prepared.ts';
@@ -79,8 +80,8 @@ const LAPTOP_WIDTH_PX = 1366;
 
 /** The app's reader for each key `lockstep.build.<program>.<part>`. */
 const PROGRAM_READERS: { readonly [part: string]: (id: string) => unknown } = {
-  code: (id) => openDraft(findProgram(id)!).read(),
-  versions: (id) => openDraft(findProgram(id)!).getStatus().versions,
+  code: (id) => openProgramDraft(findProgram(id)!).read(),
+  versions: (id) => readSavedText(getProgramTextKey(id)).versions,
   level: readOpenLevel,
   passed: readPassedLevels,
   revealed: readRevealedLevels,
@@ -107,13 +108,18 @@ const LOCAL_READERS: { readonly [name: string]: (id: string, part: string) => un
   copy: (id) => readSavedRuns().find((run) => run.key === id && !isDraft(run)),
   dares: getSolvedDares,
   tours: () => renderHook(useFinishedTours).result.current,
-  lessons: readLessons,
+  // An own lesson is never evicted, so it needs no mark.
+  lessons: () => readLessons().map((saved) => (isFromLink(saved) ? saved : { ...saved, isKept: true })),
   bet: (id) => readBet(getLoadedPreset(id)!),
   choice: readChoice,
   stack: () => renderHook(useTechStack).result.current,
   chosen: (id) =>
     renderHook(() => useChallengeSettings(challenges.find(({ lesson }) => lesson === id)!)).result.current,
-  rule: (id) => renderHook(() => useSavedRule(exercises.find((exercise) => exercise.id === id)!)).result.current,
+  rule: (id) => ({
+    ...readSavedRule({ id }),
+    code: getRuleDraft({ id }).read(),
+    before: readSavedText(getRuleKey(id)).versions[0]?.code,
+  }),
   guess: (id) => render(<RecalledGuess id={id} />).container.querySelector('blockquote')?.textContent,
   progress: (id) => renderHook(() => useWorkshopPlaces(workshops)).result.current[id]?.stage,
   place: (id) => renderHook(() => useWorkshopPlaces(workshops)).result.current[id],
@@ -268,7 +274,7 @@ const SESSION_CHECKS: { readonly [key: string]: (text: string, undoHistory?: Und
     expect(page.getByRole('textbox')).toHaveValue(text);
   },
   'lockstep.build.client.unsaved': (text) =>
-    expect(openDraft(findProgram('client')!).read()).toBe(JSON.parse(text).code),
+    expect(openProgramDraft(findProgram('client')!).read()).toBe(JSON.parse(text).code),
   'lockstep.build.worker.faults': (text) => expectReloadedRun(text, 'worker', { do: 'restart', target: 'worker-1' }),
   'lockstep.build.raft.faults': (text) => expectReloadedRun(text, 'raft', { do: 'crash', target: 'server-2' }),
   'lockstep.build.worker.level.mine.ts': (text) => {
@@ -397,7 +403,7 @@ describe.each(readdirSync(WORK_FOLDER))('the work file %s', (fileName) => {
   const bytes = readFileSync(`${WORK_FOLDER}/${fileName}`);
   const text = bytes.toString();
   const { work } = JSON.parse(fileName.endsWith('.html') ? extractWorkFile(text)! : text);
-  const { 'lockstep.drafts': drafts = [], ...others } = work;
+  const { 'lockstep.drafts': drafts = [], 'lockstep.lessons': lessons = [], ...others } = work;
 
   async function openWork(): Promise<void> {
     expect(await importWork(new File([bytes], fileName))).toMatchObject({ ok: true, value: { conflicts: [] } });
@@ -406,8 +412,17 @@ describe.each(readdirSync(WORK_FOLDER))('the work file %s', (fileName) => {
   test('opens whole in an empty browser, where its drafts become copies', async () => {
     await openWork();
     const stored = new Map(collectWork().map(({ key, value }) => [key, value]));
+    // A rule's code has entries of its own.
+    const readRule = (key: string) => ({
+      ...(stored.get(key) as object),
+      code: stored.get(`${key}.code`),
+      before: (stored.get(`${key}.versions`) as readonly { code: string }[] | undefined)?.[0]?.code,
+    });
     // An empty list isn't stored.
-    expect(Object.fromEntries(Object.keys(others).map((key) => [key, stored.get(key) ?? []]))).toMatchObject(others);
+    const read = (key: string) => (key.startsWith('lockstep.rule.') ? readRule(key) : (stored.get(key) ?? []));
+    expect(Object.fromEntries(Object.keys(others).map((key) => [key, read(key)]))).toMatchObject(others);
+    expect(readLessons()).toHaveLength(lessons.length);
+    for (const lesson of lessons) expect(readLessons()).toContainEqual(expect.objectContaining(lesson));
     for (const { title, link } of drafts)
       expect(readSavedRuns()).toContainEqual(expect.objectContaining({ title, link }));
   });

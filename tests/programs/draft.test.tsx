@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { MAX_VERSIONS, openDraft } from '../../src/features/programs/draft.ts';
+import { openProgramDraft as openDraft } from '../../src/features/programs/draft.ts';
+import { deleteVersions, MAX_MINOR_VERSIONS, MAX_VERSIONS } from '../../src/state/texts/draft.ts';
+import { isTextUnsaved, readSavedText, retrySavingText } from '../../src/state/texts/savedText.ts';
 import { workerProgram as program } from '../../src/worlds/work-queue/teaching/program/program.ts';
 
-const listVersions = () =>
-  openDraft(program)
-    .getStatus()
-    .versions.map(({ code }) => code);
+const KEY = 'lockstep.build.worker';
+const listVersions = () => readSavedText(KEY).versions.map(({ code }) => code);
 
 function refuseWrites(isRefused: (key: string) => boolean): void {
   const { setItem } = Storage.prototype;
@@ -18,38 +18,38 @@ function refuseWrites(isRefused: (key: string) => boolean): void {
 beforeEach(() => localStorage.clear());
 afterEach(() => {
   vi.restoreAllMocks();
-  openDraft(program).retrySaving();
+  retrySavingText(KEY);
   localStorage.clear();
 });
 
 test('typing is saved, and adds no versions', () => {
   const draft = openDraft(program);
-  for (const code of ['a', 'ab', 'abc']) draft.save(code);
+  for (const code of ['a', 'ab', 'abc']) draft.edit(code);
   expect(openDraft(program).read()).toBe('abc');
   expect(listVersions()).toEqual([]);
 });
 
 test('replaced code outlasts any number of solutions and fresh starts', () => {
   const draft = openDraft(program);
-  draft.save('mine');
+  draft.edit('mine');
   for (let round = 0; round < MAX_VERSIONS; round++)
-    for (const code of [program.levels[0]!.solution, program.starter]) draft.save(code, draft.read());
+    for (const code of [program.levels[0]!.solution, program.starter]) draft.replace(code);
   expect(listVersions()).toEqual(['mine']);
 });
 
 test('two tabs keep each other’s code', () => {
   const [first, second] = [openDraft(program), openDraft(program)];
-  first.save('first');
-  second.save('second');
-  first.save('first again');
+  first.edit('first');
+  second.edit('second');
+  first.edit('first again');
   expect(listVersions()).toEqual(['second', 'first']);
 });
 
 test('edits to a link’s code survive a reload, and leave the draft alone', () => {
-  openDraft(program).save('mine');
+  openDraft(program).edit('mine');
   const linked = openDraft(program, 'theirs');
-  linked.save('theirs, e');
-  linked.save('theirs, edited');
+  linked.edit('theirs, e');
+  linked.edit('theirs, edited');
   expect(openDraft(program, 'theirs').read()).toBe('theirs, edited');
   expect(openDraft(program).read()).toBe('mine');
   history.pushState(null, '');
@@ -59,21 +59,21 @@ test('edits to a link’s code survive a reload, and leave the draft alone', () 
 
 test('a full storage keeps its draft if there is no room for the version', () => {
   const draft = openDraft(program);
-  draft.save('mine');
+  draft.edit('mine');
   refuseWrites((key) => key.endsWith('.versions'));
-  draft.save(program.starter, 'mine');
+  draft.replace(program.starter);
   expect(localStorage.getItem('lockstep.build.worker.code')).toBe('"mine"');
-  expect(draft.getStatus()).toMatchObject({ isUnsaved: true, versions: [{ code: 'mine' }] });
+  expect([isTextUnsaved(KEY), listVersions()]).toEqual([true, ['mine']]);
 });
 
 test('unsaved code asks before leaving, and is saved beside another tab’s once there is room', () => {
   const mayLeave = () => window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
   refuseWrites(() => true);
-  openDraft(program).save('mine');
+  openDraft(program).edit('mine');
   expect(mayLeave()).toBe(false);
   vi.restoreAllMocks();
   localStorage.setItem('lockstep.build.worker.code', '"other tab"');
-  openDraft(program).retrySaving();
+  retrySavingText(KEY);
   expect(mayLeave()).toBe(true);
   expect([openDraft(program).read(), ...listVersions()]).toEqual(['mine', 'other tab']);
 });
@@ -86,7 +86,7 @@ test('a damaged version doesn’t hide the others', () => {
 test('adopting a link’s code keeps the draft until it is deleted, and evicts nothing from a full list', () => {
   const draft = openDraft(program);
   const fillList = (name: string) => {
-    for (let round = 0; round <= MAX_VERSIONS; round++) draft.save(`${name} ${round}`, draft.read());
+    for (let round = 0; round <= MAX_VERSIONS; round++) draft.replace(`${name} ${round}`);
   };
   fillList('mine');
   const [replaced, before] = [draft.read(), listVersions()];
@@ -94,6 +94,49 @@ test('adopting a link’s code keeps the draft until it is deleted, and evicts n
   expect([draft.read(), ...listVersions()]).toEqual(['theirs', replaced, ...before]);
   fillList('later');
   expect(listVersions().slice(MAX_VERSIONS)).toEqual([replaced]);
-  draft.deleteKeptVersion(replaced);
+  deleteVersions(KEY, ({ code }) => code === replaced);
   expect(listVersions()).toHaveLength(MAX_VERSIONS);
+});
+
+const CODE = 'const attempts = 3;\nconst delayMs = 1_000;\nconst limitMs = 30_000;';
+
+test('code that has run outlasts the next keystroke, from any tab', () => {
+  const [typing, running] = [openDraft(program), openDraft(program)];
+  typing.edit(CODE);
+  running.markRun(CODE);
+  typing.edit(`${CODE};`);
+  expect(listVersions()).toEqual([CODE]);
+});
+
+test('typing over a selection keeps what was selected', () => {
+  const draft = openDraft(program);
+  draft.edit(CODE);
+  draft.edit('x');
+  expect(listVersions()).toEqual([CODE]);
+});
+
+test('removed lines never push out code that has run', () => {
+  const draft = openDraft(program);
+  draft.edit(CODE);
+  draft.markRun(CODE);
+  for (let round = 0; round <= MAX_VERSIONS; round++)
+    for (const code of [`${CODE}\n// A line to remove in round ${round}`, CODE]) draft.edit(code);
+  expect(listVersions()).toHaveLength(MAX_MINOR_VERSIONS + 1);
+  expect(listVersions()).toContain(CODE);
+});
+
+test('running saved code on a full storage doesn’t call it unsaved', () => {
+  openDraft(program).edit(CODE);
+  refuseWrites(() => true);
+  openDraft(program).markRun(CODE);
+  expect(isTextUnsaved(KEY)).toBe(false);
+});
+
+test('a deleted version can be brought back', () => {
+  const draft = openDraft(program);
+  for (const code of ['first', 'second', 'third']) draft.replace(code);
+  const undo = deleteVersions(KEY, ({ code }) => code === 'first');
+  expect(listVersions()).toEqual(['second']);
+  undo();
+  expect(listVersions().sort()).toEqual(['first', 'second']);
 });

@@ -5,7 +5,7 @@ import { getSections } from '../../src/curriculum/stepSections.ts';
 import { restorePosition } from '../../src/features/live/presenterPosition.ts';
 import { findLinkedStep } from '../../src/features/player/lesson/findStep.ts';
 import { parseLessonQuery } from '../../src/state/lessonQuery.ts';
-import { getProgramKey } from '../../src/state/programProgress.ts';
+import { getProgramTextKey } from '../../src/state/texts/textKeys.ts';
 import { getResumeStep, useWorkshopPlaces } from '../../src/state/workshopProgress.ts';
 import { workshopContents } from '../../src/worlds/registry/workshops/contents.ts';
 import { workshops } from '../../src/worlds/registry/workshops/workshops.prepared.ts';
@@ -106,7 +106,7 @@ it.each([
   ['01-work-queues', 'worker'],
   ['04-consensus', 'client'],
 ])('begins %s by its saved place, and not by the code of its %s, which Build saves too', (lesson, program) => {
-  localStorage.setItem(getProgramKey(program, 'code'), '"work"');
+  localStorage.setItem(`${getProgramTextKey(program)}.code`, '"work"');
   expect(readPlace(lesson)).toBeUndefined();
   const place = { stage: 'implement', step: 'build', isFinished: false, savedAtMs: 1 };
   localStorage.setItem(`lockstep.place.${lesson}`, JSON.stringify(place));
@@ -119,7 +119,7 @@ it.each([
   ['lockstep.place.03-leader-election', { stage: 'implement', step: 'rule', isFinished: true, savedAtMs: 1 }],
 ])('keeps a workshop finished by %s, also beside a new draft', (key, value) => {
   localStorage.setItem(key, JSON.stringify(value));
-  localStorage.setItem(getProgramKey('coordinator', 'code'), '"work"');
+  localStorage.setItem(`${getProgramTextKey('coordinator')}.code`, '"work"');
   expect(readPlace('03-leader-election').isFinished).toBe(true);
 });
 

@@ -50,13 +50,13 @@ test.each([undefined, { persist: () => Promise.reject(new TypeError('blocked')) 
 test('asks only once the user has saved code of their own', async () => {
   const persist = stubBrowser(CHROME, 'prompt');
   const program = await programLoaders.worker();
-  const { openDraft } = await import('../../src/features/programs/draft.ts');
-  const draft = openDraft(program);
-  for (const code of [draft.read(), program.levels[0]!.solution, '']) draft.save(code);
-  openDraft(program, '// from a link', 'entry').save('// from a link');
+  const { openProgramDraft } = await import('../../src/features/programs/draft.ts');
+  const draft = openProgramDraft(program);
+  for (const code of [draft.read(), program.levels[0]!.solution, '']) draft.edit(code);
+  openProgramDraft(program, '// from a link', 'entry').edit('// from a link');
   await settle();
   expect(persist).not.toHaveBeenCalled();
-  draft.save('// mine');
+  draft.edit('// mine');
   await expect.poll(() => persist).toHaveBeenCalledOnce();
 });
 

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import { deleteLesson, readLessons, saveLesson } from '../../src/state/savedLessons.ts';
+import { getLessonDraft, readLessons, saveLesson } from '../../src/state/savedLessons.ts';
 
 beforeEach(() => localStorage.clear());
 
@@ -19,7 +19,7 @@ test('hides a lesson in an unknown format, but keeps it in storage', () => {
   saveLesson({ key: 'mine', lesson: lesson('Mine') });
   expect(titles()).toEqual(['Mine']);
   expect(localStorage.getItem('lockstep.lessons')).toContain('"later"');
-  deleteLesson('mine');
+  getLessonDraft('mine').replace(undefined);
   expect(localStorage.getItem('lockstep.lessons')).toContain('"later"');
   // React needs a referentially stable snapshot.
   expect(readLessons()).toBe(readLessons());

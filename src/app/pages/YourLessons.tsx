@@ -1,4 +1,6 @@
 import { readStored, useStored } from '../../state/storage.ts';
+import { listTextKeys } from '../../state/texts/savedText.ts';
+import { LESSON_PREFIX } from '../../state/texts/textKeys.ts';
 import { lazyComponent } from '../../ui/index.ts';
 import page from './page.module.css';
 
@@ -8,7 +10,9 @@ const SavedLessons = lazyComponent('your lessons', () => import('../../features/
 
 /** Whether this browser has saved lessons. It doesn't validate them, so most visitors never load that code. */
 const useHasSavedLessons = (): boolean =>
-  useStored(() => (readStored('lockstep.lessons', Array.isArray)?.length ?? 0) > 0);
+  useStored(
+    () => (readStored('lockstep.lessons', Array.isArray)?.length ?? 0) + listTextKeys(LESSON_PREFIX).length > 0,
+  );
 
 /** The custom lessons saved in this browser, if there are any. */
 export function YourLessons() {

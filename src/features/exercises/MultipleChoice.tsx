@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { GradedTestCase } from '../../grader/gradeVersion.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
+import { releaseCode } from '../../state/heldCode.ts';
 import { useParticipant } from '../../state/liveSession.ts';
 import { Button, cx, StatusIcon } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
@@ -17,8 +18,10 @@ import { RUN_CHECKS_LABEL, useStepTask } from '../lessons/stepTask.ts';
 import { ApiReference } from './ApiReference.tsx';
 import { gradeInWorker } from './gradeInWorker.ts';
 import styles from './MultipleChoice.module.css';
+import { OwnRule } from './OwnRule.tsx';
+import { RuleVersions, UnsavedRule } from './RuleVersions.tsx';
 import { StressTest } from './StressTest.tsx';
-import { markExercisePassed, saveGradedVersion, saveRuleCode, useSavedRule } from './savedRule.ts';
+import { getRuleDraft, readSavedRule, replaceRule, saveGradedVersion, useRuleCode } from './savedRule.ts';
 import { TweakSolution } from './TweakSolution.tsx';
 
 const LETTERS = ['A', 'B', 'C', 'D'];
@@ -62,7 +65,7 @@ function useVersionResults(exerciseId: string) {
 /** Four versions of the rule, of which one passes every check. The step's button grades the selected one. */
 export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
   const { results, grade } = useVersionResults(exercise.id);
-  const [selectedId, setSelectedId] = useState([...results.keys()].at(-1));
+  const [selectedId, setSelectedId] = useState<string>();
   const participant = useParticipant();
   const { onOpen } = useLessonHost();
   const { language } = usePlan();
@@ -74,37 +77,42 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
   );
   const { solution } = exercise;
   const wrongVersions = versions.filter((version) => version !== solution);
-  const saved = useSavedRule(exercise);
-  const { code } = saved;
+  const code = useRuleCode(exercise);
+  const savedVersion = versions.find((version) => version.code === code);
+  const hasOwnCode = code !== undefined && savedVersion === undefined;
 
-  const hasOwnCode = code !== undefined && getRuleVersions(exercise).every((version) => version.code !== code);
-  /** Saves the choice as the learner's rule, unless that would overwrite the learner's own code. */
-  const save = (versionId: string) => {
-    if (!hasOwnCode) saveRuleCode(exercise, versions.find(({ id }) => id === versionId)!.code, code);
+  /** Saves the choice as the learner's rule, unless they have written their own. */
+  const save = (version: RuleVersion) => {
+    if (!hasOwnCode) replaceRule(exercise, version.code);
   };
-  const submit = (versionId: string) => {
-    save(versionId);
-    grade(versionId, (testCases) => {
-      const hasPassed = !testCases.some(hasFailedCheck);
-      saveGradedVersion(exercise, versionId, hasPassed);
-      if (!hasOwnCode && hasPassed) markExercisePassed(exercise);
+  const saveResult = (version: RuleVersion, testCases: readonly GradedTestCase[]) => {
+    const isRule = getRuleDraft(exercise).read() === version.code;
+    saveGradedVersion(exercise, version.id, !testCases.some(hasFailedCheck), isRule);
+  };
+  const submit = (version: RuleVersion) => {
+    save(version);
+    grade(version.id, (testCases) => {
+      saveResult(version, testCases);
       participant?.reportChecks(exercise.id, testCases);
     });
   };
-  // Results aren't stored, so a reload grades the version again. Releases up to 1.3.0 stored only its code.
-  const restore = useEffectEvent(() => {
-    const savedId = saved.passedVersion ?? saved.version;
-    const version = versions.find((candidate) =>
-      savedId === undefined ? candidate.code === code : candidate.id === savedId,
-    );
-    if (version === undefined || resultCache.has(exercise.id)) return;
-    setSelectedId(version.id);
-    grade(version.id);
+  // Results aren't stored, so a reload grades the version again. So does a change of the rule in another tab.
+  const showSaved = useEffectEvent(() => {
+    const version = hasOwnCode ? versions.find(({ id }) => id === findLastChoice(exercise)) : savedVersion;
+    setSelectedId(version?.id);
+    // It may have come in a work file, but the code is ours.
+    if (savedVersion) releaseCode(savedVersion.code);
+    if (version !== undefined && !results.has(version.id))
+      grade(version.id, (testCases) => saveResult(version, testCases));
   });
-  useEffect(() => restore(), []);
-  const select = (versionId: string) => {
-    setSelectedId(versionId);
-    if (results.get(versionId)?.status === 'finished') save(versionId);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: it follows each change of the saved code.
+  useEffect(() => showSaved(), [code]);
+  const select = (version: RuleVersion) => {
+    setSelectedId(version.id);
+    const result = results.get(version.id);
+    if (result?.status !== 'finished') return;
+    save(version);
+    saveResult(version, result.testCases);
   };
 
   const selectedResult = selectedId === undefined ? undefined : results.get(selectedId);
@@ -114,7 +122,7 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
     label: RUN_CHECKS_LABEL,
     isDisabled: selectedId === undefined || isSubmitted,
     isDone: false,
-    onPress: () => submit(selectedId!),
+    onPress: () => submit(versions.find(({ id }) => id === selectedId)!),
   };
   useStepTask(offersStressTest ? undefined : runChecks);
   const selectedCard = useRef<HTMLLIElement>(null);
@@ -148,7 +156,7 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
               ref={selectedId === version.id ? selectedCard : undefined}
               className={cx(styles.card, isRight && styles.right, isWrong && styles.wrong)}
             >
-              <button type="button" aria-pressed={selectedId === version.id} onClick={() => select(version.id)}>
+              <button type="button" aria-pressed={selectedId === version.id} onClick={() => select(version)}>
                 <strong className={styles.letter}>{LETTERS[index]}</strong>
                 <VersionCode version={version} comparedWith={result?.status === 'finished' ? others : undefined} />
               </button>
@@ -171,8 +179,19 @@ export function MultipleChoice({ exercise }: { readonly exercise: Exercise }) {
           );
         })}
       </ol>
+      {hasOwnCode && <OwnRule exercise={exercise} code={code} />}
+      <UnsavedRule exercise={exercise} />
+      <div className={styles.actions}>
+        <RuleVersions exercise={exercise} hidden={versions.map((version) => version.code)} />
+      </div>
     </section>
   );
+}
+
+/** For a learner whose rule isn't one of the versions. */
+function findLastChoice(exercise: Exercise): string | undefined {
+  const { version, passedVersion } = readSavedRule(exercise);
+  return version ?? passedVersion;
 }
 
 type VersionCodeProps = { readonly version: RuleVersion; readonly comparedWith: readonly RuleVersion[] | undefined };

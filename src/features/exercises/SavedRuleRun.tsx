@@ -6,7 +6,7 @@ import { useIsCodeHeld } from '../../state/heldCode.ts';
 import { exercises } from '../../worlds/registry/exercises.ts';
 import { runBatch } from '../lessons/runBatch.ts';
 import { runCode } from './runCode.ts';
-import { useSavedRule } from './savedRule.ts';
+import { useRuleCode } from './savedRule.ts';
 
 /** The result of running the learner's rule. */
 export type SavedRuleOutcome = {
@@ -29,8 +29,8 @@ export type SavedRuleRunProps = {
 /** Runs a scenario with the rule saved in the Implement stage. Renders nothing if there is none, or if it is held. */
 export default function SavedRuleRun({ exercise: id, scenario, children }: SavedRuleRunProps) {
   const exercise = exercises.find((candidate) => candidate.id === id)!;
-  const saved = useSavedRule(exercise);
-  const code = useIsCodeHeld(saved.code) ? undefined : saved.code;
+  const saved = useRuleCode(exercise);
+  const code = useIsCodeHeld(saved) ? undefined : saved;
   const [outcome, setOutcome] = useState<SavedRuleOutcome>({});
   const [retryCount, setRetryCount] = useState(0);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a retry runs the same code again.

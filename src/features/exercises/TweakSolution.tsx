@@ -1,11 +1,8 @@
 import { useState } from 'react';
-import { allowCode } from '../../state/allowedCodeStore.ts';
 import { Button } from '../../ui/index.ts';
-import { type Exercise, withStopAtFailure } from '../../worlds/shared/exercises/exercise.ts';
-import { useLessonHost } from '../lessons/lessonContext.ts';
-import { CheckList } from './CheckList.tsx';
+import type { Exercise } from '../../worlds/shared/exercises/exercise.ts';
 import styles from './MultipleChoice.module.css';
-import { useGrading } from './useGrading.ts';
+import { RuleChecks } from './RuleChecks.tsx';
 
 const NUMBER_PATTERN = /(\d+(?:\.\d+)?)/;
 
@@ -40,9 +37,7 @@ type NumberEditorProps = {
 };
 
 function NumberEditor({ exercise, parts, onPartsChange }: NumberEditorProps) {
-  const { onOpen } = useLessonHost();
   const [selectedIndex, setSelectedIndex] = useState(1);
-  const grading = useGrading(exercise, parts.join(''), () => {});
   const number = parts[selectedIndex]!;
   const change = (sign: 1 | -1) => onPartsChange(parts.with(selectedIndex, stepNumber(number, sign)));
   return (
@@ -74,14 +69,7 @@ function NumberEditor({ exercise, parts, onPartsChange }: NumberEditorProps) {
           +
         </Button>
       </p>
-      <CheckList
-        exercise={exercise}
-        grading={grading}
-        onOpen={({ scenario }, fault) => {
-          allowCode(scenario.code!);
-          onOpen(withStopAtFailure(scenario, fault));
-        }}
-      />
+      <RuleChecks exercise={exercise} code={parts.join('')} />
     </div>
   );
 }

@@ -1,14 +1,14 @@
 import { useState } from 'react';
-import { saveWork } from '../../state/savedWork.ts';
+import { releaseCode } from '../../state/heldCode.ts';
+import { reportWork, saveWork } from '../../state/savedWork.ts';
 import { readStored, useStored } from '../../state/storage.ts';
+import { getDraft } from '../../state/texts/draft.ts';
+import { getRuleKey } from '../../state/texts/textKeys.ts';
 import type { Exercise } from '../../worlds/shared/exercises/exercise.ts';
 
-/** The stored state of an exercise. */
+/** The stored state of an exercise, besides its code. */
 type SavedRule = {
-  /** The learner's code. If absent, the starter is shown. */
-  readonly code?: string;
-  /** A backup of code that was replaced or reset. */
-  readonly before?: string;
+  /** Some code of the learner's has passed. On a phone, it's about the saved choice. */
   readonly hasPassed?: boolean;
   /** The id of the multiple-choice version that was graded last. */
   readonly version?: string;
@@ -22,7 +22,6 @@ type SavedRule = {
 
 type ExerciseId = Pick<Exercise, 'id'>;
 
-export const getRuleStorageKey = ({ id }: ExerciseId) => `lockstep.rule.${id}`;
 const isSavedRule = (value: unknown): value is SavedRule =>
   typeof value === 'object' &&
   value !== null &&
@@ -32,39 +31,34 @@ const isSavedRule = (value: unknown): value is SavedRule =>
 
 const EMPTY: SavedRule = {};
 export const readSavedRule = (exercise: ExerciseId): SavedRule =>
-  readStored(getRuleStorageKey(exercise), isSavedRule) ?? EMPTY;
-const write = (exercise: ExerciseId, saved: SavedRule): void => saveWork(getRuleStorageKey(exercise), saved);
+  readStored(getRuleKey(exercise.id), isSavedRule) ?? EMPTY;
+const write = (exercise: ExerciseId, saved: SavedRule): void => saveWork(getRuleKey(exercise.id), saved);
 
-/** The learner's saved code, synchronised across lesson stages and browser tabs. */
 export const useSavedRule = (exercise: Exercise): SavedRule => useStored(() => readSavedRule(exercise));
 
-/** Saves code that replaces `shown`. If another tab has saved something else meanwhile, that becomes the backup. */
-export function saveRuleCode(exercise: Exercise, code: string, shown: string | undefined): void {
-  const current = readSavedRule(exercise);
-  const isUnseen = current.code !== undefined && current.code !== shown;
-  write(exercise, { ...current, ...(isUnseen && { before: current.code }), code });
+export const getRuleDraft = ({ id }: ExerciseId) => getDraft(getRuleKey(id));
+
+/** The learner's code, which follows other steps and other tabs. Undefined while they have the starter. */
+export const useRuleCode = (exercise: Exercise): string | undefined => useStored(getRuleDraft(exercise).read);
+
+/** For typing. */
+export function editRule(exercise: Exercise, code: string): void {
+  getRuleDraft(exercise).edit(code);
+  reportWork();
 }
 
-/** Resets to the starter and backs up the current code. */
-export function resetRuleCode(exercise: ExerciseId): void {
-  const { code, ...rest } = readSavedRule(exercise);
-  if (code !== undefined) write(exercise, { ...rest, before: code });
+/** The code before becomes a version. `undefined` brings the starter back. */
+export function replaceRule(exercise: ExerciseId, code: string | undefined): void {
+  if (code !== undefined) releaseCode(code);
+  getRuleDraft(exercise).replace(code);
+  reportWork();
 }
 
-/** Saves someone else's code and backs up the current code. */
-export function importRuleCode(exercise: Exercise, code: string): void {
-  const { code: before, ...rest } = readSavedRule(exercise);
-  write(exercise, { ...rest, ...(before !== undefined && { before }), code });
-}
-
-/** Swaps the current code and the backup. */
-export function restoreRuleBackup(exercise: Exercise): void {
-  const { code, before, ...rest } = readSavedRule(exercise);
-  if (before !== undefined) write(exercise, { ...rest, code: before, ...(code !== undefined && { before: code }) });
-}
-
-export function saveGradedVersion(exercise: Exercise, version: string, hasPassed: boolean): void {
-  write(exercise, { ...readSavedRule(exercise), version, ...(hasPassed && { passedVersion: version }) });
+/** `isRule` says that the version is the learner's saved rule, so that its result is the rule's. */
+export function saveGradedVersion(exercise: Exercise, version: string, hasPassed: boolean, isRule: boolean): void {
+  const saved = readSavedRule(exercise);
+  const next = { ...saved, version, ...(hasPassed && { passedVersion: version }), ...(isRule && { hasPassed }) };
+  if (JSON.stringify(next) !== JSON.stringify(saved)) write(exercise, next);
 }
 
 /** The exercise's open tab, which a reload keeps. It defaults to the first. */

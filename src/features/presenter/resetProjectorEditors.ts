@@ -1,8 +1,8 @@
 import { resetProjectorEntry } from '../../state/projectorEntry.ts';
-import { resetRuleCode } from '../exercises/savedRule.ts';
+import { getRuleDraft } from '../exercises/savedRule.ts';
 
-/** Returns the programs and these rules to their starters, so that the room doesn't see a rehearsal. Each keeps a backup. */
+/** Returns the programs and these rules to their starters, so that the room doesn't see a rehearsal. The code stays under *Versions*. */
 export function resetProjectorEditors(exerciseIds: readonly string[]): void {
   resetProjectorEntry();
-  for (const id of exerciseIds) resetRuleCode({ id });
+  for (const id of exerciseIds) getRuleDraft({ id }).replace(undefined);
 }

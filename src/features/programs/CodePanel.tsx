@@ -7,15 +7,17 @@ import { GLOBALS } from '../exercises/assistance/codeApi.ts';
 import { CSharpLink } from '../exercises/CSharpLink.tsx';
 import { MoreBelow } from '../session/layout/MoreBelow.tsx';
 import { useIsProjected } from '../session/layout/useIsProjected.ts';
+import { UnsavedText } from '../versions/UnsavedText.tsx';
+import { Versions } from '../versions/Versions.tsx';
 import { AdoptLink } from './AdoptLink.tsx';
 import { Checks, MAX_CHECKS_AT_PICTURE } from './Checks.tsx';
 import styles from './CodePanel.module.css';
 import { useCodeWidth } from './codeWidth.ts';
 import { Divider } from './Divider.tsx';
-import { EarlierVersions, UnsavedWarning } from './EarlierVersions.tsx';
 import { FileHeading, GradingProgress } from './FileStatus.tsx';
 import { EditorHint, FileHint } from './Hint.tsx';
 import { LimitsLink } from './LimitsLink.tsx';
+import { downloadCode } from './language.ts';
 import { Output } from './Output.tsx';
 import { areRulesHidden } from './opening.ts';
 import { ProgramEditor } from './ProgramEditor.tsx';
@@ -63,6 +65,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp: wantsLevelHelp =
   const canType = useCanType() || file !== undefined;
   const isCodeAtPicture = useIsPhone() && store.kind === 'starter';
   const isOwnCode = ranCode !== undefined && (store.kind === 'browser' || store.kind === 'served');
+  const isLinkWaiting = state.link !== undefined && ranCode === undefined;
   const canEdit = canType && isOwnCode && hasTexts;
   const isProjected = useIsProjected();
   const [sheet, setSheet] = useState<Sheet>();
@@ -172,7 +175,11 @@ export function CodePanel({ store, intro, ending, hasLevelHelp: wantsLevelHelp =
         </Reference>
       )}
       {canType && pattern && <PatternNote pattern={pattern} level={level} />}
-      {editor && <UnsavedWarning store={editor} />}
+      {editor && (
+        <UnsavedText textKey={editor.draft.key} onDownload={() => downloadCode(editor)}>
+          your code
+        </UnsavedText>
+      )}
       {needsLimitsLink && !isBesidePicture && (
         <p className={styles.footnote}>
           <LimitsLink />
@@ -189,7 +196,11 @@ export function CodePanel({ store, intro, ending, hasLevelHelp: wantsLevelHelp =
           </Button>
         )}
         {needsLimitsLink && isBesidePicture && <LimitsLink />}
-        {editor && <EarlierVersions store={editor} />}
+        {editor && !isLinkWaiting && (
+          <Versions draft={editor.draft} onRestore={editor.replaceCode}>
+            When you restore a version, it runs, and your current code is saved here too.
+          </Versions>
+        )}
         <div className={styles.next}>{children}</div>
         {!isBesidePicture && <MoreBelow isInFooter />}
       </div>

@@ -14,7 +14,7 @@ import {
 import { reportWork } from '../../state/savedWork.ts';
 import { subscribeToStorage } from '../../state/storage.ts';
 import { isFreePlay, type Level, type Program } from '../../worlds/shared/programs/program.ts';
-import { openDraft, openProjectorDraft } from './draft.ts';
+import { openProgramDraft, openProjectorDraft } from './draft.ts';
 import { areRulesHidden } from './opening.ts';
 import type { OwnRun } from './ownEdits.ts';
 import { trackOwnFaults } from './ownFaults.ts';
@@ -39,7 +39,7 @@ export function createBrowserStore(
   const isOwn = link === undefined && projectorCode === undefined;
   const reloadedRun = readReloadedRun(program);
   const draft =
-    projectorCode === undefined ? openDraft(program, link?.code) : openProjectorDraft(program, projectorCode);
+    projectorCode === undefined ? openProgramDraft(program, link?.code) : openProjectorDraft(program, projectorCode);
 
   const revealedLevels = projectorCode === undefined ? readRevealedLevels(program.id) : [];
 
@@ -47,7 +47,6 @@ export function createBrowserStore(
     level: link?.level ?? findAddressedLevel(program, levelId) ?? findLevel(program, readOpenLevel(program.id)),
     code: draft.read(),
     isFromWorkFile: isOwn && isCodeHeld(draft.read()),
-    ...draft.getStatus(),
     passedLevels: isOwn ? readPassedLevels(program.id) : [],
     // A link is sent to show its own run, with the explanation.
     revealedLevels: link ? [...revealedLevels, link.level.id] : revealedLevels,
@@ -74,6 +73,7 @@ export function createBrowserStore(
     const keepsFaults = !hasLeadIn && store.hasFaultsToKeep();
     allowCode(code);
     if (isOwn) releaseCode(code);
+    draft.markRun(code);
     session?.getState().autoPause();
     set({ ranCode: code, results: {}, mistake: undefined, isMistakeDismissed: false, linkProblem: undefined });
     if (ownRun) store.showOwnRun(ownRun);
@@ -96,27 +96,34 @@ export function createBrowserStore(
     });
   }
 
-  function setCode(code: string, replaced?: string): void {
+  function showCode(code: string): void {
     set({ code, mistake: undefined, isMistakeDismissed: hasStopped(get()) });
-    draft.save(code, replaced);
+  }
+
+  function setCode(code: string, save: (code: string) => void): void {
+    showCode(code);
+    save(code);
     if (isOwn) reportWork();
-    set(draft.getStatus());
   }
 
   /** Another tab, the user's own editor or a work file may have added to the user's progress. */
   function showStoredProgress(): void {
-    const { passedLevels, revealedLevels = [], session } = get();
+    const { passedLevels, revealedLevels = [] } = get();
     set({
       passedLevels: [...new Set([...passedLevels, ...readPassedLevels(program.id)])],
       revealedLevels: [...new Set([...revealedLevels, ...readRevealedLevels(program.id)])],
     });
+  }
+
+  /** Follows another tab's edits, as if they were typed here. */
+  function showStoredCode(): void {
     const code = draft.read();
-    const runsStarter = get().code === program.starter && get().ranCode === program.starter;
-    if (!runsStarter || code === program.starter || !isCodeHeld(code)) return;
+    if (code === get().code) return;
+    if (!isCodeHeld(code)) return showCode(code);
     // A work file has brought a draft, which takes the starter's place.
     store.cancelRecording();
     store.cancelGrading();
-    session?.getState().autoPause();
+    get().session?.getState().autoPause();
     set({
       code,
       isFromWorkFile: true,
@@ -132,6 +139,7 @@ export function createBrowserStore(
   return Object.assign(store, {
     kind: 'browser' as const,
     bugSearch,
+    draft,
     run(): void {
       if (get().ranCode === undefined) runAll(link === undefined, reloadedRun);
       else runAll();
@@ -139,13 +147,12 @@ export function createBrowserStore(
     /** Returns a function that stops all work. */
     start(): () => void {
       const stopSearching = bugSearch.start();
-      draft.retrySaving();
-      set(draft.getStatus());
       if (link === undefined && !get().isFromWorkFile) runAll(true, reloadedRun);
       else if (link?.scenario.rule !== undefined) showLinkedRun(link);
       const unsubscribe = subscribeToStorage(() => {
-        set(draft.getStatus());
-        if (isOwn) showStoredProgress();
+        if (!isOwn) return;
+        showStoredProgress();
+        showStoredCode();
       });
       const stopTracking = isOwn ? trackOwnFaults(store) : undefined;
       return () => {
@@ -157,10 +164,10 @@ export function createBrowserStore(
       };
     },
     /** For typing. */
-    edit: (code: string) => setCode(code),
+    edit: (code: string) => setCode(code, draft.edit),
     /** Replaces the whole program, and runs it. The code before becomes an earlier version. */
     replaceCode(code: string): void {
-      setCode(code, get().code);
+      setCode(code, draft.replace);
       runAll();
     },
     /** Makes the editor's code the user's draft, and a plan their test. Only grades from this browser count, never the link's recording. */
@@ -173,10 +180,6 @@ export function createBrowserStore(
       if (!isFreePlay(level)) saveOpenLevel(program.id, level.id);
       const test = getPlanTest(get());
       if (test !== undefined) addOwnTest(program, test);
-    },
-    deleteKeptVersion(code: string): void {
-      draft.deleteKeptVersion(code);
-      set(draft.getStatus());
     },
     selectLevel(level: Level): void {
       const { code, ranCode, isMistakeDismissed } = get();

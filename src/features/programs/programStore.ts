@@ -14,7 +14,6 @@ import type { FileTabStatus } from '../../state/fileTab.ts';
 import type { OwnTest } from '../../state/ownTests.ts';
 import { createProgramLinks, type LinkedRun, type OpenedProgramLink } from '../../state/programLink.ts';
 import { addRevealedLevel } from '../../state/programProgress.ts';
-import type { CodeVersion } from '../../state/savedCode.ts';
 import { getCardKeys } from '../../state/sidePanel/cardKeys.ts';
 import type { FaultPlan } from '../../worlds/shared/programs/faultPlan.ts';
 import { createLevelScenario } from '../../worlds/shared/programs/levelScenario.ts';
@@ -78,9 +77,6 @@ export type ProgramState = {
   readonly isOpening?: boolean;
   /** `run` is of the previous level's solution, because the question doesn't fit the user's code. */
   readonly isExample?: boolean;
-  readonly versions: readonly CodeVersion[];
-  /** The browser's storage is full or blocked, so only this tab has the code. */
-  readonly isUnsaved: boolean;
   /** Set if `lockstep build --watch` runs the code. */
   readonly file?: ServedFile;
   /** That command doesn't answer. */
@@ -182,8 +178,6 @@ export function createProgramStore(
     code: '',
     results: {},
     passedLevels: [],
-    versions: [],
-    isUnsaved: false,
     isHarmShown: false,
     ...initial,
     level: initial.level ?? program.levels[0]!,

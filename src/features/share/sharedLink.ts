@@ -7,7 +7,8 @@ import { isRound } from '../../state/gameRound.ts';
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
 import { createLink, toLessonLink } from '../../state/links.ts';
 import type { LessonPlace } from '../../state/positionStore.ts';
-import { listStoredKeys, readStored } from '../../state/storage.ts';
+import { listTextKeys, readSavedText } from '../../state/texts/savedText.ts';
+import { RULE_PREFIX } from '../../state/texts/textKeys.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import { isListed } from '../../worlds/registry/worldIndex.ts';
 import { toWorkshopPageId, toWorldPageId } from './previewPages.ts';
@@ -50,13 +51,9 @@ function isHiddenByStep({ scenario, opened, edited }: SharedRun): boolean {
   return hasOwnCode || isPlayedRound || hasOwnText;
 }
 
-const hasCode = (saved: unknown): saved is { readonly code: unknown } =>
-  typeof saved === 'object' && saved !== null && 'code' in saved;
-
-/** An exercise saves what the learner writes, but not its starter. Importing `savedRule.ts` would join their chunks. */
-function isLearnersCode(code: string): boolean {
-  return listStoredKeys('lockstep.rule.').some((key) => readStored(key, hasCode)?.code === code);
-}
+/** An exercise saves what the learner writes, but not its starter. */
+const isLearnersCode = (code: string): boolean =>
+  listTextKeys(RULE_PREFIX).some((key) => readSavedText(key).code === code);
 
 function getRunPreviewPath({ scenario, isPlayground }: SharedRun, view: LinkView, link: string): string {
   const { preset, world } = scenario;

@@ -16,7 +16,9 @@ const NOUNS: { readonly [Kind in EntryKind]: Noun | undefined } = {
   level: ['place in Build', 'places in Build'],
   faults: ['run with your own faults', 'runs with your own faults'],
   tests: ['test of your own', 'tests of your own'],
-  rule: ['rule'],
+  ruleCode: ['rule'],
+  ruleVersions: ['version of a rule', 'versions of rules'],
+  rule: ['exercise’s result', 'exercises’ results'],
   place: ['place in a workshop', 'places in workshops'],
   progress: ['workshop stage'],
   outsideWorkshops: undefined,
@@ -26,7 +28,9 @@ const NOUNS: { readonly [Kind in EntryKind]: Noun | undefined } = {
   chosen: ['set of sliders', 'sets of sliders'],
   dares: ['solved dare'],
   tours: ['finished tour'],
-  lessons: ['lesson'],
+  lessonCode: ['lesson of your own', 'lessons of your own'],
+  lessonVersions: ['version of a lesson', 'versions of lessons'],
+  lessons: ['opened lesson'],
   copy: ['saved run'],
   drafts: ['saved run'],
 };
@@ -80,10 +84,7 @@ function WrittenConflict({ conflict: { kind, key, text } }: { readonly conflict:
     <li>
       Your {NOUNS[kind]?.[0]} <code translate="no">{id}</code>.{' '}
       {text === undefined ? (
-        <span>
-          To get the file’s code, press{' '}
-          {kind === 'code' ? '“Versions” in Build' : '“Back to what I wrote” below the rule'}.
-        </span>
+        <span>To get the file’s code, press “Versions” {kind === 'code' ? 'in Build' : 'below the rule'}.</span>
       ) : (
         <details>
           <summary>Show the file’s text</summary>

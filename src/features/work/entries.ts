@@ -3,7 +3,8 @@ import { stageIds } from '../../curriculum/lesson.ts';
 import { checkLesson } from '../../simulation/scenarios/customLesson.ts';
 import { plainCopy } from '../../simulation/scenarios/plainCopy.ts';
 import { MAX_OWN_TESTS, MAX_TEST_SENTENCE_LENGTH } from '../../state/ownTests.ts';
-import { isObject } from '../../utils/values.ts';
+import type { SavedText } from '../../state/texts/types.ts';
+import { isObject, tryParseJson } from '../../utils/values.ts';
 import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
 
 /*
@@ -22,7 +23,14 @@ const link = v.pipe(text, v.regex(/^#\//));
 const record = v.custom<{ readonly [key: string]: unknown }>(isObject);
 const run = v.object({ key: text, title: text, link, savedAtMs: index });
 
+const versionList = (code: v.GenericSchema<string>) => v.array(v.object({ code, savedAtMs: index }));
+const lessonText = v.pipe(
+  text,
+  v.check((json) => checkLesson(tryParseJson(json)).ok),
+);
+
 const PROGRAM = `build\\.(?:${programList.map((program) => program.id).join('|')})`;
+const VERSIONS = 'a list of versions, each with code and savedAtMs';
 const ID = '[\\w.-]+';
 
 const define = <Schema extends v.GenericSchema>(key: string, expected: string, schema: Schema) => ({
@@ -31,14 +39,10 @@ const define = <Schema extends v.GenericSchema>(key: string, expected: string, s
   schema,
 });
 
-/** In the order of merging: a program's draft comes before its versions. */
+/** In the order of merging: a text comes before its versions. */
 export const ENTRY_KINDS = {
   code: define(`${PROGRAM}\\.code`, 'a program’s code', text),
-  versions: define(
-    `${PROGRAM}\\.versions`,
-    'a list of versions, each with code and savedAtMs',
-    v.array(v.object({ code: text, savedAtMs: index })),
-  ),
+  versions: define(`${PROGRAM}\\.versions`, VERSIONS, versionList(text)),
   file: define(
     `${PROGRAM}\\.file`,
     'a file with program, name, language and results',
@@ -70,9 +74,12 @@ export const ENTRY_KINDS = {
       v.maxLength(MAX_OWN_TESTS),
     ),
   ),
+  ruleCode: define(`rule\\.${ID}\\.code`, 'a rule’s code', text),
+  ruleVersions: define(`rule\\.${ID}\\.versions`, VERSIONS, versionList(text)),
+  // Up to version 3, it had the code too, which `workFile.ts` moves out.
   rule: define(
     `rule\\.${ID}`,
-    'a rule’s code and results',
+    'a rule’s results',
     v.pipe(
       record,
       v.object({
@@ -103,6 +110,8 @@ export const ENTRY_KINDS = {
   ),
   dares: define('dares', 'a list of dares', v.array(text)),
   tours: define('tours', 'a list of tours', v.array(id)),
+  lessonCode: define('lesson\\.[^]+\\.code', 'a valid lesson, as JSON in a string', lessonText),
+  lessonVersions: define('lesson\\.[^]+\\.versions', VERSIONS, versionList(lessonText)),
   lessons: define(
     'lessons',
     'a list of valid lessons, each with a key',
@@ -133,6 +142,12 @@ export function parseEntry(key: string, value: unknown): Entry | undefined {
   const parsed = kind && v.safeParse(ENTRY_KINDS[kind].schema, value, { abortEarly: true });
   return parsed?.success ? ({ kind, key, value: parsed.output } as Entry) : undefined;
 }
+
+/** A text's storage keys, with their values. */
+export const toTextValues = (key: string, { code, versions }: SavedText): readonly (readonly [string, unknown])[] => [
+  ...(code === undefined ? [] : [[`${key}.code`, code] as const]),
+  ...(versions.length === 0 ? [] : [[`${key}.versions`, versions] as const]),
+];
 
 /** Like the page's own readers, it skips a list's damaged items and keeps the others. */
 export function parseStoredEntry(key: string, value: unknown): Entry | undefined {

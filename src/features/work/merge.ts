@@ -1,8 +1,8 @@
 import { sortedJson } from '../../simulation/scenarios/json.ts';
 import { isPlaygroundId } from '../../simulation/scenarios/playgroundPreset.ts';
 import type { Json } from '../../simulation/scenarios/types.ts';
-import { isOwnLessonKey } from '../../state/lessonPosition.ts';
 import { getTestKey, MAX_OWN_TESTS } from '../../state/ownTests.ts';
+import { findTextKey } from '../../state/texts/textKeys.ts';
 import { type Entry, type EntryKind, type EntryValue, findEntryKind, KIND_ORDER, parseStoredEntry } from './entries.ts';
 
 /** An entry that differs between the browser and the file. The browser's value always stays. */
@@ -27,8 +27,7 @@ type Run = EntryValue<'copy'>;
 
 const toText = (value: unknown): string => sortedJson(value as Json);
 const identifyRun = ({ title, link }: Run): string => toText([title, link]);
-const identifyLesson = ({ key, lesson }: EntryValue<'lessons'>[number]): string =>
-  toText([isOwnLessonKey(key), lesson]);
+const identifyLesson = ({ lesson }: EntryValue<'lessons'>[number]): string => toText(lesson);
 
 /** Returns `wanted`, or else `wanted-2` and so on, and marks it as taken. */
 function claimKey(wanted: string, taken: Set<unknown>): string {
@@ -53,6 +52,11 @@ class Merge {
   readonly conflicts: Conflict[] = [];
   private readonly knownRuns: Set<string>;
   private readonly runKeys: Set<string>;
+  /** The text keys of the browser's own lessons, by their content. */
+  private readonly knownLessons = new Map<string, string>();
+  private readonly takenLessonKeys = new Set<string>();
+  /** Where each of the file's lessons is in the browser. */
+  private readonly lessonKeys = new Map<string, string>();
 
   constructor(
     private readonly stored: ReadonlyMap<string, unknown>,
@@ -62,19 +66,31 @@ class Merge {
     const runs = keys.flatMap((key) => this.read<'copy' | 'drafts'>(key) ?? []);
     this.knownRuns = new Set(runs.map(identifyRun));
     this.runKeys = new Set([...runs.map(({ key }) => key), ...keys.map((key) => key.replace('lockstep.copy.', ''))]);
+    for (const key of stored.keys()) {
+      if (findEntryKind(key) !== 'lessonCode') continue;
+      this.takenLessonKeys.add(findTextKey(key)!);
+      const code = this.read<'lessonCode'>(key);
+      if (code !== undefined) this.knownLessons.set(toText(JSON.parse(code)), findTextKey(key)!);
+    }
   }
 
   add(entry: Entry): void {
     const { kind, key, value } = entry;
     switch (kind) {
       case 'code':
-        return this.addProgram(key, value);
+      case 'ruleCode':
+        return this.addCode(kind, key, value);
       case 'versions':
-        return this.addVersions(key, value);
+      case 'ruleVersions':
+        return this.addVersions(kind, findTextKey(key)!, value);
+      case 'lessonCode':
+        return this.addOwnLesson(findTextKey(key)!, value);
+      case 'lessonVersions':
+        return this.addVersions(kind, this.lessonKeys.get(findTextKey(key)!) ?? findTextKey(key)!, value);
       case 'tests':
         return this.addTests(key, value);
       case 'rule':
-        return this.addRule(key, value);
+        return this.addRuleResults(key, value);
       case 'place':
         return this.addPlace(key, value);
       case 'lessons':
@@ -137,22 +153,34 @@ class Merge {
     this.append(kind, key, missing);
   }
 
-  private addProgram(key: string, code: string): void {
-    const own = this.read<'code'>(key);
+  private addCode(kind: 'code' | 'ruleCode', key: string, code: string): void {
+    const own = this.read<typeof kind>(key);
     if (own === undefined) {
-      this.write('code', key, code);
+      this.write(kind, key, code);
       this.newCode.push(code);
     } else if (own !== code) {
-      this.addVersions(key.replace(/code$/, 'versions'), [{ code, savedAtMs: this.nowMs }]);
-      this.conflicts.push({ kind: 'code', key, isKept: true });
+      this.addVersions(kind === 'code' ? 'versions' : 'ruleVersions', findTextKey(key)!, [
+        { code, savedAtMs: this.nowMs },
+      ]);
+      this.conflicts.push({ kind, key, isKept: true });
     }
   }
 
-  private addVersions(key: string, versions: EntryValue<'versions'>): void {
+  private addVersions(kind: EntryKind, textKey: string, versions: EntryValue<'versions'>): void {
+    const key = `${textKey}.versions`;
     const known = new Set(this.read<'versions'>(key)?.map(({ code }) => code));
     const byCode = new Map(versions.map((version) => [version.code, { ...version, keptFrom: 'file' }]));
     const missing = [...byCode.values()].filter(({ code }) => !known.has(code));
-    this.append('versions', key, missing);
+    this.append(kind, key, missing);
+  }
+
+  /** Another lesson under the same key gets a key of its own. */
+  private addOwnLesson(textKey: string, code: string): void {
+    const content = toText(JSON.parse(code));
+    const known = this.knownLessons.get(content);
+    const key = known ?? claimKey(textKey, this.takenLessonKeys);
+    this.lessonKeys.set(textKey, key);
+    if (known === undefined) this.write('lessonCode', `${key}.code`, code);
   }
 
   /** Each test that doesn't fit is a conflict. */
@@ -166,17 +194,12 @@ class Merge {
     this.conflicts.push(...missing.slice(room).map((): Conflict => ({ kind: 'tests', key })));
   }
 
-  private addRule(key: string, rule: EntryValue<'rule'>): void {
-    const own = this.read<'rule'>(key) ?? {};
-    const differs = own.code !== undefined && rule.code !== undefined && own.code !== rule.code;
-    // The file's results are about its own code, so they stay out if that only becomes the backup.
-    const merged = differs ? { before: rule.code, ...own } : { ...rule, ...own };
-    const isKept = merged.before === rule.code;
-    if (differs) this.conflicts.push({ kind: 'rule', key, isKept, text: isKept ? undefined : rule.code });
-    if (toText(merged) === toText(own)) return;
-    this.write('rule', key, merged);
-    for (const code of [merged.code, merged.before])
-      if (code !== undefined && code !== own.code && code !== own.before) this.newCode.push(code);
+  private addRuleResults(key: string, results: EntryValue<'rule'>): void {
+    // The file's results are about its own code, so they stay out if that only becomes a version.
+    if (this.conflicts.some((conflict) => conflict.key === `${key}.code`)) return;
+    const own = this.read<'rule'>(key);
+    const merged = { ...results, ...own };
+    if (toText(merged) !== toText(own)) this.write('rule', key, merged, Math.min(1, Object.keys(merged).length));
   }
 
   private addPlace(key: string, place: EntryValue<'place'>): void {

@@ -2,28 +2,26 @@ import type { Checked } from '../../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../../simulation/scenarios/validation.ts';
 import { HELD_CODE_KEY, readHeldCode } from '../../state/heldCode.ts';
 import { requestPersistentStorage } from '../../state/persistentStorage.ts';
-import { getProgramKey } from '../../state/programProgress.ts';
-import { hasUnsavedCode, readSavedCode } from '../../state/savedCode.ts';
+import { getProgramKey, readDraft } from '../../state/programProgress.ts';
 import { listStoredKeys, readStored, writeStored } from '../../state/storage.ts';
+import { listKeysToMigrate, withoutLegacyTexts } from '../../state/texts/legacyTexts.ts';
+import { listTextKeys, readSavedText } from '../../state/texts/savedText.ts';
+import { findTextKey, getProgramTextKey } from '../../state/texts/textKeys.ts';
 import { programLoaders } from '../../worlds/registry/programLoaders.ts';
-import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
-import { type Entry, findEntryKind, parseStoredEntry } from './entries.ts';
+import { type Entry, findEntryKind, parseStoredEntry, toTextValues } from './entries.ts';
 import { type MergeResult, mergeWork } from './merge.ts';
 import { type InputFile, readWorkFile } from './workFile.ts';
 
 const isDefined = (value: unknown): value is unknown => value !== undefined;
 
-const isProgramOrLesson = (key: string): boolean => ['code', 'lessons'].includes(findEntryKind(key) ?? '');
-
 /** Includes what only this tab has, because the storage is full or blocked. */
 function readStoredWork(): ReadonlyMap<string, unknown> {
-  const keys = listStoredKeys('lockstep.').filter(findEntryKind).sort();
-  const values = new Map(keys.map((key) => [key, readStored(key, isDefined)]));
-  for (const { id } of programList.filter((program) => hasUnsavedCode(program.id))) {
-    const { code, versions } = readSavedCode(id);
-    values.set(getProgramKey(id, 'code'), code).set(getProgramKey(id, 'versions'), versions);
-  }
-  return values;
+  const keys = listStoredKeys('lockstep.').filter((key) => findEntryKind(key) && !findTextKey(key));
+  const values = [
+    ...keys.map((key) => [key, withoutLegacyTexts(key, readStored(key, isDefined))] as const),
+    ...listTextKeys().flatMap((key) => toTextValues(key, readSavedText(key))),
+  ];
+  return new Map(values.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 export const collectWork = (): readonly Entry[] =>
@@ -55,9 +53,9 @@ function writeAll(writes: readonly (readonly [string, unknown])[]): boolean {
 async function loadStarters(): Promise<ReadonlyMap<string, string | undefined>> {
   const starters = new Map<string, string | undefined>();
   for (const [id, load] of Object.entries(programLoaders)) {
-    if (readSavedCode(id).code === undefined) continue;
+    if (readDraft(id) === undefined) continue;
     const program = await load().catch(() => undefined);
-    starters.set(getProgramKey(id, 'code'), program?.starter);
+    starters.set(`${getProgramTextKey(id)}.code`, program?.starter);
   }
   return starters;
 }
@@ -94,15 +92,17 @@ export async function importWork(file: InputFile): Promise<Checked<MergeResult>>
     if (stored.get(key) === starter && value !== starter) stored.delete(key);
   }
   const result = mergeWork(stored, entries.value, Date.now());
-  const writes = [...result.writes];
+  // The merge has seen each text under its own keys, so those from older releases move there now.
+  const legacyKeys = result.writes.size > 0 ? listKeysToMigrate() : [];
+  const writes = [...[...stored].filter(([key]) => legacyKeys.includes(key)), ...result.writes];
   // The hold comes first, so that no other tab sees the code without it.
   if (result.newCode.length > 0) writes.unshift([HELD_CODE_KEY, [...new Set([...readHeldCode(), ...result.newCode])]]);
   if (writeAll(writes)) {
-    if (writes.some(([key]) => isProgramOrLesson(key))) void requestPersistentStorage();
+    if (writes.some(([key]) => findTextKey(key))) void requestPersistentStorage();
     return accept(result);
   }
   return refuse(
     'storage',
-    'this browser’s storage is full or switched off. Delete saved runs or lessons that you no longer need, or open the file in another browser',
+    'this browser’s storage is full or switched off. Delete saved runs or versions that you no longer need, or open the file in another browser',
   );
 }

@@ -50,7 +50,7 @@ export function downloadWork(): string {
   const entries = collectWork();
   if (entries.length === 0) return 'This browser doesn’t have any work saved at this address yet.';
   const text = formatWorkFile(entries);
-  if (!text.ok) return `${asSentence(text.problem.sentence)} Delete some saved runs or lessons, and try again.`;
+  if (!text.ok) return `${asSentence(text.problem.sentence)} Delete some saved runs or versions, and try again.`;
   // Swedish dates are ISO dates, in the local time zone.
   const name = `lockstep-work-${new Date().toLocaleDateString('sv')}.json`;
   saveFile(name, text.value, 'application/json');

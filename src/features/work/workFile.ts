@@ -3,15 +3,23 @@ import { MAX_SCENARIO_FILE_CHARACTERS, parseScenarioText } from '../../simulatio
 import type { Checked } from '../../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../../simulation/scenarios/validation.ts';
 import { isWorkFile, WORK_FORMAT } from '../../simulation/scenarios/workFileFormat.ts';
+import { listLegacyTexts, withoutLegacyTexts } from '../../state/texts/legacyTexts.ts';
 import { isObject, tryParseJson } from '../../utils/values.ts';
-import { ENTRY_KINDS, type Entry, type EntryKind, findEntryKind, parseEntry } from './entries.ts';
+import { ENTRY_KINDS, type Entry, type EntryKind, findEntryKind, parseEntry, toTextValues } from './entries.ts';
 import { extractWorkFile } from './workPage.ts';
 
 /** Raise it for a new kind of entry or a new program, which an older page would call damage. Keep reading the old ones. */
-const WORK_VERSION = 3;
+const WORK_VERSION = 4;
 
 /** The kinds that came after version 1. A file gets the lowest version that fits, so that older pages open it if they can. */
-const FIRST_VERSIONS: { readonly [Kind in EntryKind]?: number } = { tests: 2, tours: 3 };
+const FIRST_VERSIONS: { readonly [Kind in EntryKind]?: number } = {
+  tests: 2,
+  tours: 3,
+  ruleCode: 4,
+  ruleVersions: 4,
+  lessonCode: 4,
+  lessonVersions: 4,
+};
 
 /** A browser stores about 5 million characters for a site, and each takes at most three bytes in UTF-8. */
 export const MAX_WORK_BYTES = 20_000_000;
@@ -78,6 +86,12 @@ function refuseSyntax(text: string, name: string) {
   return refuse('syntax', `${name} is damaged or cut off${place}: expected complete JSON. Try another copy of it`);
 }
 
+/** Gives each text within an older file's entry its own entries. */
+function splitLegacyEntry({ key, value }: Entry): readonly Entry[] {
+  const texts = listLegacyTexts(key, value).flatMap(([textKey, text]) => toTextValues(textKey, text));
+  return [...texts, [key, withoutLegacyTexts(key, value)] as const].flatMap((part) => parseEntry(...part) ?? []);
+}
+
 function parseWork(text: string, name: string): Checked<readonly Entry[]> {
   const content = tryParseJson(text);
   if (content === undefined && isWorkFile(text)) return refuseSyntax(text, name);
@@ -104,7 +118,7 @@ function parseWork(text: string, name: string): Checked<readonly Entry[]> {
     const entry = parseEntry(key, value);
     if (entry === undefined)
       return refuseDamage(key, `Its entry ${describeValue(key)} is invalid: expected ${ENTRY_KINDS[kind].expected}`);
-    entries.push(entry);
+    entries.push(...splitLegacyEntry(entry));
   }
   return accept(entries);
 }

@@ -1,4 +1,4 @@
-import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import type { RunStep } from '../../../src/curriculum/step.ts';
@@ -52,6 +52,19 @@ test('removing a card or deleting the lesson can be undone', async () => {
   // Editing text clears the undo, which would otherwise discard the edit.
   fireEvent.change(screen.getByLabelText('The lesson’s title'), { target: { value: 'Other' } });
   expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
+});
+
+test('a lesson that was deleted before a reload can be restored, with its versions', async () => {
+  const toVersion = (title: string) => ({
+    code: JSON.stringify({ format: 1, title, cards: [{ say: 'Hi' }] }),
+    savedAtMs: 1,
+  });
+  localStorage.setItem('lockstep.lesson.gone.versions', JSON.stringify([toVersion('Last'), toVersion('Earlier')]));
+  renderWithSession(createTestSession('naive'), <LessonEditor />);
+  for (const name of ['Deleted lessons', 'Delete', 'Undo', 'Restore']) await click(name);
+  expect(readLessons()).toMatchObject([{ key: 'gone', lesson: { title: 'Last' } }]);
+  for (const name of ['Versions', 'Restore']) await click(name);
+  expect(readLessons()).toMatchObject([{ key: 'gone', lesson: { title: 'Earlier' } }]);
 });
 
 test('the focus follows a moved card', async () => {
@@ -127,7 +140,11 @@ test.each(workshops)(
 test('Undo can’t discard what another tab has written since', async () => {
   openLesson();
   await click('Remove');
-  act(() => void saveLesson({ key: 'mine', lesson: { format: 1, title: 'From another tab', cards: cards() } }));
+  localStorage.setItem(
+    'lockstep.lesson.mine.code',
+    JSON.stringify(JSON.stringify({ format: 1, title: 'From another tab', cards: cards() })),
+  );
+  fireEvent(window, new StorageEvent('storage'));
   expect(screen.queryByRole('button', { name: 'Undo' })).toBeNull();
 });
 

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import { useState } from 'react';
 import { expect, it } from 'vitest';
 import { MultipleChoice } from '../../../src/features/exercises/MultipleChoice.tsx';
-import { getRuleStorageKey, readSavedRule } from '../../../src/features/exercises/savedRule.ts';
+import { getRuleDraft, readSavedRule } from '../../../src/features/exercises/savedRule.ts';
 import { LessonHostContext } from '../../../src/features/lessons/lessonContext.ts';
 import { type StepTask, StepTaskContext } from '../../../src/features/lessons/stepTask.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
@@ -73,8 +73,33 @@ it.each([
 ])('is solved after a reload, as stored by %s', async (_, id, getStored) => {
   const exercise = exercises.find((one) => one.id === id)!;
   const stored = getStored(exercise.solution);
-  localStorage.setItem(getRuleStorageKey(exercise), JSON.stringify(stored));
+  localStorage.setItem(`lockstep.rule.${id}`, JSON.stringify(stored));
   renderExercise(id);
   await screen.findByRole('button', { name: 'Stress-test with 100 runs' });
-  expect(readSavedRule(exercise)).toEqual(stored);
+  expect({ ...readSavedRule(exercise), code: getRuleDraft(exercise).read() }).toMatchObject(stored);
+});
+
+it('shows the saved choice after a reload, and doesn’t call it passed because another one did', async () => {
+  const exercise = exercises.find(({ id }) => id === 'after-failure')!;
+  const wrong = exercise.wrong.find(({ id }) => exercise.multipleChoiceIds.includes(id))!;
+  const stored = { code: wrong.code, version: wrong.id, passedVersion: exercise.solution.id, hasPassed: true };
+  localStorage.setItem('lockstep.rule.after-failure', JSON.stringify(stored));
+  renderExercise(exercise.id);
+  const letter = 'ABCD'[exercise.multipleChoiceIds.indexOf(wrong.id)]!;
+  expect(screen.getByRole('button', { pressed: true }).textContent).toMatch(new RegExp(`^${letter}`));
+  await expect.poll(() => readSavedRule(exercise).hasPassed).toBe(false);
+  expect(getRuleDraft(exercise).read()).toBe(wrong.code);
+});
+
+it('restores a rule that came in a work file', async () => {
+  const versions = [{ code: '// From the file', savedAtMs: 1, keptFrom: 'file' }];
+  localStorage.setItem('lockstep.rule.grant-vote.versions', JSON.stringify(versions));
+  localStorage.setItem('lockstep.rule.grant-vote.code', '"// Mine"');
+  const { exercise } = renderExercise('grant-vote');
+  await userEvent.click(screen.getByRole('button', { name: 'Versions' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Restore' }));
+  expect(getRuleDraft(exercise).read()).toBe('// From the file');
+  expect(screen.getByText('// From the file')).toBeVisible();
+  await userEvent.click(screen.getByRole('button', { name: 'Versions' }));
+  expect(within(screen.getByRole('dialog')).getByText('// Mine')).toBeVisible();
 });

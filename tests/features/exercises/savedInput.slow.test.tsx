@@ -9,7 +9,7 @@ import { exercises } from '../../../src/worlds/registry/exercises.ts';
 import { createTestSession, renderWithSession } from '../session/testSession.tsx';
 
 const exercise = exercises.find(({ id }) => id === 'admit')!;
-const KEY = `lockstep.rule.${exercise.id}`;
+const KEY = `lockstep.rule.${exercise.id}.code`;
 
 beforeEach(() => localStorage.clear());
 afterEach(() => {
@@ -32,7 +32,7 @@ async function openExercise(): Promise<void> {
 
 /** Simulates a write by another tab, with or without its `storage` event. */
 function writeInOtherTab(code: string, firesEvent: boolean): void {
-  localStorage.setItem(KEY, JSON.stringify({ code }));
+  localStorage.setItem(KEY, JSON.stringify(code));
   if (firesEvent) fireEvent(window, new StorageEvent('storage', { key: KEY }));
 }
 
@@ -42,12 +42,12 @@ it('warns while a rule can’t be saved', async () => {
     throw new DOMException('full', 'QuotaExceededError');
   });
   write(rule(), '// mine');
-  screen.getByText(/^Your rule could not be saved in this browser/);
+  expect(screen.getByRole('alert')).toHaveTextContent('storage is full');
   expect(rule()).toHaveValue('// mine');
   full.mockRestore();
   write(rule(), '// mine too');
-  expect(screen.queryByText(/could not be saved/)).toBeNull();
-  expect(JSON.parse(localStorage.getItem(KEY)!)).toMatchObject({ code: '// mine too' });
+  expect(screen.queryByRole('alert')).toBeNull();
+  expect(JSON.parse(localStorage.getItem(KEY)!)).toBe('// mine too');
 });
 
 it('warns when a lesson answer can’t be saved', () => {
@@ -72,7 +72,8 @@ it('can restore another tab’s text that was overwritten before it was shown', 
   write(rule(), '// old');
   writeInOtherTab('// new', false);
   write(rule(), '// old, and more');
-  await userEvent.click(screen.getByRole('button', { name: 'Back to what I wrote' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Versions' }));
+  await userEvent.click(screen.getByRole('button', { name: 'Restore' }));
   expect(rule()).toHaveValue('// new');
 });
 

@@ -2,7 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { saveRuleCode } from '../../../src/features/exercises/savedRule.ts';
+import { editRule } from '../../../src/features/exercises/savedRule.ts';
 import { saveChallengeSetting } from '../../../src/features/lessons/challengeSettings.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
 import { usePositionStore } from '../../../src/state/positionStore.ts';
@@ -351,7 +351,7 @@ describe('an exercise', () => {
   });
 
   it('offers the stress test and Next once its checks pass', async () => {
-    saveRuleCode(afterFailure, afterFailure.solution.code, undefined);
+    editRule(afterFailure, afterFailure.solution.code);
     openStep('rule');
     await expectPrimary('Stress-test with 100 runs');
     await userEvent.click(screen.getByRole('button', { name: 'Next' }));
@@ -428,7 +428,7 @@ describe('the ladder', () => {
   });
 
   it('has a row for the user’s rule, on the same jobs', async () => {
-    act(() => saveRuleCode(afterFailure, afterFailure.solution.code, undefined));
+    act(() => editRule(afterFailure, afterFailure.solution.code));
     openStep('strategies');
     const row = (await panel().findByRole('rowheader', { name: 'Your rule' })).parentElement!;
     await waitFor(() => expect(row.children[1]).toHaveTextContent('0'));

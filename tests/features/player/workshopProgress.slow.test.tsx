@@ -1,6 +1,6 @@
 import { act, cleanup, renderHook, screen } from '@testing-library/react';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { importRuleCode, saveRuleCode } from '../../../src/features/exercises/savedRule.ts';
+import { editRule, replaceRule } from '../../../src/features/exercises/savedRule.ts';
 import { saveChallengeSetting } from '../../../src/features/lessons/challengeSettings.ts';
 import { createBrowserStore } from '../../../src/features/programs/browserStore.ts';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
@@ -25,8 +25,8 @@ async function openWorkshop(): Promise<void> {
 
 describe.each([
   { work: 'a program', save: () => createBrowserStore(findProgram('worker')!, null, undefined).edit('// Mine') },
-  { work: 'a rule', save: () => saveRuleCode(afterFailure, '// Mine', undefined) },
-  { work: 'a rule from a link', save: () => importRuleCode(afterFailure, '// Theirs') },
+  { work: 'a rule', save: () => editRule(afterFailure, '// Mine') },
+  { work: 'a rule from a link', save: () => replaceRule(afterFailure, '// Theirs') },
   { work: 'a slider', save: () => saveChallengeSetting(challenge, 'maxAttempts', 4) },
 ])('saving $work', ({ save }) => {
   it('begins no workshop from outside, also after one was only looked at', async () => {
@@ -53,6 +53,6 @@ describe.each([
 
 it('a rule from an earlier release still shows its stage after an edit from outside', () => {
   localStorage.setItem('lockstep.rule.after-failure', '{"code":"// Old"}');
-  importRuleCode(afterFailure, '// Theirs');
+  replaceRule(afterFailure, '// Theirs');
   expect(readPlaces()['01-work-queues']).toMatchObject({ stage: 'implement' });
 });

@@ -1,5 +1,5 @@
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { saveRuleCode } from '../../../src/features/exercises/savedRule.ts';
+import { editRule } from '../../../src/features/exercises/savedRule.ts';
 import { createSharedLink, getPreviewPageUrl } from '../../../src/features/share/sharedLink.ts';
 import { isPlaygroundPreset } from '../../../src/simulation/scenarios/playgroundPreset.ts';
 import type { Scenario } from '../../../src/simulation/scenarios/types.ts';
@@ -81,7 +81,7 @@ test('an exercise opens at its step, until the run has code that the learner wro
   const code = 'export const grantVote = () => true;';
   const scenario = change('elect', { rule: { name: exercise.rule, decisions: [] }, code });
   expect(share(scenario, { place: STEP }).link).toMatch('#/learn/');
-  saveRuleCode(exercise, code, undefined);
+  editRule(exercise, code);
   expect(share(scenario, { place: STEP }).link).toMatch('#/play?');
 });
 

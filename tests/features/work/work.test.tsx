@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readPins } from '../../../scripts/pins/store.ts';
 import { readScenario } from '../../../src/cli/input.ts';
 import { decodeConfig } from '../../../src/config-check/reader/decode.ts';
-import { MAX_VERSIONS, openDraft } from '../../../src/features/programs/draft.ts';
+import { openProgramDraft } from '../../../src/features/programs/draft.ts';
 import { findEntryKind } from '../../../src/features/work/entries.ts';
 import { collectWork, importWork } from '../../../src/features/work/storedWork.ts';
 import { formatWorkFile, MAX_WORK_BYTES, MAX_WORK_ITEMS } from '../../../src/features/work/workFile.ts';
@@ -15,9 +15,10 @@ import { IS_WORK_FILE } from '../../../src/simulation/scenarios/workFileFormat.t
 import { isDraft, readSavedRuns } from '../../../src/state/drafts.ts';
 import { readHeldCode } from '../../../src/state/heldCode.ts';
 import { MAX_OWN_TESTS } from '../../../src/state/ownTests.ts';
-import { readSavedCode } from '../../../src/state/savedCode.ts';
 import { readLessons, saveLesson } from '../../../src/state/savedLessons.ts';
 import { listStoredKeys, writeStored } from '../../../src/state/storage.ts';
+import { MAX_VERSIONS } from '../../../src/state/texts/draft.ts';
+import { listTextKeys, readSavedText, retrySavingText } from '../../../src/state/texts/savedText.ts';
 import { workerProgram } from '../../../src/worlds/work-queue/teaching/program/program.ts';
 import { createPlan } from '../../support/faultPlans.ts';
 
@@ -32,15 +33,16 @@ const createWork = (name: string): Values => ({
   'lockstep.build.worker.versions': createVersions(name, 2),
   'lockstep.build.worker.passed': [name],
   'lockstep.build.raft.revealed': [name],
-  'lockstep.rule.admit': { code: `// rule ${name}` },
+  'lockstep.rule.admit.code': `// rule ${name}`,
   'lockstep.guess.only-once': `Zoë 🙂 at 10:30 in the ${name}`,
   'lockstep.bet.naive': name === 'room' ? 0 : 1,
   'lockstep.dares': [`sandbox-raft/${name}`],
   'lockstep.place.05-streams': { stage: 'observe', step: name, isFinished: name === 'room', savedAtMs: 1 },
-  'lockstep.lessons': [{ key: 'same', lesson: createLesson(name) }],
+  'lockstep.lesson.same.code': JSON.stringify(createLesson(name)),
   'lockstep.drafts': [{ key: 'sandbox-raft', title: name, link: '#/play?s=sandbox-raft', savedAtMs: 1 }],
 });
 const [ROOM, HOME] = [createWork('room'), createWork('home')];
+const { 'lockstep.rule.admit.code': _rule, 'lockstep.lesson.same.code': _lesson, ...WITHOUT_TEXTS } = ROOM;
 
 const toText = (work: unknown, version: unknown = 1) =>
   JSON.stringify({ format: 'lockstep-work', version, work }, null, 2);
@@ -61,7 +63,7 @@ function store(values: Values): void {
 
 function clear(): void {
   vi.restoreAllMocks();
-  openDraft(workerProgram).retrySaving();
+  retrySavingText('lockstep.build.worker');
   for (const key of listStoredKeys('')) writeStored(key, undefined);
 }
 beforeEach(clear);
@@ -70,7 +72,7 @@ afterEach(clear);
 test('a file’s program takes the place of an unchanged starter', async () => {
   store({ 'lockstep.build.worker.code': workerProgram.starter });
   expect(unwrap(await open(TEXT)).conflicts).toEqual([]);
-  expect(readSavedCode('worker').code).toBe('// room');
+  expect(readSavedText('lockstep.build.worker').code).toBe('// room');
 });
 
 test('work arrives in an empty browser, with its code held', async () => {
@@ -80,12 +82,12 @@ test('work arrives in an empty browser, with its code held', async () => {
   const { added } = unwrap(await open(text));
   const { 'lockstep.drafts': _, ...rest } = ROOM;
   expect(snapshot()).toMatchObject(rest);
-  expect(added).toMatchObject({ code: 1, versions: 2, passed: 1, dares: 1, lessons: 1, copy: 1 });
+  expect(added).toMatchObject({ code: 1, versions: 2, passed: 1, dares: 1, lessonCode: 1, copy: 1 });
   expect(readHeldCode()).toEqual(['// room', '// rule room']);
 });
 
 test('only a file with finished tours has version 3, and they join the browser’s', async () => {
-  store({ ...ROOM, 'lockstep.tours': ['raft', 'queues'] });
+  store({ ...WITHOUT_TEXTS, 'lockstep.tours': ['raft', 'queues'] });
   const text = download();
   expect(JSON.parse(text).version).toBe(3);
   clear();
@@ -99,7 +101,7 @@ const createTests = (from: number, length: number) =>
   Array.from({ length }, (_, index) => ({ plan: createPlan(from + index), sentence: 'Two leaders.' }));
 
 test('only a file with tests has version 2, and they arrive', async () => {
-  store(ROOM);
+  store(WITHOUT_TEXTS);
   expect(JSON.parse(download()).version).toBe(1);
   store({ [TESTS_KEY]: createTests(1, 2) });
   const text = download();
@@ -130,10 +132,19 @@ const releases = readPins<{ readonly stored: { readonly [key: string]: string } 
 test.each(releases)('the work that %s stored is exported and opens', async (_, { stored }) => {
   for (const [key, text] of Object.entries(stored)) localStorage.setItem(key, text);
   const text = download();
-  expect(Object.keys(JSON.parse(text).work)).toEqual(Object.keys(stored).filter(findEntryKind).sort());
+  const exported = Object.keys(JSON.parse(text).work).filter((key) => !/^lockstep\.(rule|lesson)\..+\./.test(key));
+  expect(exported).toEqual(Object.keys(stored).filter(findEntryKind).sort());
+  const readTexts = () => [
+    listTextKeys('lockstep.rule.')
+      .toSorted()
+      .map((key) => readSavedText(key).code),
+    new Set(readLessons().map(({ lesson }) => lesson)),
+  ];
+  const texts = readTexts();
   expect(unwrap(await open(text))).toMatchObject({ writes: new Map(), conflicts: [] });
   clear();
   expect((await open(text)).ok).toBe(true);
+  expect(readTexts()).toEqual(texts);
 });
 
 test('no room’s key is exported, even inside an allowed entry', () => {
@@ -156,18 +167,43 @@ test('conflicts keep both sides, or report the file’s', async () => {
     'lockstep.build.worker.versions': ['home 0', 'home 1', '// room', 'room 0', 'room 1'].map((code) => ({ code })),
     'lockstep.build.worker.passed': ['home', 'room'],
     'lockstep.build.raft.revealed': ['home', 'room'],
-    'lockstep.rule.admit': { code: '// rule home', before: '// rule room' },
+    'lockstep.rule.admit.versions': [{ code: '// rule room' }],
     'lockstep.dares': ['sandbox-raft/home', 'sandbox-raft/room'],
     'lockstep.place.05-streams': { step: 'home', isFinished: true },
-    'lockstep.lessons': [
-      { key: 'same', lesson: { title: 'home' } },
-      { key: 'same-2', lesson: { title: 'room' } },
-    ],
+    'lockstep.lesson.same-2.code': ROOM['lockstep.lesson.same.code'],
   });
   expect(readSavedRuns().filter((run) => !isDraft(run))).toMatchObject([{ title: 'room' }]);
-  expect(readHeldCode()).toEqual(['// rule room']);
-  expect(conflicts.map(({ kind }) => kind)).toEqual(['code', 'rule', 'place', 'bet', 'guess']);
+  expect(readHeldCode()).toEqual([]);
+  expect(conflicts.map(({ kind }) => kind)).toEqual(['code', 'ruleCode', 'place', 'bet', 'guess']);
   expect(conflicts.at(-1)!.text).toBe(ROOM['lockstep.guess.only-once']);
+});
+
+const toLegacyWork = (name: string) => ({
+  'lockstep.rule.admit': { code: `// rule ${name}`, before: `// before ${name}`, hasPassed: name === 'room' },
+  'lockstep.lessons': [
+    { key: 'same', lesson: createLesson(name) },
+    { key: `link-${name}`, lesson: createLesson(`linked ${name}`) },
+  ],
+});
+
+test('a file of version 3 joins what 1.11.0 stored, and both keep all their texts', async () => {
+  store(toLegacyWork('home'));
+  unwrap(await open(toText(toLegacyWork('room'), 3)));
+  const { code, versions } = readSavedText('lockstep.rule.admit');
+  expect(code).toBe('// rule home');
+  expect(versions.map((version) => version.code).sort()).toEqual(['// before home', '// before room', '// rule room']);
+  expect(snapshot()['lockstep.rule.admit']).toEqual({ hasPassed: false });
+  const titles = readLessons().map(({ lesson }) => lesson.title);
+  expect(titles.sort()).toEqual(['home', 'linked home', 'linked room', 'room']);
+  expect(JSON.parse(download()).version).toBe(4);
+});
+
+test('a lesson’s versions follow it to its new key', async () => {
+  store(HOME);
+  const versions = [{ code: JSON.stringify(createLesson('earlier')), savedAtMs: 1 }];
+  unwrap(await open(toText({ ...ROOM, 'lockstep.lesson.same.versions': versions }, 4)));
+  expect(readSavedText('lockstep.lesson.same-2').versions).toMatchObject(versions);
+  expect(readSavedText('lockstep.lesson.same').versions).toEqual([]);
 });
 
 test('full lists lose nothing, even at their next save', async () => {
@@ -178,11 +214,11 @@ test('full lists lose nothing, even at their next save', async () => {
     'lockstep.lessons': createLinked(name),
   });
   store(createLists('home'));
-  const draft = openDraft(workerProgram);
+  const draft = openProgramDraft(workerProgram);
   await open(toText(createLists('room')));
-  draft.save('typed');
+  draft.edit('typed');
   saveLesson({ key: 'own', lesson: createLesson('own') });
-  expect(readSavedCode('worker').versions).toHaveLength(2 * MAX_VERSIONS);
+  expect(readSavedText('lockstep.build.worker').versions).toHaveLength(2 * MAX_VERSIONS);
   expect(readLessons()).toHaveLength(41);
 });
 
@@ -197,7 +233,7 @@ test('work that the browser refused to store is downloaded too', () => {
   vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError');
   });
-  openDraft(workerProgram).save('unsaved');
+  openProgramDraft(workerProgram).edit('unsaved');
   store({ 'lockstep.guess.a': 'answer' });
   expect(JSON.parse(download()).work).toMatchObject({
     'lockstep.build.worker.code': 'unsaved',
@@ -218,12 +254,13 @@ test.each([
   { name: 'an empty file', text: '', where: 'format' },
   { name: 'a scenario', text: '{"format":1,"preset":"naive"}', where: 'format' },
   { name: 'a file that is cut off', text: TEXT.slice(0, -20), where: 'syntax' },
-  { name: 'a newer version', text: toText(ROOM, 4), where: 'version' },
+  { name: 'a newer version', text: toText(ROOM, 5), where: 'version' },
   { name: 'too many bytes', text: TEXT.padEnd(MAX_WORK_BYTES + 1), where: 'size' },
   { name: 'too many items', text: toText({ 'lockstep.dares': Array(MAX_WORK_ITEMS).fill('a') }), where: 'size' },
   { name: 'a room’s key', ...withEntry('lockstep.lead.room', 'key') },
   { name: 'a list of held code', ...withEntry('lockstep.heldCode', []) },
   { name: 'an invalid lesson', ...withEntry('lockstep.lessons', [{ key: 'a', lesson: {} }]) },
+  { name: 'an invalid lesson of one’s own', ...withEntry('lockstep.lesson.a.code', '{}') },
   {
     name: 'a link that leaves the site',
     ...withEntry('lockstep.copy.a', { key: 'a', title: 'A', link: 'javascript:1', savedAtMs: 1 }),

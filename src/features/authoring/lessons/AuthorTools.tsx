@@ -6,7 +6,6 @@ import {
 } from '../../../simulation/scenarios/customLesson.ts';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
-import { saveFile } from '../../../state/saveFile.ts';
 import { copyText } from '../../../ui/clipboard.ts';
 import { Button, LinkIcon, QrIcon } from '../../../ui/index.ts';
 import { LessonQrDialog } from '../../share/LessonQrDialog.tsx';
@@ -14,6 +13,7 @@ import { saveAuthorName } from '../authorName.ts';
 import { replaceControlCharacters } from '../sanitizeText.ts';
 import { adaptCustomLesson } from './adaptCustomLesson.ts';
 import styles from './CustomLesson.module.css';
+import { downloadLesson } from './UnsavedLesson.tsx';
 import type { CustomLessonEditor } from './useCustomLessonEditor.ts';
 
 /** Controls for the whole lesson: title, author, sharing and deletion. */
@@ -57,10 +57,7 @@ export function AuthorTools({ editor }: { readonly editor: CustomLessonEditor })
         <Button size="small" icon={<QrIcon />} disabled={link === undefined} onClick={() => setCodeShown(true)}>
           QR code
         </Button>
-        <Button
-          size="small"
-          onClick={() => saveFile('lesson.json', `${JSON.stringify(lesson, null, 2)}\n`, 'application/json')}
-        >
+        <Button size="small" onClick={() => downloadLesson(lesson)}>
           Save as a file
         </Button>
         <Button size="small" onClick={editor.deleteLesson}>

@@ -10,6 +10,7 @@ import { CustomCardList, CustomLessonHeader } from './CustomCardList.tsx';
 import styles from './CustomLesson.module.css';
 import { openCard } from './customCards.ts';
 import { getCardOfStep } from './customSteps.ts';
+import { UnsavedLesson } from './UnsavedLesson.tsx';
 import { useRequestedLesson } from './useRequestedLesson.ts';
 
 /** Overview page that a link to a custom lesson opens. The player plays its steps. */
@@ -55,6 +56,7 @@ export default function CustomLessonPage({
   return (
     <article className={`${styles.customLesson} ${styles.page}`} lang={parsed.value.lang}>
       <CustomLessonHeader lesson={parsed.value} />
+      <UnsavedLesson saved={{ key, lesson: parsed.value }} />
       <div className={styles.buttons}>
         <Button kind="primary" icon={<PlayIcon />} onClick={() => open(0)}>
           Begin

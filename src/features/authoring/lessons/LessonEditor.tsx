@@ -10,14 +10,16 @@ import { CardEditor } from './CardEditor.tsx';
 import { CustomCardList, CustomLessonHeader } from './CustomCardList.tsx';
 import styles from './CustomLesson.module.css';
 import { createCustomCard } from './customCards.ts';
+import { DeletedLessons, LessonVersions } from './LessonVersions.tsx';
 import { SectionPicker } from './SectionPicker.tsx';
+import { UnsavedLesson } from './UnsavedLesson.tsx';
 import { type CustomLessonEditor, useCustomLessonEditor } from './useCustomLessonEditor.ts';
 import { useLoadedLesson } from './useLoadedLesson.ts';
 
 /** Edits the user's own lessons, and copies other people's. The player shows the step that is selected here. */
 export function LessonEditor() {
   const editor = useCustomLessonEditor();
-  const { lessons: saved, current, isOwn, status, undoSnapshot, undo, deleted, restoreDeleted } = editor;
+  const { lessons: saved, current, isOwn, status, canUndo, undo, deleted, restore } = editor;
   /** Counts the cards that the author has added, whose text is then selected for typing. */
   const [addedCount, setAddedCount] = useState(0);
   const root = useRef<HTMLDivElement>(null);
@@ -27,11 +29,11 @@ export function LessonEditor() {
     field?.select();
   }, [addedCount]);
   const undoButtonRef = useRef<HTMLButtonElement>(null);
+  const undoable = canUndo ? current : deleted?.key;
   // If the clicked button has been removed, move the focus to the undo button.
   useEffect(() => {
-    if ((undoSnapshot || deleted) && document.activeElement === document.body)
-      undoButtonRef.current?.focus({ preventScroll: true });
-  }, [undoSnapshot, deleted]);
+    if (undoable && document.activeElement === document.body) undoButtonRef.current?.focus({ preventScroll: true });
+  }, [undoable]);
   const play = async () => {
     await editor.open(0);
     discardDetails();
@@ -49,6 +51,7 @@ export function LessonEditor() {
       ) : (
         <>
           <CustomLessonHeader lesson={current.lesson} />
+          <UnsavedLesson saved={current} />
           <div className={styles.buttons}>
             <Button size="small" icon={<PlayIcon />} onClick={play}>
               Play from the start
@@ -82,20 +85,22 @@ export function LessonEditor() {
             New lesson
           </Button>
         )}
+        {isOwn && current && <LessonVersions lessonKey={current.key} onRestore={restore} />}
+        <DeletedLessons onRestore={restore} />
       </div>
       <div className={styles.status}>
         <StatusLine>{status}</StatusLine>
-        {undoSnapshot && (
+        {canUndo && (
           <Button ref={undoButtonRef} size="small" icon={<UndoIcon />} onClick={undo}>
             Undo
           </Button>
         )}
         {deleted && (
           <Button
-            ref={undoSnapshot ? undefined : undoButtonRef}
+            ref={canUndo ? undefined : undoButtonRef}
             size="small"
             icon={<UndoIcon />}
-            onClick={restoreDeleted}
+            onClick={() => restore(deleted)}
           >
             {`Bring back “${deleted.lesson.title}”`}
           </Button>

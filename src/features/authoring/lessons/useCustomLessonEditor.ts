@@ -4,7 +4,7 @@ import { asSentence } from '../../../simulation/scenarios/validation.ts';
 import { getLessonState, setLessonState, useLessonPosition } from '../../../state/lessonPosition.ts';
 import {
   createLessonKey,
-  deleteLesson,
+  getLessonDraft,
   isFromLink,
   readLessons,
   type SavedLesson,
@@ -14,6 +14,7 @@ import { useStored } from '../../../state/storage.ts';
 import { useSessionStore } from '../../session/useSession.ts';
 import { getAttribution } from '../authorName.ts';
 import { openCard } from './customCards.ts';
+import { useDeletedLessons } from './LessonVersions.tsx';
 
 type Cards = CustomLesson['cards'];
 
@@ -30,26 +31,21 @@ export type CustomLessonEditor = {
   /** Switches to another lesson, or to a new one if none has this key. */
   readonly select: (key: string) => void;
   readonly open: (card: number) => Promise<void>;
+  /** For typing. */
   readonly change: (next: Partial<Omit<CustomLesson, 'format'>>, card: number | undefined) => void;
   /** Replaces the list of cards, with undo. Returns false if there would be too many. */
   readonly changeCards: (cards: Cards, card: number | undefined, statusMessage?: string) => boolean;
   readonly deleteLesson: () => void;
-  /** The lesson before the last `changeCards`, which `undo` restores. Undefined if there is nothing to undo. */
-  readonly undoSnapshot: SavedLesson | undefined;
+  /** Whether `undo` can take back the last change, which wasn't typing. */
+  readonly canUndo: boolean;
   readonly undo: () => void;
-  /** The most recently deleted lesson. */
+  /** The lesson that was just deleted in this tab. */
   readonly deleted: SavedLesson | undefined;
-  readonly restoreDeleted: () => void;
+  /** Opens a version or a deleted lesson as the current one. */
+  readonly restore: (saved: SavedLesson) => void;
   /** Makes an editable copy of an imported lesson. */
   readonly copy: () => void;
 };
-
-/* Undo state is module-level so that it survives closing the editor. */
-
-let undoSnapshot: SavedLesson | undefined;
-/** The lesson after that change, as JSON. If it differs by now, undoing would discard another tab's edit. */
-let undoableJson: string | undefined;
-let deleted: SavedLesson | undefined;
 
 const select = (key: string): void => setLessonState({ lesson: { key } });
 
@@ -66,31 +62,25 @@ export function useCustomLessonEditor(): CustomLessonEditor {
   // The lesson may have become shorter since this history entry was made.
   const card = position?.card !== undefined && lesson?.cards[position.card] ? position.card : undefined;
 
-  const save = (next: SavedLesson, cardIndex: number | undefined) => {
+  const deletedLessons = useDeletedLessons();
+
+  const save = (next: SavedLesson, cardIndex: number | undefined, kind?: 'edit') => {
     const checked = checkLesson(next.lesson);
     if (!checked.ok) return setStatus(asSentence(checked.problem.sentence));
-    const isSaved = saveLesson({ key: next.key, lesson: checked.value });
+    saveLesson({ key: next.key, lesson: checked.value }, kind);
     // Stay at the step within the selected card.
     const step = cardIndex !== undefined && cardIndex === card ? getLessonState().step : undefined;
     setLessonState({ lesson: { key: next.key, card: cardIndex }, step });
-    setStatus(isSaved ? '' : 'This browser can’t save the lesson. Copy its link.');
+    setStatus('');
   };
-  const change: CustomLessonEditor['change'] = (next, cardIndex) => {
-    // Undoing now would discard this edit.
-    undoSnapshot = undefined;
-    save(
-      {
-        key: current?.key ?? createLessonKey(),
-        lesson: { ...getAttribution(), ...(lesson ?? { title: 'My lesson', cards: [] }), ...next, format: 1 },
-      },
-      cardIndex,
-    );
-  };
+  const withChanges = (changes: Partial<CustomLesson>): SavedLesson => ({
+    key: current?.key ?? createLessonKey(),
+    lesson: { ...getAttribution(), ...(lesson ?? { title: 'My lesson', cards: [] }), ...changes, format: 1 },
+  });
   const deleteCurrent = () => {
-    deleteLesson(current!.key);
+    getLessonDraft(current!.key).replace(undefined);
     // Don't switch to another lesson.
     select(current!.key);
-    deleted = current;
     setStatus(`“${lesson!.title}” is deleted.`);
   };
   const changeCards: CustomLessonEditor['changeCards'] = (cards, cardIndex, statusMessage) => {
@@ -100,9 +90,7 @@ export function useCustomLessonEditor(): CustomLessonEditor {
     }
     if (cards.length === 0) deleteCurrent();
     else {
-      change({ cards }, cardIndex);
-      undoSnapshot = current;
-      undoableJson = JSON.stringify(readLessons().find(({ key }) => key === current?.key));
+      save(withChanges({ cards }), cardIndex);
       if (statusMessage) setStatus(statusMessage);
     }
     return true;
@@ -120,24 +108,17 @@ export function useCustomLessonEditor(): CustomLessonEditor {
         (openError) => setStatus(openError ? `This step can’t be opened: ${asSentence(openError)}` : ''),
         (error: Error) => setStatus(error.message),
       ),
-    change,
+    change: (changes, cardIndex) => save(withChanges(changes), cardIndex, 'edit'),
     changeCards,
     deleteLesson: deleteCurrent,
-    undoSnapshot:
-      undoSnapshot?.key === position?.key && JSON.stringify(current) === undoableJson ? undoSnapshot : undefined,
-    undo: () => undo(save),
-    deleted,
-    restoreDeleted() {
-      const restored = deleted!;
-      deleted = undefined;
-      save(restored, undefined);
+    canUndo: current !== undefined && getLessonDraft(current.key).canUndo(),
+    undo() {
+      getLessonDraft(current!.key).undo();
+      select(current!.key);
+      setStatus('');
     },
+    deleted: deletedLessons.find(({ key }) => getLessonDraft(key).canUndo()),
+    restore: (restored) => save(restored, undefined),
     copy: () => save({ key: createLessonKey(), lesson: { ...lesson!, ...getAttribution() } }, card),
   };
-}
-
-function undo(save: (saved: SavedLesson, card: undefined) => void): void {
-  const restored = undoSnapshot!;
-  undoSnapshot = undefined;
-  save(restored, undefined);
 }

@@ -26,6 +26,14 @@ function readLessonFromUrl(query: URLSearchParams): RequestedLesson {
   const all = readLessons();
   const local = all.find(({ key }) => key === savedKey);
   if (local) return { key: local.key, parsed: accept(local.lesson) };
+  if (savedKey !== null && !query.has('d'))
+    return {
+      key: savedKey,
+      parsed: refuse(
+        'kept',
+        'this browser doesn’t have the lesson. Open its file again, or look under “Deleted lessons” on the Workshops page',
+      ),
+    };
   const parsed = readLesson(query);
   // The author may be opening their own link.
   const original =

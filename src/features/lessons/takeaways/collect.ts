@@ -14,8 +14,8 @@ import type { Parameters, Scenario } from '../../../simulation/scenarios/types.t
 import { readBet } from '../../../state/bets.ts';
 import { getLoadedPreset } from '../../../state/catalogues.ts';
 import { readChoice } from '../../../state/choices.ts';
-import { isString, readStored } from '../../../state/storage.ts';
-import { isObject } from '../../../utils/values.ts';
+import { readSavedText } from '../../../state/texts/savedText.ts';
+import { getRuleKey } from '../../../state/texts/textKeys.ts';
 import { lessons } from '../../../worlds/registry/lessons.ts';
 import { getLessonSteps } from '../lessonSteps.ts';
 import { readGuess } from '../parts/Guess.tsx';
@@ -147,8 +147,8 @@ const getNotes = (steps: readonly Step[]): readonly Note[] =>
 const getRules = (steps: readonly Step[]): readonly Rule[] =>
   steps.flatMap((step) => {
     if (step.kind !== 'code') return [];
-    const code = readStored(`lockstep.rule.${step.exercise}`, isObject)?.code;
-    return isString(code) && code.trim() !== '' ? { title: step.title, code: code.trimEnd() } : [];
+    const code = readSavedText(getRuleKey(step.exercise)).code;
+    return code?.trim() ? { title: step.title, code: code.trimEnd() } : [];
   });
 
 /** `step` is the recap, which a custom lesson may lack. */

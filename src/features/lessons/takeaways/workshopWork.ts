@@ -3,13 +3,14 @@ import { getLessonPath } from '../../../curriculum/lessonPath.ts';
 import { getReplacedRuns, getTextFields, isPlayed, type Step } from '../../../curriculum/step.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { getAnswerKey } from '../../../state/answerKeys.ts';
+import { findTextKey, getRuleKey } from '../../../state/texts/textKeys.ts';
 import { getForWorld } from '../../../worlds/registry/ids.ts';
 import { PLAYGROUNDS } from '../../../worlds/registry/playgrounds.ts';
 import type { Entry } from '../../work/entries.ts';
 
 function listStepKeys(step: Step): readonly string[] {
   if (isPlayed(step)) return [getAnswerKey('bet', step.preset), getAnswerKey('choice', step.preset)];
-  return step.kind === 'code' ? [`lockstep.rule.${step.exercise}`] : [];
+  return step.kind === 'code' ? [getRuleKey(step.exercise)] : [];
 }
 
 /** The entries that the steps of `content` can have stored. A custom lesson has no `workshop`. */
@@ -26,7 +27,8 @@ export function selectWorkshopWork(
   ]);
   const programPrefixes = steps.flatMap((step) => (step.kind === 'program' ? `lockstep.build.${step.program}.` : []));
   const setups = workshop ? getForWorld(PLAYGROUNDS, workshop.world).setups : [];
-  const isOwnKey = (key: string) => keys.has(key) || programPrefixes.some((prefix) => key.startsWith(prefix));
+  const isOwnKey = (key: string) =>
+    keys.has(findTextKey(key) ?? key) || programPrefixes.some((prefix) => key.startsWith(prefix));
   const isOwnDare = (id: string) => setups.some(({ preset }) => id.startsWith(`${preset}/`));
   return entries.flatMap((entry) => {
     if (entry.kind !== 'dares' && entry.kind !== 'outsideWorkshops') return isOwnKey(entry.key) ? entry : [];

@@ -3,7 +3,7 @@ import { allowCode, useIsCodeAllowed } from '../../../state/allowedCodeStore.ts'
 import { Button, PopoverButton } from '../../../ui/index.ts';
 import { exercises } from '../../../worlds/registry/exercises.ts';
 import { rerecordRule, rerecordRuleOnChange } from '../../exercises/ruleRecording.ts';
-import { importRuleCode } from '../../exercises/savedRule.ts';
+import { replaceRule } from '../../exercises/savedRule.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import styles from './RuleNote.module.css';
 
@@ -37,7 +37,7 @@ export default function RuleNote() {
             <Button size="small" onClick={run}>
               Run it
             </Button>
-            <Button size="small" onClick={() => importRuleCode(exercise, code)}>
+            <Button size="small" onClick={() => replaceRule(exercise, code)}>
               Put it into my editor
             </Button>
           </p>

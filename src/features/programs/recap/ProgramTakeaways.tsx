@@ -2,8 +2,9 @@ import { useEffect, useMemo, useState } from 'react';
 import { readFileReport } from '../../../state/fileReports.ts';
 import { releaseCode, useIsCodeHeld } from '../../../state/heldCode.ts';
 import { to } from '../../../state/route.ts';
-import { hasUnsavedCode, readSavedCode } from '../../../state/savedCode.ts';
 import { useStored } from '../../../state/storage.ts';
+import { isTextUnsaved, readSavedText } from '../../../state/texts/savedText.ts';
+import { getProgramTextKey } from '../../../state/texts/textKeys.ts';
 import { Button, Lazy, LinkButton, lazyModule } from '../../../ui/index.ts';
 import { formatList } from '../../../utils/text.ts';
 import type { ProgramId } from '../../../worlds/registry/programIds.ts';
@@ -62,7 +63,7 @@ function LearnerPage({ program: original, ...page }: PageProps) {
   const program = useMemo(() => inPlannedOrder(original, page.content), [original, page.content]);
   const { id } = program;
   const isCSharpPlan = usePlan().language === 'csharp';
-  const draft = useStored(() => readSavedCode(id).code);
+  const draft = useStored(() => readSavedText(getProgramTextKey(id)).code);
   const file = useStored(() => readFileReport(id));
   // While a file is connected, it is the user's program, and the links to the levels open it.
   const isConnected = useConnectedFileKey(id) !== undefined && file !== undefined;
@@ -101,7 +102,7 @@ function LearnerPage({ program: original, ...page }: PageProps) {
               </Button>
             )}
           </div>
-          {hasUnsavedCode(id) && (
+          {isTextUnsaved(getProgramTextKey(id)) && (
             <p role="alert">Your browser can’t save this code. Save your take-home before you close this tab.</p>
           )}
         </>

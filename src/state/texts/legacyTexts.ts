@@ -1,0 +1,76 @@
+import { isObject } from '../../utils/values.ts';
+import { isOwnLessonKey } from '../lessonPosition.ts';
+import { isString, listStoredKeys, readStored, writeStored } from '../storage.ts';
+import { findTextKey, getLessonTextKey, LESSON_PREFIX, RULE_PREFIX } from './textKeys.ts';
+import type { SavedText } from './types.ts';
+
+/*
+ * Up to 1.11.0, a rule's code was stored among its results, with one backup, and the user's own lessons were in the list
+ * of opened ones. They move at their next save, so that reading them never needs free space.
+ */
+
+const LESSONS_KEY = 'lockstep.lessons';
+
+type KeyedText = readonly [textKey: string, text: SavedText];
+
+const isDefined = (value: unknown): value is unknown => value !== undefined;
+const isRuleKey = (key: string): boolean => key.startsWith(RULE_PREFIX) && findTextKey(key) === undefined;
+
+function findOwnLesson(item: unknown): KeyedText | undefined {
+  if (!isObject(item) || !isString(item.key) || !isOwnLessonKey(item.key)) return undefined;
+  return [getLessonTextKey(item.key), { code: JSON.stringify(item.lesson), versions: [] }];
+}
+
+function findRule(key: string, { code, before }: { readonly [field: string]: unknown }): KeyedText | undefined {
+  const versions = isString(before) ? [{ code: before, savedAtMs: 0 }] : [];
+  return isString(code) || versions.length > 0
+    ? [key, { code: isString(code) ? code : undefined, versions }]
+    : undefined;
+}
+
+/** The texts within a stored value, or within a work file's entry. */
+export function listLegacyTexts(key: string, value: unknown): readonly KeyedText[] {
+  if (key === LESSONS_KEY && Array.isArray(value)) return value.map(findOwnLesson).filter((text) => text !== undefined);
+  const rule = isRuleKey(key) && isObject(value) ? findRule(key, value) : undefined;
+  return rule ? [rule] : [];
+}
+
+/** The value without its texts, or without only the one that `textKey` names. */
+export function withoutLegacyTexts(key: string, value: unknown, textKey?: string): unknown {
+  if (key === LESSONS_KEY && Array.isArray(value))
+    return value.filter((item) => {
+      const [ownKey] = findOwnLesson(item) ?? [];
+      return ownKey === undefined || (textKey !== undefined && ownKey !== textKey);
+    });
+  if (!isRuleKey(key) || !isObject(value)) return value;
+  const { code: _code, before: _before, ...results } = value;
+  return results;
+}
+
+const getHolderKey = (textKey: string): string => (textKey.startsWith(LESSON_PREFIX) ? LESSONS_KEY : textKey);
+
+const textsByValue = new WeakMap<object, readonly KeyedText[]>();
+
+function readTexts(key: string): readonly KeyedText[] {
+  const value = readStored(key, isDefined);
+  if (typeof value !== 'object' || value === null) return [];
+  const texts = textsByValue.get(value) ?? listLegacyTexts(key, value);
+  textsByValue.set(value, texts);
+  return texts;
+}
+
+export const readLegacyText = (textKey: string): SavedText | undefined =>
+  readTexts(getHolderKey(textKey)).find(([key]) => key === textKey)?.[1];
+
+export const listLegacyTextKeys = (): readonly string[] =>
+  [LESSONS_KEY, ...listStoredKeys(RULE_PREFIX).filter(isRuleKey)].flatMap(readTexts).map(([key]) => key);
+
+/** The storage keys that change when all texts move. */
+export const listKeysToMigrate = (): readonly string[] =>
+  listLegacyTextKeys().flatMap((key) => [`${key}.versions`, `${key}.code`, getHolderKey(key)]);
+
+export function removeLegacyText(textKey: string): void {
+  if (readLegacyText(textKey) === undefined) return;
+  const key = getHolderKey(textKey);
+  writeStored(key, withoutLegacyTexts(key, readStored(key, isDefined), textKey));
+}

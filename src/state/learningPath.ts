@@ -6,7 +6,7 @@ import { workshops } from '../worlds/registry/workshops/workshops.prepared.ts';
 import { useFinishedTours } from './finishedTours.ts';
 import { to } from './route.ts';
 import { useSolvedDares } from './solvedDares.ts';
-import { getResumeStep, useWorkshopPlaces } from './workshopProgress.ts';
+import { getResumeLink, useWorkshopPlaces } from './workshopProgress.ts';
 
 /* Every system has the same three steps: understand it in the tour, break it in the playground, and go deeper in the workshop. */
 
@@ -35,7 +35,7 @@ export function useLearningPath(world: string) {
       dareCount,
     },
     workshop: {
-      href: to.lesson(workshop.lesson, place?.stage, getResumeStep(workshop, place)),
+      href: getResumeLink(workshop, place),
       isFinished: place?.isFinished === true,
       isBegun: place !== undefined,
       name: `Workshop ${workshop.number}`,

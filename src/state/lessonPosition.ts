@@ -48,6 +48,8 @@ export type StepState = {
   readonly tried?: readonly number[] | undefined;
   /** The user has opened the result of a choice's option. */
   readonly isAtVerdict?: boolean;
+  /** The id of the level that the user has gone to in a step with a program. */
+  readonly level?: string;
 };
 
 /** What a history entry knows about its lesson, besides its URL. */

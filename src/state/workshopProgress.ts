@@ -1,15 +1,19 @@
 import { useMemo } from 'react';
 import { type StageId, stageIds } from '../curriculum/lesson.ts';
+import type { Plan } from '../curriculum/plan.ts';
 import { isObject } from '../utils/values.ts';
 import { workshops as allWorkshops, type Workshop } from '../worlds/registry/workshops/workshops.prepared.ts';
+import { to } from './route.ts';
 import { hasWorkshopWork } from './savedWork.ts';
-import { readStored, useStored, writeStored } from './storage.ts';
+import { isString, readStored, useStored, writeStored } from './storage.ts';
 
 /** Where the learner left a workshop. */
 export type WorkshopPlace = {
   readonly stage: StageId;
   /** Releases up to 1.3.0 stored only a stage. */
   readonly step?: string;
+  /** Undefined for the whole workshop in TypeScript. */
+  readonly plan?: Plan | undefined;
   /** The learner has reached the last page at some time. Paging back doesn't undo that. */
   readonly isFinished: boolean;
   readonly savedAtMs: number;
@@ -18,17 +22,27 @@ export type WorkshopPlace = {
 const getStorageKey = (lesson: string) => `lockstep.place.${lesson}`;
 
 const isStageId = (value: unknown): value is StageId => stageIds.some((id) => id === value);
+const isPlan = (value: unknown): value is Plan =>
+  isObject(value) &&
+  (value.steps === undefined || (Array.isArray(value.steps) && value.steps.every(isString))) &&
+  (value.language === undefined || value.language === 'csharp');
 const isPlace = (value: unknown): value is WorkshopPlace =>
   isObject(value) &&
   isStageId(value.stage) &&
   typeof value.step === 'string' &&
+  (value.plan === undefined || isPlan(value.plan)) &&
   typeof value.isFinished === 'boolean' &&
   typeof value.savedAtMs === 'number';
 
-export function saveWorkshopPlace(lesson: string, place: Required<Omit<WorkshopPlace, 'savedAtMs'>>): void {
-  const workshop = allWorkshops.find((candidate) => candidate.lesson === lesson)!;
-  const isFinished = place.isFinished || readPlace(workshop)?.isFinished === true;
-  writeStored(getStorageKey(lesson), { ...place, isFinished, savedAtMs: Date.now() });
+const getWorkshop = (lesson: string): Workshop => allWorkshops.find((candidate) => candidate.lesson === lesson)!;
+
+export function saveWorkshopPlace(
+  lesson: string,
+  { plan, ...place }: Omit<WorkshopPlace, 'savedAtMs'> & { readonly step: string },
+): void {
+  const isFinished = place.isFinished || readPlace(getWorkshop(lesson))?.isFinished === true;
+  const hasPlan = (plan?.steps ?? plan?.language) !== undefined;
+  writeStored(getStorageKey(lesson), { ...place, ...(hasPlan && { plan }), isFinished, savedAtMs: Date.now() });
 }
 
 /** The furthest stage that a release up to 1.3.0 has recorded, or that has work from the workshop. */
@@ -59,10 +73,29 @@ export function getResumeStep(
   place: WorkshopPlace | undefined,
 ): string | undefined {
   if (place?.step === undefined) return undefined;
-  const { stage, step, isFinished } = place;
+  const { stage, step, isFinished, plan } = place;
+  // A plan may have the step in another stage, or end with it.
+  if (plan !== undefined) return step;
   // This step has moved back to the program, and its old stage would test code that the learner hasn't written.
   if (stage === 'test' && buildStepIds.includes(step)) return step;
   const isInStage = stages.some(({ id, stepIds }) => id === stage && stepIds.includes(step));
   const hasMovedToEnd = !isFinished && finalStepIds.includes(step);
   return isInStage && !hasMovedToEnd ? step : undefined;
+}
+
+/** The link that continues a workshop in the plan that the learner left, or else begins it. */
+export const getResumeLink = (workshop: Workshop, place: WorkshopPlace | undefined): string =>
+  to.lesson(workshop.lesson, place?.stage, getResumeStep(workshop, place), place?.plan);
+
+/** Where a plan's own link continues. Undefined if the learner last worked in another plan, or the link says where to begin. */
+export function findPlaceInPlan(
+  lesson: string,
+  { steps }: Plan,
+  query: URLSearchParams,
+): Pick<WorkshopPlace, 'stage' | 'step'> | undefined {
+  if (['stage', 'step', 's', 'join'].some((key) => query.has(key))) return undefined;
+  const workshop = getWorkshop(lesson);
+  const place = readPlace(workshop);
+  if (place === undefined || place.plan?.steps?.join() !== steps?.join()) return undefined;
+  return { stage: place.stage, step: getResumeStep(workshop, place) };
 }

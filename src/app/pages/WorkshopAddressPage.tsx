@@ -3,6 +3,7 @@ import { PLAN_LENGTHS } from '../../curriculum/plan.ts';
 import { describeValue, formatAlternatives } from '../../simulation/scenarios/validation.ts';
 import { to } from '../../state/route.ts';
 import { parseWorkshopAddress, type WrongPart } from '../../state/workshopAddress.ts';
+import { findPlaceInPlan } from '../../state/workshopProgress.ts';
 import { ErrorMessage, LinkButton, UpdateGate } from '../../ui/index.ts';
 import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 
@@ -16,10 +17,11 @@ const RULES: { readonly [kind in WrongPart['kind']]: string } = {
 
 type WorkshopAddressPageProps = { readonly path: string; readonly query: URLSearchParams };
 
-/** Opens the plan at a typed address, such as `/workshop/3/45`, or says which part of it is wrong. */
+/** Opens the plan at a typed address, such as `/workshop/3/45`, where the learner left it, or says which part of it is wrong. */
 export function WorkshopAddressPage({ path, query }: WorkshopAddressPageProps) {
   const address = parseWorkshopAddress(path.slice('/workshop/'.length));
-  const href = 'plan' in address ? to.lesson(address.id, '', '', address.plan) : undefined;
+  const place = 'plan' in address ? findPlaceInPlan(address.id, address.plan, query) : undefined;
+  const href = 'plan' in address ? to.lesson(address.id, place?.stage, place?.step, address.plan) : undefined;
   const search = String(query);
   useEffect(() => {
     if (href !== undefined) location.replace([href, search].filter(Boolean).join(href.includes('?') ? '&' : '?'));

@@ -1,5 +1,5 @@
 import { to } from '../../state/route.ts';
-import { getResumeStep, useWorkshopPlaces, type WorkshopPlace } from '../../state/workshopProgress.ts';
+import { getResumeLink, useWorkshopPlaces, type WorkshopPlace } from '../../state/workshopProgress.ts';
 import { LinkButton } from '../../ui/index.ts';
 import { TOUR_OF_WORLD } from '../../worlds/registry/tours.ts';
 import { type Workshop, workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
@@ -58,13 +58,18 @@ function WorkshopRow({ workshop, place }: { readonly workshop: Workshop; readonl
         reached={stages.map((_, index) => place?.isFinished || index < reachedCount)}
       />
       <div className={styles.actions}>
-        <LinkButton
-          kind="primary"
-          href={to.lesson(lesson, place?.stage, getResumeStep(workshop, place))}
-          aria-label={`${action} Workshop ${number}`}
-        >
+        <LinkButton kind="primary" href={getResumeLink(workshop, place)} aria-label={`${action} Workshop ${number}`}>
           {action}
         </LinkButton>
+        {place?.plan?.steps && (
+          <a
+            className={page.link}
+            href={to.lesson(lesson, '', '', { language: place.plan.language })}
+            aria-label={`All steps of Workshop ${number}`}
+          >
+            All steps
+          </a>
+        )}
         <a className={page.link} href={to.tour(TOUR_OF_WORLD[world].name)} aria-label={`5-minute tour: ${title}`}>
           5-minute tour
         </a>

@@ -5,6 +5,7 @@ import { hasBet } from '../../state/bets.ts';
 import { isAnswerRevealed } from '../../state/runProgress.ts';
 import { PlainProjectorContext } from '../lessons/projectorContext.ts';
 import { CanRevealAnswersContext } from '../session/answerReveal.ts';
+import { OpenVariantContext } from '../session/openVariant.ts';
 import { useSessionStore } from '../session/useSession.ts';
 import { CanSwitchViewContext } from '../session/viewSwitching.ts';
 import { CanInjectFaultsContext } from '../stage/tools/toolStore.ts';
@@ -35,7 +36,9 @@ export function PlayerProviders({
         <CanRevealAnswersContext value={canRevealAnswers}>
           <CanInjectFaultsContext value={canInjectFaults}>
             <CanSwipeByTouchContext value={true}>
-              <CanSwitchViewContext value={canSwitchView}>{children}</CanSwitchViewContext>
+              <CanSwitchViewContext value={canSwitchView}>
+                <OpenVariantContext value={navigation.openVariant}>{children}</OpenVariantContext>
+              </CanSwitchViewContext>
             </CanSwipeByTouchContext>
           </CanInjectFaultsContext>
         </CanRevealAnswersContext>

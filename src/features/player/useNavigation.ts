@@ -22,7 +22,7 @@ import {
   setLessonState,
 } from '../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../state/lessonQuery.ts';
-import { createLink, createVerifiedLink, toLessonLink } from '../../state/links.ts';
+import { createLink, createVerifiedLink, isTooLongForLink, toLessonLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { longRuns } from '../../state/longRuns.ts';
 import { PLAYGROUND_PANEL_ID } from '../../state/panelIds.ts';
@@ -69,20 +69,33 @@ export function useNavigation(
     const isPlaygroundStep = (id: string | undefined) =>
       lesson !== undefined && id === PLAYGROUND_STEP_ID && !isProjected;
 
-    /** Opens a scenario and plays it, unless it starts with a question that the user has yet to answer. The step stays. */
-    function openScenario(scenario: Scenario, viewMicros?: Micros, choice?: StageChoice): void {
+    /** Opens a scenario, paused. The step stays. Returns false if the scenario is invalid. */
+    function openInEntry(scenario: Scenario, viewMicros?: Micros, choice?: StageChoice): boolean {
       const fragment = createLink(scenario, { theme, ...choice });
-      if (fragment === undefined) return;
+      if (fragment === undefined) return false;
       const { lesson: custom, step } = getLessonState();
       const stepId = step?.id ?? lesson?.step;
       const isPlayground = isPlaygroundPreset(scenario) && (!isInLesson() || isPlaygroundStep(stepId));
       session.getState().open(scenario, { viewMicros, ...choice, isPlayground });
       if (isRound(scenario)) showGame();
-      if (viewMicros !== undefined || !isUnanswered(scenario, live)) session.getState().play();
       pushEntry(toLessonLink(fragment, lesson?.id, lesson?.stage, stepId, lesson?.plan), {
         lesson: custom,
         step: step && { id: step.id },
       });
+      return true;
+    }
+
+    /** Opens a scenario and plays it, unless it starts with a question that the user has yet to answer. */
+    function openScenario(scenario: Scenario, viewMicros?: Micros, choice?: StageChoice): void {
+      const isOpen = openInEntry(scenario, viewMicros, choice);
+      if (isOpen && (viewMicros !== undefined || !isUnanswered(scenario, live))) session.getState().play();
+    }
+
+    /** A history entry needs a link, so a run that is too long for one takes the open run's place. */
+    function openVariant(scenario: Scenario, at: StageChoice & { readonly viewMicros: Micros }): void {
+      const { viewMicros, ...choice } = at;
+      if (isTooLongForLink(scenario)) session.getState().open(scenario, at);
+      else openInEntry(scenario, viewMicros, choice);
     }
 
     /** Opens a step with its run, paused. A custom lesson's step may keep the open run instead. */
@@ -145,6 +158,6 @@ export function useNavigation(
       location.hash = withPlan(`#/learn/${id}${theme ? `?theme=${theme}` : ''}`, { language: lesson?.plan.language });
     }
 
-    return { openScenario, openStep, keepPlaying, openPlayground, openSetup, openLesson };
+    return { openScenario, openVariant, openStep, keepPlaying, openPlayground, openSetup, openLesson };
   }, [session, lesson, theme, live, isProjected, urlContext, showGame]);
 }

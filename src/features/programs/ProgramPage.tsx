@@ -1,7 +1,8 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { accept } from '../../simulation/scenarios/validation.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
+import { getHistoryEntryId } from '../../state/historyEntries.ts';
 import { isProgramLink, readProgramLink } from '../../state/programLink.ts';
 import { to } from '../../state/route.ts';
 import { Lazy } from '../../ui/index.ts';
@@ -16,6 +17,7 @@ import { createConnectedStore, useConnectedFileKey } from './connectedStore.ts';
 import { Disconnected } from './FileStatus.tsx';
 import { LevelTabs } from './LevelTabs.tsx';
 import { UnreadableLink } from './LinkNotice.tsx';
+import { keepLevelInUrl } from './openLevel.ts';
 import { PagePanel } from './PagePanel.tsx';
 import styles from './Program.module.css';
 import { ProgramRun } from './ProgramRun.tsx';
@@ -37,12 +39,14 @@ export type ProgramPageProps = {
 export default function ProgramPage(props: ProgramPageProps) {
   useDroppedWork();
   const fileKey = useConnectedFileKey(props.id);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new query signals a navigation, or the page's own change of `level`.
+  const entry = useMemo(getHistoryEntryId, [props.query]);
   const module = programModules.get(props.id);
   if (module === undefined) return props.notFound;
   // A link's code and actions stay in the browser, even in a tab that the command serves.
   const Opened = isProgramServed(props.id) && !isProgramLink(props.query) ? ServedProgram : BrowserProgram;
   return (
-    <Lazy key={`${props.id}?${props.query}`} name="this program" module={module}>
+    <Lazy key={`${props.id} ${entry}`} name="this program" module={module}>
       {(program) => <Opened key={isProgramLink(props.query) ? undefined : fileKey} {...props} program={program} />}
     </Lazy>
   );
@@ -53,7 +57,7 @@ type OpenedProps = ProgramPageProps & { readonly program: Program };
 function ServedProgram({ program, query, siteMenu }: OpenedProps) {
   const [store, setStore] = useState<ServedStore>();
   const [isDisconnected, setDisconnected] = useState(false);
-  const levelId = query.get('level');
+  const [levelId] = useState(query.get('level'));
   useEffect(() => {
     let current: ServedStore | undefined;
     const relay = startWorkshopRelay();
@@ -79,7 +83,7 @@ function ServedProgram({ program, query, siteMenu }: OpenedProps) {
 }
 
 function BrowserProgram({ program, query, siteMenu }: OpenedProps) {
-  // Another address mounts it again.
+  // Another history entry mounts it again.
   const [store] = useState(() => {
     const levelId = query.get('level');
     if (!isProgramLink(query))
@@ -96,6 +100,7 @@ function ProgramPlayer({ store, siteMenu }: { readonly store: PageStore; readonl
   const level = useStore(store, (state) => state.level);
   const wideScreen = useIsProjected() ? 'projector' : 'laptop';
   const screen = useIsPageScrolling(store) ? 'phone' : wideScreen;
+  useEffect(() => keepLevelInUrl(store), [store]);
   useEffect(() => {
     document.title = `${level.title} · ${title} · Lockstep`;
   });

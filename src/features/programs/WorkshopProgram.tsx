@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { ProgramStep } from '../../curriculum/step.ts';
 import { readFileReport } from '../../state/fileReports.ts';
 import { fileTabStore } from '../../state/fileTab.ts';
+import { getLessonState } from '../../state/lessonPosition.ts';
 import { usePresenter } from '../../state/liveSession.ts';
 import { readDraft, readOpenLevel, readPassedLevels } from '../../state/programProgress.ts';
 import { useProjectorResetCount } from '../../state/projectorEntry.ts';
@@ -30,11 +31,12 @@ import { createConnectedStore, useConnectedFileKey } from './connectedStore.ts';
 import { LevelTabs } from './LevelTabs.tsx';
 import { StarterSwitch, TypeScriptNote } from './languageNotes.tsx';
 import { ActionButton, type ProgramAction, useNextAction } from './nextAction.tsx';
+import { keepLevelInStep } from './openLevel.ts';
 import { Portal } from './Portal.tsx';
 import { ProgramRun } from './ProgramRun.tsx';
 import type { PageStore } from './pageStore.ts';
 import { programModules } from './programModules.ts';
-import { findLevel } from './programStore.ts';
+import { findAddressedLevel, findLevel } from './programStore.ts';
 import { WriteCSharp, WriteCSharpDialog } from './RunCSharp.tsx';
 import { ShareButton } from './ShareButton.tsx';
 import { StarterNote } from './StarterNote.tsx';
@@ -136,7 +138,10 @@ function createStepStore({ program: original, step }: StepProps, isProjected: bo
   const openIndex = program.levels.findIndex(({ id }) => id === readOpenLevel(program.id));
   // Earlier code may have passed a level that the user hasn't seen yet.
   const done = program.levels.filter(({ id }, index) => index < openIndex && passed.includes(id));
-  const level = own.find((candidate) => !done.includes(candidate)) ?? own.at(-1)!;
+  const { step: visit } = getLessonState();
+  const leftInEntry = visit?.id === step.id ? findAddressedLevel(program, visit.level ?? null) : undefined;
+  const leftInStep = own.find((candidate) => !isProjected && candidate === program.levels[openIndex]);
+  const level = leftInEntry ?? leftInStep ?? own.find((candidate) => !done.includes(candidate)) ?? own.at(-1)!;
   const projectorCode = isProjected ? (earlier.at(-1)?.solution ?? program.starter) : undefined;
   const store =
     createConnectedStore(original, program.levels[0]!.id, earlyLevel) ??
@@ -156,6 +161,7 @@ function EditorStep(props: StepProps) {
   const presenter = usePresenter();
   const [earlyLevel] = useState(() => findOwnEarlyLevel(props, isProjected));
   const [store] = useState(() => createStepStore(props, isProjected, earlyLevel));
+  useEffect(() => keepLevelInStep(store, step.id), [store, step.id]);
   const { program } = store;
   const { level, code, ranCode, mistake, passedLevels, session, waitsForStart, isDisconnected, fileTab } =
     useStore(store);

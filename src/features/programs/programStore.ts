@@ -21,6 +21,7 @@ import {
   type Harm,
   isFreePlay,
   type Level,
+  listPlayableLevels,
   type Program,
   type Question,
   withProgram,
@@ -110,7 +111,7 @@ export const findLevel = ({ levels }: Program, wanted: string | null | undefined
 
 /** The level that an address names. Free play counts too, so that a page can lead to *Find bugs*. */
 export const findAddressedLevel = (program: Program, wanted: string | null): Level | undefined =>
-  wanted === program.freePlay.id ? program.freePlay : findLevel(program, wanted);
+  listPlayableLevels(program).find(({ id }) => id === wanted);
 
 /** A plan's own seed, or the level's first failing seed, or else its first. */
 export function getShownSeed({ level, results }: ProgramState): number {

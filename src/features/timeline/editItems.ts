@@ -4,6 +4,7 @@ import { sideBySide } from '../../simulation/scenarios/sideBySide.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import { type MenuItem, useIsPhone } from '../../ui/index.ts';
 import { capitalize } from '../../utils/text.ts';
+import { useOpenVariant } from '../session/openVariant.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import { nameGesture } from './actionLabels.ts';
 import { withControlLabels } from './controlLabels.ts';
@@ -13,6 +14,7 @@ import { startAgain } from './startAgain.ts';
 /** After an edit in the past, the ways to the run that it replaced. */
 export function useOtherRunItems(): readonly MenuItem[] {
   const session = useSessionStore();
+  const openVariant = useOpenVariant();
   const previous = useSession(({ previousRun }) => previousRun?.scenario);
   const scenario = useSession((state) => state.scenario);
   const names = useMemo(() => {
@@ -23,12 +25,12 @@ export function useOtherRunItems(): readonly MenuItem[] {
   }, [session, previous, scenario]);
   if (previous === undefined) return [];
   const compare = () => {
-    const { viewMicros, open } = session.getState();
+    const { viewMicros } = session.getState();
     const comparison = sideBySide(previous, scenario, {
       first: capitalize(names?.first ?? 'previous run'),
       second: capitalize(names?.second ?? 'current run'),
     });
-    open(comparison, { viewMicros, selectedSide: 'second', showsBoth: true });
+    openVariant(comparison, { viewMicros, selectedSide: 'second', showsBoth: true });
   };
   const label = names ? `Show the run ${names.first}` : 'Show the previous run';
   const swap = { id: 'swap', label, onSelect: session.getState().swapRunA };

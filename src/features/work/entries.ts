@@ -96,7 +96,13 @@ export const ENTRY_KINDS = {
   place: define(
     `place\\.${ID}`,
     'a place with stage, step, isFinished and savedAtMs',
-    v.object({ stage, step: text, isFinished: v.boolean(), savedAtMs: index }),
+    v.object({
+      stage,
+      step: text,
+      plan: v.optional(v.object({ steps: v.optional(v.array(text)), language: v.optional(v.literal('csharp')) })),
+      isFinished: v.boolean(),
+      savedAtMs: index,
+    }),
   ),
   progress: define(`progress\\.${ID}`, 'a workshop’s stage', stage),
   outsideWorkshops: define('outsideWorkshops', 'a list of keys', v.array(id)),

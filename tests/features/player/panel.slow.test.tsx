@@ -377,6 +377,7 @@ describe('the way on', () => {
   const ignore = () => {};
   const navigation: Navigation = {
     openScenario: ignore,
+    openVariant: ignore,
     openStep: ignore,
     keepPlaying: ignore,
     openPlayground: ignore,

@@ -2,6 +2,7 @@ import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadCatalogue } from '../../../src/state/catalogues.ts';
+import { openPlaygroundTab } from '../../../src/state/playgroundTabs.ts';
 import { sendToPanel } from '../../../src/state/sidePanel/sidePanel.ts';
 import { getSolvedDares, saveSolvedDare } from '../../../src/state/solvedDares.ts';
 import { counter } from '../../../src/worlds/shared-state/picture/setups/counter.ts';
@@ -46,6 +47,65 @@ async function attempt(actor?: string): Promise<void> {
   await expectText('[data-dare], [data-dare-line]', FIRST.stages[1]!.say);
   set('counting', 'version', actor);
 }
+
+async function visitOtherTab(): Promise<void> {
+  for (const preset of ['sandbox-retries', 'sandbox-counter']) {
+    await act(async () => openPlaygroundTab(preset, undefined));
+    await finishSeek();
+  }
+}
+
+async function restart(): Promise<void> {
+  cleanup();
+  sessionStorage.clear();
+  await visit();
+}
+
+describe('the open dare', () => {
+  it('is still the next one after a visit to another tab', async () => {
+    await visit();
+    await attempt();
+    await wait(25);
+    await click('button', 'Next dare');
+    set('apps', 3);
+    await visitOtherTab();
+    await expectCard(SECOND.say);
+  });
+
+  it.each([visitOtherTab, restart])('is still the chosen one, even if it was solved before (%#)', async (leave) => {
+    saveSolvedDare(`sandbox-counter/${THIRD.id}`);
+    await visit();
+    await click('button', /^All dares/);
+    await click('menuitemradio', /^3\./);
+    await leave();
+    await expectCard(THIRD.say);
+  });
+
+  it('is the first unsolved one after a restart, once the chosen one is solved', async () => {
+    await visit();
+    await click('button', /^All dares/);
+    await click('menuitemradio', /^1\./);
+    await attempt();
+    await wait(25);
+    await expectCard('Dare 1 solved');
+    await restart();
+    await expectCard(SECOND.say);
+  });
+
+  it('makes way on a phone once all are solved, until the user chooses one', async () => {
+    emulatePhone();
+    for (const { id } of counter.dares) saveSolvedDare(`sandbox-counter/${id}`);
+    await visit();
+    await expectText('[data-dare-line]', 'All dares solved');
+    await waitFor(() => expect(location.hash).toContain('dare='));
+    reload();
+    await expectText('[data-dare-line]', 'All dares solved');
+    await click('button', /^All dares solved/);
+    await click('button', /^All dares.*3 of 3/);
+    await click('menuitemradio', /^2\./);
+    await expectText('[data-dare-line]', SECOND.stages[0]!.say);
+  });
+});
 
 describe('dares', () => {
   it('show the lesson, and Undo after Next dare brings back the run and its dare', async () => {

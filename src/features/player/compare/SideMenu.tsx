@@ -1,4 +1,3 @@
-import type { Session } from '../../../playback/session.ts';
 import { getSideScenario } from '../../../simulation/scenarios/compare.ts';
 import { sortedJson } from '../../../simulation/scenarios/json.ts';
 import { getOfferedParameters } from '../../../simulation/scenarios/services.ts';
@@ -6,6 +5,7 @@ import type { ParameterDescription, Scenario, SideName, World } from '../../../s
 import { getLoadedPreset, getPairedScenarios } from '../../../state/catalogues.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { MenuButton, type MenuItem } from '../../../ui/index.ts';
+import { useOpenVariant } from '../../session/openVariant.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { useSideLabels } from './openBet.ts';
 
@@ -14,6 +14,7 @@ type SideMenuProps = { readonly side: SideName; readonly className?: string | un
 /** The menu on a side's tab: it changes what that side compares, or ends the comparison. */
 export function SideMenu({ side, className }: SideMenuProps) {
   const session = useSessionStore();
+  const openVariant = useOpenVariant();
   const scenario = useSession((state) => state.scenario);
   const world = useSession((state) => state.world);
   const { isFollowing } = useFollowing();
@@ -38,7 +39,11 @@ export function SideMenu({ side, className }: SideMenuProps) {
   const continueItem = {
     id: 'alone',
     label: 'Continue with this side only',
-    onSelect: () => continueAlone(session, side),
+    onSelect() {
+      const { scenario, viewMicros, playing, play } = session.getState();
+      openVariant(toStandaloneScenario(scenario, side), { viewMicros });
+      if (playing) play();
+    },
   };
   return (
     <MenuButton
@@ -76,11 +81,4 @@ function toStandaloneScenario(scenario: Scenario, side: SideName): Scenario {
     (candidate) => candidate.compare === undefined && getSetupKey(candidate) === getSetupKey(run),
   );
   return preset === undefined ? run : { ...preset, untilMs: run.untilMs, script: run.script };
-}
-
-/** Ends a comparison. One side continues from the same time. */
-function continueAlone(session: Session, side: SideName): void {
-  const { scenario, viewMicros, playing, open, play } = session.getState();
-  open(toStandaloneScenario(scenario, side), { viewMicros });
-  if (playing) play();
 }

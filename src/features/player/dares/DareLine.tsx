@@ -9,8 +9,10 @@ const openCard = () => openSheet('dares');
 
 /** The strip above a phone's picture: the step to work on, or what follows a solved dare. It opens the dare's card. */
 export function DareLine(props: PhoneLinesProps) {
-  const { name, stages, stage, metCount } = useDares().current;
-  const { step, hasCard } = usePhoneLines(props);
+  const { current } = useDares();
+  const { name, stages, metCount } = current;
+  const { step, hasCard, areDaresDone } = usePhoneLines(props);
+  const stage = areDaresDone ? undefined : current.stage;
   const nextStep = useNextStep();
   const index = step === 'met' ? metCount - 1 : metCount;
   const title = stages.length > 1 ? `${name}, step ${index + 1} of ${stages.length}` : name;
@@ -20,7 +22,13 @@ export function DareLine(props: PhoneLinesProps) {
       <button type="button" className={styles.line} data-dare-line="" onClick={openCard}>
         {isMet && <CheckIcon size={14} />}
         <span>
-          <b>{stage ? `${title}:` : `${name} solved.`}</b> {stage ? stages[index]?.say : <u>See why</u>}
+          {areDaresDone ? (
+            <b>All dares solved.</b>
+          ) : (
+            <>
+              <b>{stage ? `${title}:` : `${name} solved.`}</b> {stage ? stages[index]?.say : <u>See why</u>}
+            </>
+          )}
         </span>
         {stage && <ChevronRightIcon size={14} />}
       </button>

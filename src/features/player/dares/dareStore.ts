@@ -8,7 +8,7 @@ import type { Micros } from '../../../simulation/kernel/types.ts';
 import { sortedJson } from '../../../simulation/scenarios/json.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { getSolvedDares, saveSolvedDare, toSolvedId } from '../../../state/solvedDares.ts';
-import { isString } from '../../../state/storage.ts';
+import { isString, readStored, writeStored } from '../../../state/storage.ts';
 import { readTabValue, writeTabValue } from '../../../state/tabStorage.ts';
 import { getPlayground } from '../../../state/worldModules.ts';
 import { startAgain } from '../../timeline/startAgain.ts';
@@ -29,6 +29,9 @@ type DareState = {
 
 const DARES = [0, 1, 2];
 
+/** Holds the dare that the user has chosen, until they solve it. Unlike the tab's open dare, it outlasts a restart. */
+export const getChosenDareKey = (preset: string): string => `lockstep.chosenDare.${preset}`;
+
 const listSolved = (progress: readonly DareProgress[]) =>
   DARES.filter((dare) => progress[dare]!.solvedAtMicros !== undefined);
 
@@ -36,18 +39,28 @@ function createDareStore(session: Session) {
   const ownActions = new OwnActions();
   /** By opened scenario, which Undo restores. */
   const daresOfRuns = new WeakMap<Scenario, number>();
+  let knownOpenCount = session.getState().openCount;
   let appliedLink: SessionState['linkedDare'];
   const getSetup = () => getPlayground(session.getState().scenario);
   const getId = (dare: number) => toSolvedId(getSetup().preset, getSetup().dares[dare]!.id);
   const isUnsolved = (dare: number) => !getSolvedDares().includes(getId(dare));
   const getStorageKey = () => `lockstep.dare.${getSetup().preset}`;
+  const isChosen = (dare: number) => readStored(getChosenDareKey(getSetup().preset), isString) === getId(dare);
+
+  /** A set-up's runs all open from the same preset, so only Undo and Redo may bring back the dare of an earlier one. */
+  function findDareOfRun(): number | undefined {
+    const { opened, openCount } = session.getState();
+    if (openCount !== knownOpenCount) daresOfRuns.delete(opened);
+    knownOpenCount = openCount;
+    return daresOfRuns.get(opened);
+  }
 
   /** *Start again* and a reload keep the dare that the user was at, unless an earlier run has solved it and no link asks for it. */
   function getOpeningDare(solvedInRun: readonly number[]): number {
     const lastId = readTabValue(getStorageKey(), isString);
     const wanted = [...solvedInRun, session.getState().linkedDare?.index];
     const last = DARES.find((dare) => getId(dare) === lastId && (isUnsolved(dare) || wanted.includes(dare)));
-    return daresOfRuns.get(session.getState().opened) ?? last ?? solvedInRun.at(-1) ?? DARES.find(isUnsolved) ?? 0;
+    return findDareOfRun() ?? last ?? DARES.find(isChosen) ?? solvedInRun.at(-1) ?? DARES.find(isUnsolved) ?? 0;
   }
 
   const getOpeningState = (): DareState => ({
@@ -61,6 +74,11 @@ function createDareStore(session: Session) {
     daresOfRuns.set(session.getState().opened, current);
     writeTabValue(getStorageKey(), getId(current));
     store.setState({ current });
+  }
+
+  function choose(dare: number): void {
+    select(dare);
+    writeStored(getChosenDareKey(getSetup().preset), getId(dare));
   }
 
   /** Each visit of a link selects its dare once, so the user can go on to another. */
@@ -82,6 +100,7 @@ function createDareStore(session: Session) {
     );
     if (justSolved.length === 0) return store.setState({ progress });
     store.setState({ progress, justSolved });
+    if (justSolved.some(isChosen)) writeStored(getChosenDareKey(getSetup().preset), undefined);
     // The user may solve an easier dare on the way to the one that they chose.
     const isAtChosenDare = daresOfRuns.has(session.getState().opened) && !solved.includes(current);
     if (!isAtChosenDare) select(justSolved.includes(current) ? current : justSolved[0]!);
@@ -136,10 +155,10 @@ function createDareStore(session: Session) {
   function openNext(): void {
     const following = DARES.map((offset) => (store.getState().current + 1 + offset) % DARES.length);
     if (!session.isRemoteControlled()) startAgain(session);
-    select(following.find(isUnsolved) ?? following[0]!);
+    choose(following.find(isUnsolved) ?? following[0]!);
   }
 
-  return { ...store, watch, select, openNext };
+  return { ...store, watch, select, choose, openNext };
 }
 
 const stores = new WeakMap<Session, ReturnType<typeof createDareStore>>();

@@ -1,10 +1,11 @@
 import { useStore } from 'zustand';
 import { describeNeed } from '../../../dares/describeNeed.ts';
+import { useFollowing } from '../../../state/liveSession.ts';
 import { toSolvedId, useSolvedDares } from '../../../state/solvedDares.ts';
-
+import { isString, readStored, useStored } from '../../../state/storage.ts';
 import { usePlayground } from '../../controls/usePlayground.ts';
-import { useSessionStore } from '../../session/useSession.ts';
-import { getDareStore } from './dareStore.ts';
+import { useSession, useSessionStore } from '../../session/useSession.ts';
+import { getChosenDareKey, getDareStore } from './dareStore.ts';
 
 /** The open set-up's dares. A dare's `stage` is undefined once the run has met them all. */
 export function useDares() {
@@ -27,6 +28,17 @@ export function useDares() {
     };
   });
   return { store, dares, current: dares[current]!, justSolved };
+}
+
+/** All dares were solved in earlier runs, and neither the user, a link nor a presenter has asked for one again. */
+export function useAreDaresDone(): boolean {
+  const { dares, current } = useDares();
+  const { preset } = usePlayground();
+  const chosenId = useStored(() => readStored(getChosenDareKey(preset), isString));
+  const isLinked = useSession(({ linkedDare }) => linkedDare?.isNew === true);
+  const { isFollowing } = useFollowing();
+  const isReplaying = chosenId === toSolvedId(preset, current.id) || isLinked || isFollowing;
+  return dares.every(({ isStored }) => isStored) && current.stage !== undefined && !isReplaying;
 }
 
 /** What the current stage needs next, at the playhead. */

@@ -4,7 +4,7 @@ import { useSidePanel } from '../../../state/sidePanel/sidePanel.ts';
 import { useStepStore } from '../../session/steps/stepStore.ts';
 import { useSession } from '../../session/useSession.ts';
 import { choosePhoneLines, type PhoneMoment, type StepNews } from './phoneLines.ts';
-import { useDares } from './useDares.ts';
+import { useAreDaresDone, useDares } from './useDares.ts';
 
 const NEWS_MS: { readonly [news in StepNews]: number } = { done: 4_000, on: 2_000 };
 
@@ -12,7 +12,8 @@ export type PhoneLinesProps = Pick<PhoneMoment, 'isCovered' | 'hasInstruction'>;
 
 /** Gathers the input of `choosePhoneLines`. */
 export function usePhoneLines({ isCovered, hasInstruction }: PhoneLinesProps) {
-  const isSolved = useDares().current.stage === undefined;
+  const areDaresDone = useAreDaresDone();
+  const isSolved = useDares().current.stage === undefined || areDaresDone;
   const hasActed = useSession(({ scenario }) => scenario.script.length > 0);
   const news = useStepNews();
   const hasCard = useSidePanel(({ isSheetOpen, sheetTab }) => isSheetOpen && sheetTab === 'dares') && !isCovered;
@@ -22,7 +23,7 @@ export function usePhoneLines({ isCovered, hasInstruction }: PhoneLinesProps) {
       !playing && (hasStepped || stoppedBecause !== undefined || viewMicros < frontier.atMicros),
   );
   const lines = choosePhoneLines({ isSolved, hasActed, news, hasCard, isCovered, hasInstruction, isReviewing });
-  return { ...lines, hasCard };
+  return { ...lines, hasCard, areDaresDone };
 }
 
 /** Set for a while after the open dare's step was met. A link that opens at a later step is no news. */

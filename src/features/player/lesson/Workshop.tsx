@@ -9,7 +9,7 @@ import type { OpenLesson } from '../../../state/lessonQuery.ts';
 import { useParticipant } from '../../../state/liveSession.ts';
 import { splitFragment, to } from '../../../state/route.ts';
 import { subscribeToWorkshopWork } from '../../../state/savedWork.ts';
-import { saveWorkshopPlace } from '../../../state/workshopProgress.ts';
+import { findPlaceInPlan, saveWorkshopPlace } from '../../../state/workshopProgress.ts';
 import { Lazy, UpdateGate, useNewVersion } from '../../../ui/index.ts';
 import { lessons } from '../../../worlds/registry/lessons.ts';
 import { getLessonSteps } from '../../lessons/lessonSteps.ts';
@@ -71,11 +71,11 @@ function LoadedWorkshop({
       wholePath.all.get(step.id) ?? wholePath.all.get(path.main[placed.index]!.step.id)!,
     );
     const savePlace = () => {
-      if (!isOutdated) saveWorkshopPlace(lesson.id, { stage, step: step.id, isFinished });
+      if (!isOutdated) saveWorkshopPlace(lesson.id, { stage, step: step.id, plan, isFinished });
     };
     if (hasActed) savePlace();
     return subscribeToWorkshopWork(savePlace);
-  }, [hasActed, isOutdated, lesson, whole, path, placed]);
+  }, [hasActed, isOutdated, lesson, whole, path, placed, plan]);
 
   const next = lessons[lessons.indexOf(lesson) + 1];
   const finish = next
@@ -89,10 +89,12 @@ function LoadedWorkshop({
     if (!isRedirecting) return;
     if (link.isJoining) startJoining();
     const { query } = splitFragment(location.hash);
+    const left = findPlaceInPlan(link.id, plan, query);
+    const { stage, step } = findStep(path, left?.step) ?? linked;
     for (const key of ['stage', 'step', 'steps', 'join']) query.delete(key);
-    const place = to.lesson(link.id, linked.stage, linked.step.id, { steps: link.plan.steps });
+    const place = to.lesson(link.id, stage, step.id, { steps: link.plan.steps });
     location.replace([place, String(query)].filter(Boolean).join('&'));
-  }, [isRedirecting, link, linked]);
+  }, [isRedirecting, link, linked, path, plan]);
   if (isRedirecting) return null;
 
   return (

@@ -66,6 +66,12 @@ export function navigate(href: string, scope?: ResumeScope): void {
   window.dispatchEvent(new PopStateEvent('popstate', { state: history.state }));
 }
 
+/** Opens a link in a new history entry, even if the URL is the same, because the user may have moved on from its moment. */
+export function openAfresh(link: string): void {
+  history.pushState(null, '', link);
+  window.dispatchEvent(new HashChangeEvent('hashchange'));
+}
+
 /** The document's click listener, so that every link to a set-up resumes it, whichever page renders it. */
 export function resumeClickedSetup(event: MouseEvent): void {
   const link = event.target instanceof Element ? event.target.closest<HTMLAnchorElement>('a[href^="#"]') : null;

@@ -13,20 +13,23 @@ import { checkTape } from '../worlds/shared/programs/tapeSchema.ts';
 import { splitFragment, to } from './route.ts';
 
 /*
- * `#/build/<program>?level=<id>&r=<seed>&t=<ms>&card=<card>&event=<count>&e=<engine>&d=<blob>&plan=<blob>&tape=<blob>`
+ * `#/build/<program>?level=<id>&r=<seed>&t=<ms>&card=<card>&event=<count>&ran=<ms>&e=<engine>&d=<blob>&plan=<blob>&tape=<blob>`
  *
  * `d` has the code, and what the user changed in the level's run. `plan` has the faults of a run that *Find bugs* has
  * found. It and the tape come last and have their own checksums, so a link that a chat app cuts off still has its code.
  */
 
 const MAX_UNTIL_MS = 3_600_000;
+const CARD_KEYS = ['card', 'event', 'ran'];
 
 /** `scenario.rule` is the tape, if there is one. Nothing proves that a link's tape came from its code. */
-export type LinkedRun = Pick<LinkView, 'card' | 'event'> & {
+export type LinkedRun = Pick<LinkView, 'card' | 'event' | 'ranMs'> & {
   readonly level: Level;
   readonly scenario: Scenario;
   readonly code: string;
   readonly viewMs?: number | undefined;
+  /** The places of the user's actions in a script that a director wrote. In other levels, they are what the run adds. */
+  readonly own?: readonly number[] | undefined;
 };
 
 /** `problem` says why the tape, or the whole run, was refused. The code can still be read and run. */
@@ -37,14 +40,15 @@ export type ProgramLinks = { readonly full: string; readonly short: string };
 
 /** The links to a run. Each is returned only if it opens. */
 export function createProgramLinks(world: World, program: Program, run: LinkedRun): Checked<ProgramLinks> {
-  const { level, scenario, code, viewMs, card, event } = run;
+  const { level, scenario, code, viewMs, card, event, ranMs, own } = run;
   const query = new URLSearchParams({ level: level.id, r: String(scenario.seed) });
   if (viewMs !== undefined) query.set('t', String(viewMs));
   if (card !== undefined) query.set('card', formatCardSubject(card));
   if (event !== undefined) query.set('event', String(event));
+  if (ranMs !== undefined) query.set('ran', String(ranMs));
   query.set('e', String(ENGINE_VERSION));
   const changes = getChanges(scenario, createLevelScenario(world, program, level, scenario.seed));
-  query.set('d', encodeBlob({ code, ...changes }, getRunKeys(program, query)));
+  query.set('d', encodeBlob({ code, ...changes, ...(own?.length && { own }) }, getRunKeys(program, query)));
   if (level.plan) query.set('plan', encodeBlob({ plan: level.plan }, query.get('d')!));
 
   function opens(link: string): boolean {
@@ -157,9 +161,13 @@ function readRun(
   if (scenario.value.untilMs > MAX_UNTIL_MS)
     return refuse('d', `the link’s run lasts ${untilMs} ms: expected at most ${MAX_UNTIL_MS}`);
   // Like any key that a site has appended, an unreadable card is ignored.
-  const cardKeys = readView(new Map([...query].filter(([key]) => key === 'card' || key === 'event')));
+  const cardKeys = readView(new Map([...query].filter(([key]) => CARD_KEYS.includes(key))), {
+    world,
+    untilMs: scenario.value.untilMs,
+  });
+  const own = Array.isArray(changes.own) ? changes.own.filter((place) => typeof place === 'number') : undefined;
   const viewMs = time === null ? undefined : Number(time);
-  return accept({ level, scenario: scenario.value, viewMs, ...(cardKeys.ok && cardKeys.value) });
+  return accept({ level, scenario: scenario.value, viewMs, ...(own && { own }), ...(cardKeys.ok && cardKeys.value) });
 }
 
 function readTape(program: Program, query: URLSearchParams): Checked<RecordedRule> {

@@ -1,11 +1,15 @@
 import { dependsOnTriedMove } from '../forks/counterfactual/fixChange.ts';
 import type { SessionState } from '../playback/types.ts';
+import { microsToMs } from '../simulation/kernel/time.ts';
 import { isAddress } from '../simulation/scenarios/addresses.ts';
 import type { LinkView } from '../simulation/scenarios/linkFormat.ts';
 import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { getShownView } from './offeredViews.ts';
 import { PLAYGROUND_PANEL_ID } from './panelIds.ts';
+import { usePositionStore } from './positionStore.ts';
+import { isAnswerRevealed } from './runProgress.ts';
+import { getCardKeys } from './sidePanel/cardKeys.ts';
 import { getPlayground } from './worldModules.ts';
 
 /**
@@ -26,6 +30,20 @@ export function getViewKeys(state: SessionState): LinkView {
     ...(isPlayground && !isPlaygroundPreset(scenario) && { panel: PLAYGROUND_PANEL_ID }),
   };
 }
+
+/** A verdict stays when the user goes back in its run. */
+const hasRewoundFromVerdict = (state: SessionState): boolean =>
+  usePositionStore.getState().verdictShownAtMs !== undefined &&
+  state.frontierMicros > state.viewMicros &&
+  !isAnswerRevealed(state.opened, state);
+
+/** All that surrounds the run at the moment in view. A link, a saved picture and a file carry the same. */
+export const getMomentKeys = (state: SessionState): LinkView => ({
+  ...getViewKeys(state),
+  ...getCardKeys(state),
+  ...(hasRewoundFromVerdict(state) && { ranMs: microsToMs(state.frontierMicros) }),
+  viewMs: microsToMs(Math.round(state.pendingSeekMicros ?? state.viewMicros)),
+});
 
 /** Other runs borrow a set-up's controls, but its dares were made for its own settings. */
 export function listDareIds(scenario: Scenario): readonly string[] {

@@ -53,7 +53,7 @@ function getContent(subject: CardSubject): ReactNode {
     case 'logEntry':
       return <LogEntryCard index={subject.index} term={subject.term} />;
     case 'election':
-      return <ElectionCard id={subject.id} />;
+      return <ElectionCard id={subject.id} shownEvent={subject.shownEvent} />;
     case 'process':
       return <ProcessCard key={subject.address} address={subject.address} />;
     case 'step':

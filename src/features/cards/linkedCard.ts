@@ -1,5 +1,6 @@
 import { afterSeek, type Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
+import { msToMicros } from '../../simulation/kernel/time.ts';
 import type { Address } from '../../simulation/kernel/types.ts';
 import type { CardSubject } from '../../simulation/scenarios/cardSubject.ts';
 import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
@@ -8,14 +9,30 @@ import { CARD_PANEL_ID, PLAYGROUND_PANEL_ID } from '../../state/panelIds.ts';
 import { openCard } from '../session/cards/openCard.ts';
 import { getSelectedSession } from '../session/sides.ts';
 
-/** Opens the card that a link names, at its step. The run must be at the link's time already. */
-export function showLinkedCard(first: Session, view: LinkView): void {
+/** Opens the card that a link names, at its step, once the run has been as far as the sender's. The run must be at the link's time already. */
+export function showLinkedCard(first: Session, view: LinkView, onShown?: () => void): void {
   const session = getSelectedSession(first);
-  afterSeek(session, () => {
+  const afterSeeks = (action: () => void) => afterSeek(first, () => afterSeek(session, action));
+  function show(): void {
     const subject = findLinkedSubject(session.getState(), view);
-    if (subject === undefined) return;
-    if (view.event !== undefined) session.rewindToEvent(view.event);
-    openCard(session, subject);
+    if (subject !== undefined) {
+      if (view.event !== undefined) session.rewindToEvent(view.event);
+      openCard(session, subject);
+    }
+    onShown?.();
+  }
+  afterSeeks(() => {
+    const { viewMicros, frontierMicros, openCount, seek } = first.getState();
+    const ranMicros = msToMicros(view.ranMs ?? 0);
+    if (ranMicros <= frontierMicros) return show();
+    seek(ranMicros);
+    afterSeeks(() => {
+      // The user may have gone elsewhere during a long seek.
+      if (first.getState().openCount !== openCount || first.getState().viewMicros !== ranMicros) return;
+      seek(viewMicros);
+      first.setState({ rewoundLink: openCount });
+      afterSeeks(show);
+    });
   });
 }
 

@@ -7,8 +7,8 @@ import { isAddress } from '../../simulation/scenarios/addresses.ts';
 import { MS_PATTERN } from '../../simulation/scenarios/linkFormat.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import { ask } from '../session/askWhy.ts';
-import { getCounterfactualStore } from '../session/counterfactual/counterfactualStore.ts';
 import { getSelectedSession } from '../session/sides.ts';
+import { keepCaseQuestions } from '../why/caseQuestion.ts';
 import { askAboutScore } from './readout/askAboutScore.ts';
 import { askAboutStatus } from './readout/askAboutStatus.ts';
 import { readStatus } from './readout/status.ts';
@@ -46,12 +46,11 @@ function askAboutTopic(side: Session, topic: string, atMicros: Micros, knownMicr
   if (kind === 'status' || kind === 'meter') {
     const outcome = getPlayground(scenario).outcomes.find(({ id }) => id === details[0]);
     if (!isPlayground || (kind === 'meter' && outcome === undefined)) return false;
-    // The answer says what the latest fix did, so it can't wait for the counterfactual's slices.
-    getCounterfactualStore(side).readSync();
     askAboutScore(side, outcome);
     return true;
   }
   const about = parseSubject(kind, details, side);
+  if (about && isPlayground) keepCaseQuestions(side, getPlayground(scenario), about);
   if (about) ask(side, about, atMicros, knownMicros, { standsForRun: details.length > 1 && details.at(-1) === 'run' });
   return about !== undefined;
 }

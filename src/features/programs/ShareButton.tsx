@@ -1,4 +1,5 @@
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import type { LanguageId } from '../../grader/programs/servedFile.ts';
 import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
 import type { Checked } from '../../simulation/scenarios/types.ts';
@@ -15,9 +16,13 @@ import type { ProgramStore } from './programStore.ts';
 
 const fitsInChat = (url: string): boolean => ['qr', 'chat'].includes(linkClass(url.length));
 
-/** Offers the run's links, as they are at the moment of the press. */
+/** Offers the run's links, as they are at the moment of the press, or when a run arrives that was still being recorded. */
 export function ShareButton({ store }: { readonly store: ProgramStore }) {
   const [links, setLinks] = useState<Checked<ProgramLinks>>();
+  const run = useStore(store, (state) => state.run);
+  useEffect(() => {
+    if (run !== undefined) setLinks((shown) => shown && store.createLinks());
+  }, [store, run]);
   const isPhone = useIsPhone();
   const language = getLanguage(store.getState());
   return (

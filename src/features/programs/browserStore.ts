@@ -1,4 +1,3 @@
-import { msToMicros } from '../../simulation/kernel/time.ts';
 import { allowCode } from '../../state/allowedCodeStore.ts';
 import { isCodeHeld, releaseCode } from '../../state/heldCode.ts';
 import { addOwnTest } from '../../state/ownTests.ts';
@@ -16,7 +15,6 @@ import { subscribeToStorage } from '../../state/storage.ts';
 import { isFreePlay, type Level, type Program } from '../../worlds/shared/programs/program.ts';
 import { openProgramDraft, openProjectorDraft } from './draft.ts';
 import { areRulesHidden } from './opening.ts';
-import type { OwnRun } from './ownEdits.ts';
 import { trackOwnFaults } from './ownFaults.ts';
 import { findAddressedLevel, findLevel, getPassedInOrder, getPlanTest, hasStopped } from './programStore.ts';
 import { readReloadedRun } from './reloadedRun.ts';
@@ -57,15 +55,8 @@ export function createBrowserStore(
   const { getState: get, setState: set } = store;
   const bugSearch = createSearchStore(store, createWorkerClients(store), isOwn);
 
-  function showLinkedRun({ scenario, viewMs, card, event }: LinkedRun): void {
-    const linkedMicros = viewMs === undefined ? undefined : msToMicros(viewMs);
-    const { session } = get();
-    if (session === undefined) store.showScenario(scenario, linkedMicros, { card, event });
-    else store.showScenario(scenario, session.getState().viewMicros);
-  }
-
   /** Shows the level's first run at once, and its first failing run as soon as that is known. */
-  function runAll(hasLeadIn = false, ownRun?: OwnRun): void {
+  function runAll(hasLeadIn = false, ownRun?: LinkedRun): void {
     const { code, level, ranCode, session } = get();
     // A link's run stays on the stage, with its faults. Changed code gets new ones from a level's director.
     const fitsLink = level.direct === undefined || code === link?.code;
@@ -77,7 +68,7 @@ export function createBrowserStore(
     session?.getState().autoPause();
     set({ ranCode: code, results: {}, mistake: undefined, isMistakeDismissed: false, linkProblem: undefined });
     if (ownRun) store.showOwnRun(ownRun);
-    else if (linkedRun) showLinkedRun(linkedRun);
+    else if (linkedRun) store.showLinkedRun(linkedRun);
     else store.showLevel(hasLeadIn);
     void bugSearch.retest(!hasLeadIn);
     store.grade(code, ownRun?.level ?? level, (event) => {
@@ -148,7 +139,7 @@ export function createBrowserStore(
     start(): () => void {
       const stopSearching = bugSearch.start();
       if (link === undefined && !get().isFromWorkFile) runAll(true, reloadedRun);
-      else if (link?.scenario.rule !== undefined) showLinkedRun(link);
+      else if (link?.scenario.rule !== undefined) store.showLinkedRun(link);
       const unsubscribe = subscribeToStorage(() => {
         if (!isOwn) return;
         showStoredProgress();

@@ -1,4 +1,5 @@
 import { type EditableScenario, getEntryMicros } from '../../playback/editableScenario.ts';
+import type { SessionState } from '../../playback/types.ts';
 import type { UndoHistory } from '../../playback/undoStack.ts';
 import { sortedJson } from '../../simulation/scenarios/json.ts';
 import type { Scenario, ScenarioEntry } from '../../simulation/scenarios/types.ts';
@@ -15,12 +16,13 @@ export function withAftermath(level: Level, scenario: Scenario): Scenario {
   return { ...scenario, untilMs: Math.max(scenario.untilMs, ...ends) };
 }
 
-/** `own` has the places of the user's actions in the script. Without it, they are what the run adds to its level's script. */
-export type OwnRun = LinkedRun & { readonly own?: readonly unknown[] | undefined };
+/** A director writes its script during the run, so only the session knows which entries are the user's. */
+export const getOwnPlaces = (level: Level, { marks }: SessionState): Pick<LinkedRun, 'own'> =>
+  level.direct ? { own: marks.filter(({ own }) => own).map(({ index }) => index) } : {};
 
 /** Restores the user's actions, with an undo step for each. */
 export function getOwnEdits(
-  { level, own }: OwnRun,
+  { level, own }: LinkedRun,
   scenario: Scenario,
 ): { state: EditableScenario; steps: UndoHistory } {
   const levelScript = own ? scenario.script.filter((_, index) => !own.includes(index)) : level.getScript(scenario.seed);

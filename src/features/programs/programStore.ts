@@ -5,9 +5,9 @@ import type { LanguageId, LevelResults, LevelTexts, ServedFile } from '../../gra
 import type { CodeError } from '../../grader/ruleCodeError.ts';
 import { createSession, type Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
+import { EMPTY_UNDO_HISTORY } from '../../playback/undoStack.ts';
 import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
-import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import type { FileTabStatus } from '../../state/fileTab.ts';
@@ -29,7 +29,7 @@ import {
 import { showLinkedCard } from '../cards/linkedCard.ts';
 import { getFurthestVisit, type LevelVisit } from './levelVisits.ts';
 import { areRulesHidden, OPENING_SEED, recordExample } from './opening.ts';
-import { getOwnEdits, type OwnRun, withAftermath } from './ownEdits.ts';
+import { getOwnEdits, getOwnPlaces, withAftermath } from './ownEdits.ts';
 
 /** A level that the learner enters plays this much before its harm. */
 const LEAD_IN_MICROS = 8_000_000;
@@ -319,15 +319,26 @@ export function createProgramStore(
     });
   }
 
-  function showScenario(scenario: Scenario, viewMicros: Micros | undefined, view: LinkView = {}): void {
-    requestRun(get().level, scenario, (run) => {
-      open(run, viewMicros ?? getHarm(run)?.atMicros ?? 0, false);
-      showLinkedCard(get().session!, view);
+  /** Shows a link's run with its sender's actions. If its recording is on the stage already, the moment and the card stay. */
+  function showLinkedRun(link: LinkedRun): void {
+    const shown = get().session?.getState();
+    const { viewMs, card, event, ranMs } = shown
+      ? { ...getCardKeys(shown), viewMs: microsToMs(shown.viewMicros) }
+      : link;
+    requestRun(get().level, link.scenario, (run) => {
+      const { state, steps } = getOwnEdits(
+        { ...link, ...(link.level.direct && { own: link.own ?? [] }) },
+        run.scenario,
+      );
+      const viewMicros = viewMs === undefined ? (getHarm(run)?.atMicros ?? 0) : msToMicros(viewMs);
+      // Undo needs another recording, and so code that has run.
+      open(run, viewMicros, false, { state, steps: get().ranCode === undefined ? EMPTY_UNDO_HISTORY : steps });
+      showLinkedCard(get().session!, { card, event, ranMs });
     });
   }
 
   /** Continues a run with the user's own faults, in its level. */
-  function showOwnRun(ownRun: OwnRun): void {
+  function showOwnRun(ownRun: LinkedRun): void {
     const { level, scenario, viewMs = 0 } = ownRun;
     set({ level, waitsForStart: false });
     if (level.plan !== undefined && scenario.script.length === 0) return showLevel(false);
@@ -386,7 +397,7 @@ export function createProgramStore(
     if (session === undefined || stagedLevel !== level) {
       const waiting = ranCode === undefined ? link : undefined;
       const scenario = waiting?.scenario ?? createLevelScenario(world, program, level, level.plan?.seed ?? 1);
-      return { level, code, scenario: withoutTape(scenario), viewMs: waiting?.viewMs };
+      return { level, code, scenario: withoutTape(scenario), viewMs: waiting?.viewMs, own: waiting?.own };
     }
     const { scenario, viewMicros, pendingSeekMicros } = session.getState();
     // A director's script only fits the code that it watched.
@@ -395,7 +406,8 @@ export function createProgramStore(
       return { level, code, scenario: createLevelScenario(world, program, level, scenario.seed) };
     const isRecorded = scenario.code === code && pendingClick === undefined;
     const run = isRecorded ? { scenario, ...getCardKeys({ scenario }) } : { scenario: withoutTape(scenario) };
-    return { level, code, ...run, viewMs: microsToMs(pendingSeekMicros ?? viewMicros) };
+    const viewMs = microsToMs(pendingSeekMicros ?? viewMicros);
+    return { level, code, ...run, ...getOwnPlaces(level, session.getState()), viewMs };
   }
 
   return Object.assign(store, {
@@ -406,7 +418,7 @@ export function createProgramStore(
     showQuestion,
     revealRules,
     hasFaultsToKeep,
-    showScenario,
+    showLinkedRun,
     showOwnRun,
     playRecording: (scenario: Scenario) => requestRun(get().level, scenario, (run) => openLevelRun(run, true)),
     setResults,

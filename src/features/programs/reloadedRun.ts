@@ -1,6 +1,6 @@
 import { microsToMs } from '../../simulation/kernel/time.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
-import { createProgramLinks, readProgramLink } from '../../state/programLink.ts';
+import { createProgramLinks, type LinkedRun, readProgramLink } from '../../state/programLink.ts';
 import { getProgramKey } from '../../state/programProgress.ts';
 import { splitFragment } from '../../state/route.ts';
 import { isString } from '../../state/storage.ts';
@@ -8,7 +8,7 @@ import { readTabValue, writeTabValue } from '../../state/tabStorage.ts';
 import { isObject } from '../../utils/values.ts';
 import { createLevelScenario } from '../../worlds/shared/programs/levelScenario.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
-import type { OwnRun } from './ownEdits.ts';
+import { getOwnPlaces } from './ownEdits.ts';
 import type { ProgramState, ProgramStore } from './programStore.ts';
 
 /*
@@ -18,19 +18,18 @@ import type { ProgramState, ProgramStore } from './programStore.ts';
 
 const getKey = ({ id }: Program): string => getProgramKey(id, 'faults');
 
-function findRunWithOwnFaults({ session, stagedLevel: level, code }: ProgramState): OwnRun | undefined {
+function findRunWithOwnFaults({ session, stagedLevel: level, code }: ProgramState): LinkedRun | undefined {
   if (session === undefined || level === undefined) return undefined;
   const { marks, scenario: recorded, viewMicros, pendingSeekMicros } = session.getState();
-  const own = marks.filter((mark) => mark.own).map(({ index }) => index);
   // A reload runs the editor's code, and a director's script only fits the code that it watched.
-  if (own.length === 0 || (level.direct && code !== recorded.code)) return undefined;
+  if (!marks.some(({ own }) => own) || (level.direct && code !== recorded.code)) return undefined;
   const { rule: _, ...scenario } = recorded;
   return {
     level,
     scenario,
     code: '',
     viewMs: microsToMs(pendingSeekMicros ?? viewMicros),
-    ...(level.direct && { own }),
+    ...getOwnPlaces(level, session.getState()),
   };
 }
 
@@ -44,12 +43,9 @@ function save({ program, getState }: ProgramStore): void {
     scenario: createLevelScenario(world, program, level, level.plan.seed),
     code: '',
   };
-  const run: OwnRun | undefined = findRunWithOwnFaults(getState()) ?? found;
+  const run: LinkedRun | undefined = findRunWithOwnFaults(getState()) ?? found;
   const links = run && createProgramLinks(world, program, run);
-  writeTabValue(
-    getKey(program),
-    links?.ok ? { page: location.hash, link: links.value.short, own: run!.own } : undefined,
-  );
+  writeTabValue(getKey(program), links?.ok ? { page: location.hash, link: links.value.short } : undefined);
 }
 
 /** Returns a function that forgets the run, for when the user goes elsewhere in the app. */
@@ -65,10 +61,11 @@ export function keepRunForReload(store: ProgramStore): () => void {
   };
 }
 
-export function readReloadedRun(program: Program): OwnRun | undefined {
+export function readReloadedRun(program: Program): LinkedRun | undefined {
   const stored = readTabValue(getKey(program), isObject);
   if (stored?.page !== location.hash || !isString(stored.link)) return undefined;
   const run = readProgramLink(getLoadedWorld(program.world)!, program, splitFragment(stored.link).query);
   if (!run.ok || run.value.problem !== undefined) return undefined;
-  return { ...run.value, own: Array.isArray(stored.own) ? stored.own : undefined };
+  // Up to 1.11.0, `own` was beside the link.
+  return Array.isArray(stored.own) ? { ...run.value, own: stored.own } : run.value;
 }

@@ -80,11 +80,15 @@ export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
     if (!isUnmounted.current) setProgress(undefined);
   };
   const hasRemarks = snapshot.stops.length > 0;
+  const startsNow = getClipStartMicros(snapshot) === snapshot.viewMicros;
+  const period = startsNow
+    ? `Up to ${CLIP_SECONDS} seconds from this moment on`
+    : `The run’s last ${CLIP_SECONDS} seconds`;
   const kinds: readonly ClipFormat[] = hasMp4 ? ['MP4', 'GIF'] : ['GIF'];
   return (
     <ShareOption
       title="Clip"
-      description={`${CLIP_SECONDS} seconds from this moment on${hasRemarks ? ', with time to read each remark' : ''}.`}
+      description={`${period}${hasRemarks ? ', with time to read each remark' : ''}.`}
       picture={picture}
       badge={`0:${CLIP_SECONDS}`}
     >

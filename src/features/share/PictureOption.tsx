@@ -1,10 +1,7 @@
 import { MAX_LINK_LENGTH } from '../../simulation/scenarios/linkFormat.ts';
 import { getPermanentUrl } from '../../state/absoluteUrl.ts';
-import { createLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
-import { getShownView } from '../../state/offeredViews.ts';
 import { saveFile } from '../../state/saveFile.ts';
-import { getSideKeys, getViewKeys } from '../../state/viewLink.ts';
 import { canCopyPictures, copyPicture, copyText } from '../../ui/clipboard.ts';
 import { Button } from '../../ui/index.ts';
 import { embedLinkInPng } from './pictureLink.ts';
@@ -14,15 +11,10 @@ import type { ShareOptionProps } from './types.ts';
 const MARKDOWN_SPECIAL_CHARACTERS = /[\\`*_~[\]<>&|]/g;
 
 /** Exports the current moment as a PNG. The file embeds the link, so dropping it on the page opens the run. */
-export function PictureOption({ snapshot, runUrl, picture, setStatus }: ShareOptionProps) {
+export function PictureOption({ snapshot, runUrl, pictureLink: link, picture, setStatus }: ShareOptionProps) {
   const live = useLiveSession();
   const { scenario, viewMicros, stoppedBecause } = snapshot;
   const viewMs = Math.round(viewMicros) / 1000;
-  const link = createLink(scenario, {
-    viewMs,
-    ...getSideKeys(snapshot),
-    ...(getShownView(snapshot) === 'result' && getViewKeys(snapshot)),
-  });
   // An imported log may exceed the maximum link length.
   const canEmbedLink = link !== undefined && link.length <= MAX_LINK_LENGTH;
   const name = `${scenario.preset ?? 'run'}-${viewMs}ms.png`;

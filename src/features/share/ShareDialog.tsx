@@ -5,17 +5,14 @@ import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
-import { withRemovedFields } from '../../simulation/scenarios/scenario.ts';
 import { areLinksTemporary, getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
-import { getLoadedPreset } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { isTooLongForLink } from '../../state/links.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
 import { isAnswerRevealed } from '../../state/runProgress.ts';
 import { saveFile } from '../../state/saveFile.ts';
-import { getCardKeys } from '../../state/sidePanel/cardKeys.ts';
-import { findDareId, getViewKeys } from '../../state/viewLink.ts';
+import { findDareId, getMomentKeys, getViewKeys } from '../../state/viewLink.ts';
 import { useAfterPaint } from '../../ui/afterPaint.ts';
 import { copyText, describeManualCopy } from '../../ui/clipboard.ts';
 import {
@@ -31,6 +28,7 @@ import {
 } from '../../ui/index.ts';
 import { LinkLengthMeter, LinkQrCode } from './LinkQrCode.tsx';
 import { OpenFileButton } from './OpenFileButton.tsx';
+import { writeRunFile } from './runFile.ts';
 import { SavedRuns } from './SavedRuns.tsx';
 import { SaveForOffline } from './SaveForOffline.tsx';
 import styles from './ShareDialog.module.css';
@@ -80,11 +78,11 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
   const live = useLiveSession();
   const id = useId();
   const { scenario, viewMicros, speed } = snapshot;
-  const [cardKeys] = useState(() => getCardKeys(snapshot));
+  const [moment] = useState(() => getMomentKeys(snapshot));
   // Include the current time by default, except for a game round (watched from the start) or a custom question
   // (recipients should bet first).
   const [withMoment, setWithMoment] = useState(
-    ((cardKeys.card ?? cardKeys.why) !== undefined || viewMicros !== msToMicros(scenario.opensAtMs ?? 0)) &&
+    ((moment.card ?? moment.why) !== undefined || viewMicros !== msToMicros(scenario.opensAtMs ?? 0)) &&
       !isRound(scenario) &&
       !(
         scenario.question !== undefined &&
@@ -97,13 +95,10 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
 
   // Like the snapshot, the step stays as it was, even if a presenter moves on.
   const [place] = useState(() => usePositionStore.getState().shown);
-  const shared = useMemo(() => {
-    const view = {
-      ...getViewKeys(snapshot),
-      ...(withMoment && { ...cardKeys, viewMs: Math.round(viewMicros) / 1000 }),
-    };
-    return createSharedLink(snapshot, view, place);
-  }, [snapshot, viewMicros, withMoment, place, cardKeys]);
+  const view = useMemo(() => (withMoment ? moment : getViewKeys(snapshot)), [snapshot, withMoment, moment]);
+  const shared = useMemo(() => createSharedLink(snapshot, view, place), [snapshot, view, place]);
+  // A picture shows its moment, whatever the switch says.
+  const pictureLink = useMemo(() => createSharedLink(snapshot, moment, place)?.link, [snapshot, moment, place]);
   if (shared === undefined) return <ErrorMessage title="There is no link to this run." />;
   const { link, runLink, previewPath } = shared;
   // The QR code links directly to the run, skipping the preview page that only link unfurling needs.
@@ -118,8 +113,7 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
   };
   const download = () => {
     const name = `${scenario.preset ?? 'scenario'}-seed-${scenario.seed}.json`;
-    const contents = withRemovedFields(scenario, getLoadedPreset(scenario.preset));
-    saveFile(name, `${JSON.stringify(contents, null, 2)}\n`, 'application/json');
+    saveFile(name, writeRunFile(scenario, view), 'application/json');
     setStatus('The download has started.');
   };
 
@@ -194,7 +188,7 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
       </section>
       {!isQrCodeShown && (
         <AfterPaint>
-          <ShareOptions snapshot={snapshot} runUrl={url} />
+          <ShareOptions snapshot={snapshot} runUrl={url} pictureLink={pictureLink} />
           <SaveForOffline link={runLink} />
           <div className={styles.files}>
             <OpenFileButton

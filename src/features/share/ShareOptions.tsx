@@ -12,7 +12,8 @@ import styles from './ShareOptions.module.css';
 import type { RenderedPicture, ShareOptionProps } from './types.ts';
 
 /** The options for showing the run in other documents. */
-export function ShareOptions({ snapshot, runUrl }: Pick<ShareOptionProps, 'snapshot' | 'runUrl'>) {
+export function ShareOptions(shared: Omit<ShareOptionProps, 'picture' | 'setStatus'>) {
+  const { snapshot } = shared;
   const [picture, setPicture] = useState<RenderedPicture>();
   const [status, setStatus] = useState('');
   useEffect(() => {
@@ -30,7 +31,7 @@ export function ShareOptions({ snapshot, runUrl }: Pick<ShareOptionProps, 'snaps
       if (url !== undefined) URL.revokeObjectURL(url);
     };
   }, [snapshot]);
-  const props: ShareOptionProps = { snapshot, runUrl, picture, setStatus };
+  const props: ShareOptionProps = { ...shared, picture, setStatus };
   return (
     <section className={styles.options}>
       <h3 className={styles.heading}>In slides, a blog, a wiki or a README</h3>

@@ -13,6 +13,7 @@ import type { Checked, Json } from '../../simulation/scenarios/types.ts';
 import { getLoadedPreset, loadCatalogue } from '../../state/catalogues.ts';
 import { createVerifiedLink } from '../../state/links.ts';
 import { longRuns } from '../../state/longRuns.ts';
+import { openAfresh } from '../../state/navigation.ts';
 import { createLessonKey, readLessons, saveLesson } from '../../state/savedLessons.ts';
 import { NewVersionError } from '../../ui/index.ts';
 import { getWorldIdFromInput } from '../../worlds/registry/inputWorld.ts';
@@ -20,6 +21,7 @@ import { holdsWork, openWorkFile } from '../work/lazyWork.ts';
 import type { InputFile } from '../work/workFile.ts';
 import { withCurrentLibraryTexts } from './libraryTexts.ts';
 import { extractLinkFromPng } from './pictureLink.ts';
+import { readFileView } from './runFile.ts';
 
 export { readLogFile } from '../log-import/readLogFile.ts';
 
@@ -45,9 +47,7 @@ async function openPicture(file: InputFile): Promise<string | undefined> {
   const link = file.size > MAX_PICTURE_BYTES ? undefined : extractLinkFromPng(new Uint8Array(await file.arrayBuffer()));
   if (link === undefined)
     return `there is no link to a run in the picture ${file.name}: “Share” stores a link inside each picture, but other programs may remove it`;
-  // Dispatch even if the URL is unchanged, since the user may have moved away from the linked time.
-  history.pushState(null, '', link);
-  window.dispatchEvent(new HashChangeEvent('hashchange'));
+  openAfresh(link);
   return undefined;
 }
 
@@ -102,9 +102,11 @@ async function openScenario(content: Json): Promise<string | undefined> {
   if (!checked.ok) return checked.problem.sentence;
   const preset = getLoadedPreset(checked.value.preset);
   const scenario = preset ? withCurrentLibraryTexts(checked.value, preset) : checked.value;
-  const link = createVerifiedLink(scenario);
-  if (link !== undefined) location.hash = link;
-  else longRuns.open(scenario);
+  const view = readFileView(content, scenario);
+  if (!view.ok) return view.problem.sentence;
+  const link = createVerifiedLink(scenario, view.value);
+  if (link !== undefined) openAfresh(link);
+  else longRuns.open(scenario, view.value);
   return undefined;
 }
 

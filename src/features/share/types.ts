@@ -5,6 +5,8 @@ export type ShareOptionProps = {
   readonly snapshot: SessionState;
   /** The absolute URL of the run. */
   readonly runUrl: string;
+  /** The fragment that opens the current moment. */
+  readonly pictureLink: string | undefined;
   /** A picture of the current moment. Undefined until it has been rendered. */
   readonly picture: RenderedPicture | undefined;
   readonly setStatus: (sentence: string) => void;

@@ -134,11 +134,15 @@ function ScoreAnswer(props: ScoreAnswerProps) {
   const session = useSessionStore();
   const playground = usePlayground();
   const search = useWhatHelps(score, query.askedMicros);
-  // Read once, because a step's link moves the playhead.
   const [actions] = useState(() => {
-    const { viewMicros, opened } = session.getState();
+    const { opened } = session.getState();
     const authored = getLoadedPreset(opened.preset)?.script;
-    return describeActions(toPlaygroundRun(session, playground), viewMicros, getUsualParameters(opened), authored);
+    return describeActions(
+      toPlaygroundRun(session, playground),
+      query.askedMicros,
+      getUsualParameters(opened),
+      authored,
+    );
   });
   const steps = listSteps(score, answer, playground.fixes);
   const question = score.meter.kind === 'case' ? answer?.question : undefined;

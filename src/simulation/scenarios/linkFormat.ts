@@ -33,6 +33,8 @@ export type LinkView = {
   /** How many events have happened. It tells apart the steps that share `viewMs`. */
   readonly event?: number | undefined;
   readonly card?: CardSubject | undefined;
+  /** How far the run had got, if the card or the verdict knows of events after `viewMs`. */
+  readonly ranMs?: number | undefined;
   /** The open *Why?* question. Only the page reads it. */
   readonly why?: string;
   readonly selection?:
@@ -77,7 +79,7 @@ export function linkClass(characters: number): LinkClass {
 }
 
 const RUN_KEYS = ['s', 'vs', 'r', 'until', 'set', 'do'] as const;
-const NEWER_KEYS = ['side', 'both', 'tried', 'dare', 'card', 'event', 'why'] as const;
+const NEWER_KEYS = ['side', 'both', 'tried', 'dare', 'card', 'event', 'ran', 'why'] as const;
 const VIEW_KEYS = ['t', 'sel', 'view', ...NEWER_KEYS, 'p', 'theme', 'ui'] as const;
 const KEYS: readonly string[] = [...RUN_KEYS, ...VIEW_KEYS, 'e', 'd'];
 
@@ -189,9 +191,11 @@ function splitQuery(query: string, known: readonly string[]): Checked<Omit<Split
 
 const MIN_FOREIGN_KEY_LENGTH = 3;
 
-/** Sites append `card` and `event` too, and such links opened before those keys were ours. */
+/** Sites may append `card`, `event` and `ran` too, and such links opened before those keys were ours. */
 const isForeignCardKey = (part: string, key: string, before: ReadonlyMap<string, string>): boolean =>
-  key === 'card' ? parseCardSubject(part.slice('card='.length)) === undefined : key === 'event' && !before.has('card');
+  key === 'card'
+    ? parseCardSubject(part.slice('card='.length)) === undefined
+    : (key === 'event' || key === 'ran') && !before.has('card');
 
 /** Sites append keys such as `sid`, `site` and `trid`, so a resemblance to the newer keys doesn't count. */
 function isMisspelt(key: string, known: readonly string[]): boolean {
@@ -271,10 +275,11 @@ export function readView(
     const refused = (expected: string) =>
       refuse(key, `the link's ${key} is ${describeValue(text)}: expected ${expected}`);
     switch (key) {
-      case 't': {
+      case 't':
+      case 'ran': {
         const untilMs = run?.untilMs ?? 0;
         if (!MS_PATTERN.test(text)) return refused(`milliseconds from 0 to ${untilMs}, the end of the run`);
-        view.viewMs = Math.min(Number(text), untilMs);
+        view[key === 't' ? 'viewMs' : 'ranMs'] = Math.min(Number(text), untilMs);
         break;
       }
       case 'sel':

@@ -103,12 +103,16 @@ function withoutPreset(scenario: Scenario, world: Checked<World>): JsonObject {
 
 type Part = readonly [key: string, value: string | undefined];
 
-function fragment(parts: readonly Part[]): string {
-  const written = parts
+const writeParts = (parts: readonly Part[]): string =>
+  parts
     .filter(([, value]) => value !== undefined && value !== '')
-    .map(([key, value]) => `${key}=${value}`);
-  return `#/play?${written.join('&')}`;
-}
+    .map(([key, value]) => `${key}=${value}`)
+    .join('&');
+
+const fragment = (parts: readonly Part[]): string => `#/play?${writeParts(parts)}`;
+
+/** A link's keys for a view, such as `t=5000&card=job-3`. */
+export const writeView = (view: LinkView): string => writeParts(viewParts(view));
 
 function viewParts(view: LinkView): readonly Part[] {
   return [
@@ -121,6 +125,7 @@ function viewParts(view: LinkView): readonly Part[] {
     ['dare', view.dare],
     ['card', view.card && formatCardSubject(view.card)],
     ['event', view.event?.toString()],
+    ['ran', view.ranMs?.toString()],
     ['why', view.why],
     ['p', view.panel],
     ['theme', view.theme],

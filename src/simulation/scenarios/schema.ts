@@ -71,6 +71,8 @@ function checkFormat(input: JsonObject): Checked<true> {
 function mergeWithPreset(input: JsonObject, catalogue: Catalogue): Checked<JsonObject> {
   const given: { [key: string]: Json } = {};
   for (const [key, value] of Object.entries(input)) if (value !== null) given[key] = value;
+  // A saved file says how the page showed its run, which is no part of the scenario.
+  if (typeof given.view === 'string') delete given.view;
   if (given.preset === undefined) {
     const world = findWorld(catalogue, given.world);
     const title = world.ok ? world.value.title : 'Untitled';

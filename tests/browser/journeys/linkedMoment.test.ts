@@ -68,3 +68,19 @@ test('a process keeps the focus on the way to another link’s moment', async ({
   await node(page, 'server-1').waitFor();
   expect(await page.evaluate(() => document.activeElement?.getAttribute('data-address'))).toBe('server-1');
 });
+
+test('a link’s answer says what the latest change did, although the page has only just loaded', async ({ open }) => {
+  const run = '#/play?s=sandbox-retries&r=3&do=set:maxReceiveCount=0@7199.901,set:failureProbability=0.8@7666.602';
+  const readAnswer = async (page: Page) => {
+    await page.locator('[data-offer]').first().waitFor();
+    await page.getByText('Troubleshoot it in your own system').waitFor();
+    await waitForIdle(page);
+    return page.locator('[data-why]').innerText();
+  };
+  const { page: sender } = await open(`${run}&t=16349.501&e=7`);
+  await waitForIdle(sender);
+  await sender.getByRole('button', { name: /^Why\?/ }).click();
+  const sent = await readAnswer(sender);
+  const { page: receiver } = await open(`${run}&t=16349.501&why=status@16349.501&e=7`);
+  expect(await readAnswer(receiver)).toBe(sent);
+});

@@ -38,10 +38,28 @@ test('a clip that starts at a remark shows it first', () => {
 });
 
 test('near the end of the run, a clip starts early enough to have its full length', () => {
-  const run = { scenario, untilMicros: 20_000_000, speed: 1 };
+  const run = { scenario, untilMicros: 20_000_000, speed: 1, isPlayground: false };
   expect(getClipStartMicros({ ...run, viewMicros: 3_000_000 })).toBe(3_000_000);
   expect(getClipStartMicros({ ...run, viewMicros: 20_000_000 })).toBe(10_000_000);
   expect(getClipStartMicros({ ...run, viewMicros: 1_500_000, untilMicros: 2_000_000 })).toBe(
     (scenario.opensAtMs ?? 0) * 1000,
   );
+});
+
+test.each([true, false])('a fast clip starts at the moment in view (playground: %s)', (isPlayground) => {
+  const run = { scenario, viewMicros: 24_000_000, untilMicros: 60_000_000, speed: 10, isPlayground };
+  expect(getClipStartMicros(run)).toBe(24_000_000);
+});
+
+test('a playground’s fast clip plays on beyond the end that its run had', () => {
+  const preset = catalogue.presets.find(({ preset }) => preset === 'sandbox-retries')!;
+  const session = createSession({
+    world: catalogue.worlds.find(({ id }) => id === preset.world)!,
+    scenario: preset,
+    viewMicros: 24_000_000,
+    now: () => 0,
+  });
+  session.getState().setSpeed(10);
+  Array.from(renderClipFrames({ session, advance: (ms) => session.getState().advance(ms), draw: () => {} }, 10));
+  expect(session.getState().viewMicros).toBe(124_000_000);
 });

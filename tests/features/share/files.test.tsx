@@ -70,3 +70,12 @@ it('a lesson file opens the lesson, and an invalid one gives an error', async ()
     'in the file lesson.json, the lesson has 0 cards: expected 1 to 40',
   );
 });
+
+it('reads a file with a view on the page and in the CLI, and refuses a view that it can’t show', async () => {
+  const toFile = (view: string) => Buffer.from(TEXT.replace('"format"', `"view": "${view}", "format"`));
+  expect(await openInCli('view.json', toFile('t=5000&p=desk'))).toBe(TITLE);
+  expect(await openInPage('view.json', toFile('t=5000&p=desk&ui=stage'))).toBe(TITLE);
+  expect(readLink(location.hash, catalogue)).toHaveProperty('value.view', { viewMs: 5000, panel: 'desk' });
+  expect(await openInPage('view.json', toFile('t=soon'))).toContain('"soon"');
+  expect(location.hash).toBe('');
+});

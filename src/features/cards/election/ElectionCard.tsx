@@ -1,7 +1,8 @@
-import { type ReactNode, useRef } from 'react';
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { seekEvent } from '../../../playback/stepSearch.ts';
 import { withDisplayNames, withDisplayNamesCapitalised } from '../../../simulation/scenarios/names.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
+import { shownElectionEvents } from '../../../state/sidePanel/cardKeys.ts';
 import { Button, ChevronRightIcon, cx, formatTime, IconButton } from '../../../ui/index.ts';
 import { ChevronLeftIcon } from '../../../ui/moreIcons.tsx';
 import { isCounted, type Moment } from '../../../worlds/replicated-queue/explanations/electionCard/election.ts';
@@ -20,21 +21,32 @@ const NEIGHBOURS = [
 ];
 
 /** The furthest point that the card has shown, so that going back to one fact doesn't hide the later ones. */
-function useFurthestEvent(): number {
-  const history = useSessionStore().history();
+function useFurthestEvent(linkedEvent = 0): number {
+  const session = useSessionStore();
+  const history = session.history();
   const { eventCount } = useFrame();
-  const current = { history, truncations: history.truncations.length, eventCount };
-  const furthest = useRef(current);
-  const isSameRun = furthest.current.history === history && furthest.current.truncations === current.truncations;
-  if (!isSameRun || eventCount > furthest.current.eventCount) furthest.current = current;
-  return furthest.current.eventCount;
+  const current = { history, truncations: history.truncations.length, eventCount, linkedEvent };
+  const furthest = useRef<typeof current>(undefined);
+  const known = furthest.current;
+  const isSameRun = known?.history === history && known.truncations === current.truncations;
+  // After an edit, the link's event is of another run.
+  const newLinkedEvent = linkedEvent === known?.linkedEvent ? 0 : linkedEvent;
+  const shownEvent = Math.max(eventCount, newLinkedEvent, isSameRun ? known.eventCount : 0);
+  furthest.current = { ...current, eventCount: shownEvent };
+  useLayoutEffect(() => {
+    shownElectionEvents.set(session, shownEvent);
+    return () => void shownElectionEvents.delete(session);
+  }, [session, shownEvent]);
+  return shownEvent;
 }
 
+type ElectionCardProps = { readonly id: number; readonly shownEvent: number | undefined };
+
 /** The result of an election or a pre-vote, and what became of each vote. The id is that of its first trace entry. */
-export default function ElectionCard({ id }: { readonly id: number }) {
+export default function ElectionCard({ id, shownEvent }: ElectionCardProps) {
   const session = useSessionStore();
   const { world } = session.getState();
-  const eventCount = useFurthestEvent();
+  const eventCount = useFurthestEvent(shownEvent);
   const starts = listElections(session);
   const start = starts.find((other) => other.id === id);
   // Messages also shows elections that are ahead of the playhead.

@@ -7,9 +7,8 @@ import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
 import { navigate } from '../../../state/navigation.ts';
 import { getRepositoryLinks } from '../../../state/repository.ts';
 import { to } from '../../../state/route.ts';
-import { getCardKeys } from '../../../state/sidePanel/cardKeys.ts';
 import { openDetails } from '../../../state/sidePanel/sidePanel.ts';
-import { getViewKeys } from '../../../state/viewLink.ts';
+import { getMomentKeys } from '../../../state/viewLink.ts';
 import { Menu, type MenuItem, type MenuProps, useIsPhone, useIsTouchScreen } from '../../../ui/index.ts';
 import { findRemarkAt, openRemarkEditor } from '../../authoring/remarks.ts';
 import { areSingleKeysEnabled, setSingleKeysEnabled } from '../../session/singleKeys.ts';
@@ -125,10 +124,6 @@ export default function MoreMenuItems({
 /** A link to the current run and playback time. Falls back to the page's URL if the run can't be encoded. */
 function getCurrentRunUrl(session: Session, live: LiveHost): string {
   const state = session.getState();
-  const link = createLink(state.scenario, {
-    ...getViewKeys(state),
-    ...getCardKeys(state),
-    viewMs: Math.round(state.viewMicros) / 1000,
-  });
+  const link = createLink(state.scenario, getMomentKeys(state));
   return link === undefined ? location.href : getPermanentUrl(link, live);
 }

@@ -52,6 +52,12 @@ function stillHolds({ scenario: before, isRevealed }: FinishedRun, state: Sessio
   return isRevealed && hasBet(opened, before) && isSteppedOn(before, scenario);
 }
 
+/** A link's sender may have seen the verdict before they went back to the link's moment. */
+const toJudgedState = (state: SessionState): SessionState =>
+  state.rewoundLink === state.openCount && !state.edited
+    ? { ...state, viewMicros: state.frontierMicros, frame: state.frontier }
+    : state;
+
 const reduce = (snapshot: ReturnType<typeof startInPhase>, event: RunPhaseEvent) =>
   transition(runPhaseMachine, snapshot, event)[0];
 
@@ -85,7 +91,8 @@ export function useRunPhase(firstPhase: 'read' | 'bet', rule?: VerdictRule): Run
       if (playing) cancelAdvance ??= afterPaint(() => send({ type: 'advance' }));
       else send({ type: 'advance' });
     };
-    const check = (state: SessionState, before = state) => {
+    const check = (shown: SessionState, before = shown) => {
+      const state = toJudgedState(shown);
       if (isDone || state.opened !== opened || !hasBegun(state)) return;
       // A verdict waits for the seek, but playback ends the bet at once.
       if (state.pendingSeekMicros !== undefined) {

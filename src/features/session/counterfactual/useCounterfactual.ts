@@ -7,7 +7,7 @@ import { lazyModule } from '../../../ui/index.ts';
 import { retryWithBackoff } from '../../../ui/retryWithBackoff.ts';
 import { useUnthrottledSession } from '../useSession.ts';
 
-const counterfactualModule = lazyModule(() => import('./counterfactualStore.ts'));
+export const counterfactualModule = lazyModule(() => import('./counterfactualStore.ts'));
 
 const mayHaveCounterfactual = ({ isPlayground, scenario }: SessionState): boolean =>
   isPlayground && scenario.script.length > 0;

@@ -10,16 +10,21 @@ const DIM_SECONDS = 2;
 /** How long the last frame is held. */
 const END_SECONDS = 1;
 
-/** A clip starts at the current time, or earlier if the run would end before the clip does. */
+/** With less of the run left, a clip would hardly move. */
+const MIN_SECONDS = 1;
+
+/** A clip starts at the current time, unless that is the run's end. Then it shows what led there. A playground has no end. */
 export function getClipStartMicros({
   scenario,
   viewMicros,
   untilMicros,
   speed,
-}: Pick<SessionState, 'scenario' | 'viewMicros' | 'untilMicros' | 'speed'>): number {
+  isPlayground,
+}: Pick<SessionState, 'scenario' | 'viewMicros' | 'untilMicros' | 'speed' | 'isPlayground'>): number {
+  if (isPlayground || untilMicros - viewMicros >= MIN_SECONDS * 1_000_000 * speed) return viewMicros;
   const openingMicros = msToMicros(scenario.opensAtMs ?? 0);
   const latestMicros = untilMicros - CLIP_SECONDS * 1_000_000 * speed;
-  return Math.round(Math.min(viewMicros, Math.max(openingMicros, latestMicros)));
+  return Math.min(viewMicros, Math.round(Math.max(openingMicros, latestMicros)));
 }
 
 /**

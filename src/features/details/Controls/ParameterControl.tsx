@@ -151,7 +151,8 @@ function NumbersField({
         onChange={(event) => setDraft(event.target.value)}
         onBlur={commit}
         onKeyDown={(event) => {
-          if (event.key === 'Enter') commit();
+          // A refused text stays, so that it can be corrected.
+          if (event.key === 'Enter' && !isInvalid) commit();
         }}
       />
       <p id={`${id}-about`} className={styles.about}>

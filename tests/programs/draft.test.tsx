@@ -125,11 +125,13 @@ test('removed lines never push out code that has run', () => {
   expect(listVersions()).toContain(CODE);
 });
 
-test('running saved code on a full storage doesn’t call it unsaved', () => {
+test('code that has run on a full storage is kept in the tab', () => {
   openDraft(program).edit(CODE);
   refuseWrites(() => true);
   openDraft(program).markRun(CODE);
-  expect(isTextUnsaved(KEY)).toBe(false);
+  vi.restoreAllMocks();
+  localStorage.setItem(`${KEY}.code`, '"other tab"');
+  expect([openDraft(program).read(), ...listVersions()]).toContain(CODE);
 });
 
 test('a deleted version can be brought back', () => {

@@ -84,18 +84,18 @@ const step = fc.record({
 });
 
 test('every text that was run or saved can still be reached', async () => {
-  let isFull = false;
+  let quota = Number.POSITIVE_INFINITY;
+  const countUsed = () => Object.entries(localStorage).flat().join('').length;
   const { setItem } = Storage.prototype;
-  // As in a browser, a full storage still takes a value that is no longer than the one it replaces.
   vi.spyOn(Storage.prototype, 'setItem').mockImplementation(function (this: Storage, key, value) {
-    if (isFull && this === localStorage && value.length > (this.getItem(key)?.length ?? -1))
-      throw new DOMException('full', 'QuotaExceededError');
+    const growth = value.length - (this.getItem(key)?.length ?? -key.length);
+    if (this === localStorage && countUsed() + growth > quota) throw new DOMException('full', 'QuotaExceededError');
     setItem.call(this, key, value);
   });
 
   const steps = fc.array(step, { minLength: 10, maxLength: 30 });
   const property = fc.asyncProperty(fc.boolean(), steps, async (hasReleasedWork, steps) => {
-    isFull = false;
+    quota = Number.POSITIVE_INFINITY;
     localStorage.clear();
     /** `exact` has run. The others may have been typed on since, so a text that starts with one counts too. */
     const expected: { kind: Kind; text: string; isExact: boolean }[] = [];
@@ -134,7 +134,7 @@ test('every text that was run or saved can still be reached', async () => {
           const before = { ...localStorage };
           const file = new File([JSON.stringify({ format: 'lockstep-work', version, work })], 'work.json');
           const { ok } = await page.importWork(file);
-          expect(ok).toBe(!isFull);
+          expect(ok || Number.isFinite(quota)).toBe(true);
           if (ok) expectEntries(fresh);
           else expect({ ...localStorage }).toEqual(before);
         }
@@ -143,7 +143,8 @@ test('every text that was run or saved can still be reached', async () => {
           tab.page = await loadPage();
           expect(KINDS.map(tab.page.read)).toEqual(shownTexts);
         }
-        if (action === 'fillOrFree') isFull = !isFull;
+        if (action === 'fillOrFree')
+          quota = Number.isFinite(quota) ? Number.POSITIVE_INFINITY : countUsed() + 10 * index;
       });
 
       const reachable = new Map<Kind, (string | undefined)[]>(KINDS.map((one) => [one, []]));
@@ -156,5 +157,5 @@ test('every text that was run or saved can still be reached', async () => {
       expect(lost, `after step ${index}`).toEqual([]);
     }
   });
-  await fc.assert(property, { numRuns: Number(process.env.TEST_RUNS ?? 60) });
+  await fc.assert(property, { numRuns: Number(process.env.TEST_RUNS ?? 60), endOnFailure: true });
 });

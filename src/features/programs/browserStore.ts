@@ -64,7 +64,8 @@ export function createBrowserStore(
     const keepsFaults = !hasLeadIn && store.hasFaultsToKeep();
     allowCode(code);
     if (isOwn) releaseCode(code);
-    draft.markRun(code);
+    // Opening the page stores nothing, and the first edit keeps that code anyway.
+    if (ranCode !== undefined) draft.markRun(code);
     session?.getState().autoPause();
     set({ ranCode: code, results: {}, mistake: undefined, isMistakeDismissed: false, linkProblem: undefined });
     if (ownRun) store.showOwnRun(ownRun);

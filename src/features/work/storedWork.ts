@@ -3,7 +3,7 @@ import { accept, describeValue, refuse } from '../../simulation/scenarios/valida
 import { HELD_CODE_KEY, readHeldCode } from '../../state/heldCode.ts';
 import { requestPersistentStorage } from '../../state/persistentStorage.ts';
 import { getProgramKey, readDraft } from '../../state/programProgress.ts';
-import { listStoredKeys, readStored, writeStored } from '../../state/storage.ts';
+import { batchStorageChanges, listStoredKeys, readStored, writeStored } from '../../state/storage.ts';
 import { listKeysToMigrate, withoutLegacyTexts } from '../../state/texts/legacyTexts.ts';
 import { listTextKeys, readSavedText } from '../../state/texts/savedText.ts';
 import { findTextKey, getProgramTextKey } from '../../state/texts/textKeys.ts';
@@ -45,7 +45,9 @@ function writeAll(writes: readonly (readonly [string, unknown])[]): boolean {
     return false;
   }
   // Only now tell this tab's readers, and drop the unsaved values that would hide the merged ones.
-  for (const [key, value] of writes) writeStored(key, value);
+  batchStorageChanges(() => {
+    for (const [key, value] of new Map(writes)) writeStored(key, value);
+  });
   return true;
 }
 

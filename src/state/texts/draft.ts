@@ -1,5 +1,5 @@
 import { requestPersistentStorage } from '../persistentStorage.ts';
-import { isTextUnsaved, readSavedText, tryWriteVersions, writeSavedText } from './savedText.ts';
+import { isTextUnsaved, readSavedText, writeSavedText } from './savedText.ts';
 import type { Version } from './types.ts';
 
 export const MAX_VERSIONS = 50;
@@ -117,9 +117,9 @@ export function openDraft({ key, provided = [], link }: DraftOptions) {
   /** Keeps a text that has run as a version, because any tab's next keystroke would overwrite it. */
   function markRun(code: string): void {
     lastTyped = undefined;
-    const { versions } = readSavedText(key);
-    if (!isOwn(code) || code === link?.code || findVersion(versions, code)?.wasRun) return;
-    tryWriteVersions(key, evictOldest(addVersion(versions, { code, wasRun: true })));
+    const saved = readSavedText(key);
+    if (!isOwn(code) || code === link?.code || findVersion(saved.versions, code)?.wasRun) return;
+    writeSavedText(key, { ...saved, versions: evictOldest(addVersion(saved.versions, { code, wasRun: true })) });
   }
 
   /** Makes a link's text the user's draft. It evicts no version. */

@@ -61,12 +61,6 @@ export function writeSavedText(key: string, text: SavedText): void {
   });
 }
 
-/** For a version that only repeats the saved text. If there's no room for it, nothing is unsaved. */
-export function tryWriteVersions(key: string, versions: readonly Version[]): void {
-  if (isTextUnsaved(key)) writeSavedText(key, { ...readSavedText(key), versions });
-  else tryWriteStored(`${key}.versions`, versions);
-}
-
 /** If the storage still refuses, this renews the backup, which a new history entry lacks. */
 export function retrySavingText(key: string): void {
   if (isTextUnsaved(key)) writeSavedText(key, readSavedText(key));

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { failurePages } from '../src/app/failurePages.prepared.ts';
 import { LIVE_LIMITS } from '../src/live-protocol/limits.ts';
 import { RESTART_AFTER_VIEWING_MS, RESTART_AT_SHARE } from '../src/playback/restart.ts';
-import { MAX_CAPTIONED_EVENTS, MAX_PLAYED_EVENTS } from '../src/simulation/scenarios/eventLimit.ts';
+import { MAX_ANALYSED_EVENTS, MAX_EVENTS, MAX_CAPTIONED_EVENTS, MAX_PLAYED_EVENTS } from '../src/simulation/scenarios/eventLimit.ts';
 import { library } from '../src/worlds/registry/library.ts';
 import { PLAYGROUNDS } from '../src/worlds/registry/playgrounds.ts';
 import { programs } from '../src/worlds/registry/programs.ts';
@@ -66,6 +66,8 @@ test('docs/exercises.md shows the worker’s starter', () => {
 });
 
 test.each([
+  ['events in `run`', MAX_EVENTS],
+  ['events in `why`', MAX_ANALYSED_EVENTS],
   ['events on the page', MAX_PLAYED_EVENTS],
   ['events up to which the page shows captions', MAX_CAPTIONED_EVENTS],
   ['viewing time until it', toMinutes(RESTART_AFTER_VIEWING_MS)],

@@ -4,6 +4,7 @@ import type { BaseEvent, EffectOf, EventOf, ResultOf } from '../../../../simulat
 import { BROKER } from '../../../shared/model/addresses.ts';
 import type { Params } from '../parameters.ts';
 import {
+  appendLetter,
   type DeadLetterQueue,
   EMPTY_DEAD_LETTER_QUEUE,
   type DeadLetterQueueSpec as Spec,
@@ -47,7 +48,7 @@ export function storeDeadLetter(queue: DeadLetterQueue, { message, env }: EventO
   const ack: Effect = { kind: 'send', to: BROKER, message: { kind: 'letterKept', key, letterId: messageId } };
   if (findDeadLetter(queue, messageId) !== undefined) return { effects: [ack] };
   const stored: StoredDeadLetter = { ...deadLetter, arrivedMicros: env.nowMicros, redriveTries: 0 };
-  return persist({ ...queue, letters: [...queue.letters, stored], received: queue.received + 1 }, [
+  return persist({ ...queue, letters: appendLetter(queue.letters, stored), received: queue.received + 1 }, [
     { kind: 'note', fact: { kind: 'letterArrived', itemId: item.id, messageId, reason, receives } },
     ack,
     ...scheduleExpiry(stored, env),

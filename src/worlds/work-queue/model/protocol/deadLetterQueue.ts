@@ -1,3 +1,4 @@
+import { emptyMap, type PersistentMap } from '../../../../simulation/kernel/persistentMap.ts';
 import type { Micros } from '../../../../simulation/kernel/types.ts';
 import type { Params } from '../parameters.ts';
 import type { BrokerDisk } from './broker.ts';
@@ -63,3 +64,18 @@ export function countDeadLetters(
   }
   return letters.length - redriving.filter(({ item }) => queue?.byItem.has(item.id)).length;
 }
+
+type Letters = DeadLetterQueue['letters'];
+
+/** The jobs in each list that has only ever grown. Scanning it for every finished job would take quadratic time. */
+const jobIdsByList = new WeakMap<Letters, PersistentMap<number, true>>();
+
+export function appendLetter(letters: Letters, letter: StoredDeadLetter): Letters {
+  const appended = [...letters, letter];
+  const jobIds = letters.length === 0 ? emptyMap<number, true>() : jobIdsByList.get(letters);
+  if (jobIds !== undefined) jobIdsByList.set(appended, jobIds.set(letter.item.id, true));
+  return appended;
+}
+
+export const hasLetterOf = (itemId: number, letters: Letters = []): boolean =>
+  jobIdsByList.get(letters)?.has(itemId) ?? letters.some(({ item }) => item.id === itemId);

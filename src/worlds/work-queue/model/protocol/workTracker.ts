@@ -8,7 +8,7 @@ import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
 import type { ResultStoreData } from '../../../shared/model/resultStore.ts';
 import type { WorkQueue } from '../types.ts';
 import type { BrokerDisk } from './broker.ts';
-import { DEAD_LETTER_QUEUE } from './deadLetterQueue.ts';
+import { DEAD_LETTER_QUEUE, hasLetterOf } from './deadLetterQueue.ts';
 import { formatReason } from './formatReason.ts';
 import { getCarriedItem, getOtherDeliveries, type WorkQueueMessage } from './messages.ts';
 
@@ -310,14 +310,20 @@ export function isJobHeld(itemId: number, view: WorldView<WorkQueue>): boolean {
 function createHeldCheck(view: WorldView<WorkQueue>, count: number): (itemId: number) => boolean {
   const broker = getProcess(view, BROKER);
   const queues = [broker?.data, broker?.disk].filter((queue) => queue !== undefined);
+  const deadLetterQueue = getProcess(view, DEAD_LETTER_QUEUE);
+  const letterLists = [deadLetterQueue?.data?.letters, deadLetterQueue?.disk?.letters];
   let elsewhere: Set<number> | undefined;
   return (itemId) => {
     if (queues.some((queue) => queue.byItem.has(itemId))) return true;
     // In the store's memory but not yet on its disk: the result is being written.
     if (getLedger(view, 'data')?.has(itemId) && getLedger(view, 'disk')?.has(itemId) !== true) return true;
-    if (count === 1) return isOutsideTheQueue(view, queues, (id) => id === itemId);
+    if (count === 1)
+      return (
+        letterLists.some((letters) => hasLetterOf(itemId, letters)) ||
+        isOutsideTheQueue(view, queues, (id) => id === itemId)
+      );
     if (elsewhere === undefined) {
-      const found = new Set<number>();
+      const found = new Set(letterLists.flatMap((letters = []) => letters.map(({ item }) => item.id)));
       isOutsideTheQueue(view, queues, (id) => {
         found.add(id);
         return false;
@@ -328,7 +334,7 @@ function createHeldCheck(view: WorldView<WorkQueue>, count: number): (itemId: nu
   };
 }
 
-/** Whether `matches` accepts any job held outside the queue. Stops at the first match. */
+/** Whether `matches` accepts any job held outside the queue and the dead-letter queue. Stops at the first match. */
 function isOutsideTheQueue(
   view: WorldView<WorkQueue>,
   queues: readonly BrokerDisk[],
@@ -336,11 +342,6 @@ function isOutsideTheQueue(
 ): boolean {
   for (const queue of queues)
     for (const deadLetter of queue.outgoing.values()) if (matches(deadLetter.item.id)) return true;
-  const deadLetterQueue = getProcess(view, DEAD_LETTER_QUEUE);
-  // Memory and disk usually share one list, which can be long.
-  const [inMemory, onDisk] = [deadLetterQueue?.data?.letters, deadLetterQueue?.disk?.letters];
-  for (const letters of inMemory === onDisk ? [inMemory] : [inMemory, onDisk])
-    for (const deadLetter of letters ?? []) if (matches(deadLetter.item.id)) return true;
   for (const { message } of view.inFlight()) if (getCarriedIds(message).some(matches)) return true;
   for (const address of view.addresses()) {
     const { kind, status, state, data } = view.process(address)!;

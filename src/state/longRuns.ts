@@ -1,28 +1,29 @@
 import type { LinkView, OpenedLink } from '../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import { worldIndex } from '../worlds/registry/worldIndex.ts';
 import { openAfresh } from './navigation.ts';
 
 type OpenHandler = (scenario: Scenario) => void;
 
 let handler: OpenHandler | undefined;
-let pending: Pick<OpenedLink, 'scenario' | 'view'> | undefined;
+
+/** A long run's address has only this key, with an id. */
+export const LONG_RUN_KEY = 'unsaved';
+
+/** In memory only, because a run may come from a log. */
+const runsById = new Map<string, Pick<OpenedLink, 'scenario' | 'view'>>();
 
 /**
- * Hands over runs that are too long for a link. They open in the mounted playground or, if there is none, in the next
- * one to mount, replacing the scenario in its URL. A run with a view always gets a history entry of its own.
+ * Hands over runs that are too long for a link. One without a view opens in the mounted player, if there is one. Any
+ * other gets a history entry of its own, whose address names no scenario, so that a reload can't open another run.
  */
 export const longRuns = {
   open(scenario: Scenario, view?: LinkView): void {
     if (handler !== undefined && view === undefined) return handler(scenario);
-    pending = { scenario, view: view ?? {} };
-    const presets = worldIndex.find(({ world }) => world === scenario.world)?.presets ?? [];
-    openAfresh(`#/play?s=${scenario.preset ?? presets[0]}`);
+    const [id] = crypto.getRandomValues(new Uint32Array(1));
+    runsById.set(String(id), { scenario, view: view ?? {} });
+    openAfresh(`#/play?${LONG_RUN_KEY}=${id}`);
   },
-  getPending: () => pending,
-  clearPending(): void {
-    pending = undefined;
-  },
+  find: (id: string) => runsById.get(id),
   /** Registers the player's handler. Returns a function that unregisters it. */
   receive(open: OpenHandler): () => void {
     handler = open;

@@ -1,3 +1,4 @@
+import { ENGINE_VERSION } from '../simulation/scenarios/engine.ts';
 import type { JsonObject } from '../simulation/scenarios/json.ts';
 import {
   isPacked,
@@ -16,6 +17,7 @@ import { accept, describeValue, formatAlternatives, refuse } from '../simulation
 import { getWorldIdFromInput } from '../worlds/registry/inputWorld.ts';
 import { ALL_PRESET_IDS, resolveWorldId } from '../worlds/registry/resolveWorldId.ts';
 import { getLoadedWorld } from './catalogues.ts';
+import { LONG_RUN_KEY, longRuns } from './longRuns.ts';
 import { CARD_PANEL_ID, EDITOR_PANEL_ID, getPanelIds, PLAYGROUND_PANEL_ID, resolvePanelAlias } from './panelIds.ts';
 import { getWorldModule, type WorldModule } from './worldModules.ts';
 
@@ -34,6 +36,15 @@ export function openLink(text: string): OpenLinkResult {
   if (loaded === undefined) return { missingWorld: module };
   if (isPlain(link.value)) return validatePanel(openPlainLink(link.value, loaded.catalogue));
   return validatePanel(openSplitLink(link.value, content.value, loaded.catalogue));
+}
+
+/** Opens a run that is too long for a link, if the page hasn't been reloaded since. */
+export function openLongRun(id: string): OpenLinkResult {
+  const run = longRuns.find(id);
+  if (run === undefined)
+    return refuse(LONG_RUN_KEY, 'this run was too long for a link, so open its log or its file again');
+  const module = getWorldModule(run.scenario.world);
+  return module.get() ? validatePanel(accept({ ...run, engine: ENGINE_VERSION })) : { missingWorld: module };
 }
 
 /** Validates the link's panel ID, and resolves an alias. The link parser can't, because it doesn't know the player's panels. */

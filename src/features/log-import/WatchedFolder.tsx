@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { needsReport } from '../../log-parser/replayScope.ts';
 import type { LogFile } from '../../state/logFile.ts';
+import { LONG_RUN_KEY } from '../../state/longRuns.ts';
 import { sleep } from '../../ui/sleep.ts';
 import { importInWorker } from './importInWorker.ts';
 import LogImportDialog from './LogImportDialog.tsx';
@@ -36,7 +37,7 @@ async function tryPlayLog({ name, bytes }: LogFile, keepNames: boolean, signal: 
 /** Long-polls the folder-watching server for its latest log and each later one, until aborted. */
 async function pollWatchedFolder(onLog: (log: LogFile) => Promise<void>, { signal }: AbortController): Promise<void> {
   // Skip the first log if the URL already names a run, after a reload or from a link.
-  let shouldOpen = /^#?\/?$/.test(location.hash);
+  let shouldOpen = /^#?\/?$/.test(location.hash) || location.hash.includes(`?${LONG_RUN_KEY}=`);
   let lastLogNumber: string | undefined;
   while (!signal.aborted) {
     try {

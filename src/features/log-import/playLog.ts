@@ -27,5 +27,5 @@ export function playScenario(scenario: Scenario, { played: { clock }, report }: 
   rememberLog(scenario, { name, report, formatTime: clock && ((atMs) => formatClockTime(clock, atMs)) });
   const link = createVerifiedLink(scenario);
   if (link !== undefined) location.hash = link;
-  else longRuns.open(scenario);
+  else longRuns.open(scenario, {});
 }

@@ -2,6 +2,7 @@ import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
 import type { Problem, Scenario } from '../../simulation/scenarios/types.ts';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
 import { createLink } from '../../state/links.ts';
+import { LONG_RUN_KEY } from '../../state/longRuns.ts';
 import { ErrorMessage, LinkButton, UpdateGate } from '../../ui/index.ts';
 import { lessons } from '../../worlds/registry/lessons.ts';
 import { library } from '../../worlds/registry/library.ts';
@@ -25,6 +26,7 @@ export default function BadLink({
   /** The view settings of that run. */
   readonly previousView?: LinkView | undefined;
 }) {
+  if (problem.where === LONG_RUN_KEY) return <LostRun problem={problem} />;
   const lesson = lessons.find(({ id }) => id === lessonId);
   const backLink = previousScenario && createLink(previousScenario, previousView);
   const presetId = /[?&]s=([^&]*)/.exec(text)?.[1];
@@ -68,6 +70,29 @@ export default function BadLink({
           </p>
         </ErrorMessage>
       </UpdateGate>
+    </div>
+  );
+}
+
+/** After a reload, or in another tab. */
+function LostRun({ problem }: { readonly problem: Problem }) {
+  return (
+    <div className={styles.page}>
+      <h1 className={styles.title}>Open your file again</h1>
+      <ErrorMessage
+        title={asSentence(problem.sentence)}
+        actions={
+          <>
+            <OpenFileButton unchangedNote="Choose another file." />
+            <LinkButton href="#/">Go to Home</LinkButton>
+          </>
+        }
+      >
+        <p>
+          Lockstep doesn’t store such a run, because a log may hold private data. To keep it or send it next time,
+          download its file under “Share”.
+        </p>
+      </ErrorMessage>
     </div>
   );
 }

@@ -101,6 +101,31 @@ test('the replay leads to why jobs failed', async ({ open }) => {
     .waitFor();
 });
 
+test('a replay that is too long for a link survives Back, and asks for its log after a reload', async ({ open }) => {
+  const at = (ms: number) => new Date(Date.UTC(2026, 10, 17, 9, 0, 0, ms)).toISOString();
+  // Irregular times don't compress.
+  const rows = Array.from({ length: 3_000 }, (_, job) => {
+    const startMs = job * 900 + ((job * job * 7919) % 401);
+    return `job-${job},${at(startMs)},${at(startMs + 50 + ((job * job * job) % 397))},done`;
+  });
+  const buffer = Buffer.from(['job_id,started_at,finished_at,status', ...rows].join('\n'));
+  const { page } = await open('#/import');
+  const importLog = async () => {
+    await page.locator('input[type=file]').setInputFiles({ name: 'day.csv', mimeType: 'text/csv', buffer });
+    await button(page, 'Replay').click();
+    await ownRun.waitFor();
+  };
+  const ownRun = page.getByText(/of 3,?000 done/).first();
+  await importLog();
+  await page.goBack();
+  await page.getByRole('heading', { name: 'Import a log' }).waitFor();
+  await page.goForward();
+  await ownRun.waitFor();
+  await page.reload();
+  await page.getByRole('heading', { name: 'Open your file again' }).waitFor();
+  await importLog();
+});
+
 /** Celery tasks of a class with a long name, of which every third fails with a long message. */
 function createWordyLog(): string {
   const lines = Array.from({ length: 9 }, (_, job) => {

@@ -137,7 +137,6 @@ export function LogReview({ logFile: given, firstResult, notice, onClose, onOpen
           </p>
         )}
         <div>
-          <ResetButton corrections={corrections} onChange={setCorrections} />
           {imported && (
             <Fold title="Options">
               {countFailedJobs(imported.played) > 0 && (
@@ -175,6 +174,10 @@ export function LogReview({ logFile: given, firstResult, notice, onClose, onOpen
               <ExportQueries initialSystem={result.system} />
             </Fold>
           )}
+        </div>
+        {/* Last, because it appears when a field loses the focus, and must not move what is being clicked. */}
+        <div>
+          <ResetButton corrections={corrections} onChange={setCorrections} />
         </div>
       </section>
     </Dialog>

@@ -1,3 +1,4 @@
+import { draw } from '../../../src/simulation/kernel/random.ts';
 import {
   button,
   chooseFromMenu,
@@ -104,9 +105,9 @@ test('the replay leads to why jobs failed', async ({ open }) => {
 test('a replay that is too long for a link survives Back, and asks for its log after a reload', async ({ open }) => {
   const at = (ms: number) => new Date(Date.UTC(2026, 10, 17, 9, 0, 0, ms)).toISOString();
   // Irregular times don't compress.
-  const rows = Array.from({ length: 3_000 }, (_, job) => {
-    const startMs = job * 900 + ((job * job * 7919) % 401);
-    return `job-${job},${at(startMs)},${at(startMs + 50 + ((job * job * job) % 397))},done`;
+  const rows = Array.from({ length: 5_000 }, (_, job) => {
+    const startMs = job * 2_000 + Math.floor(1_000 * draw(1, 'start', job));
+    return `job-${job},${at(startMs)},${at(startMs + 50 + Math.floor(900 * draw(1, 'work', job)))},done`;
   });
   const buffer = Buffer.from(['job_id,started_at,finished_at,status', ...rows].join('\n'));
   const { page } = await open('#/import');
@@ -115,7 +116,7 @@ test('a replay that is too long for a link survives Back, and asks for its log a
     await button(page, 'Replay').click();
     await ownRun.waitFor();
   };
-  const ownRun = page.getByText(/of 3,?000 done/).first();
+  const ownRun = page.getByTitle(/^In your log: 2026-11-17/);
   await importLog();
   await page.goBack();
   await page.getByRole('heading', { name: 'Import a log' }).waitFor();

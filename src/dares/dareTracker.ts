@@ -10,7 +10,7 @@ import { MAX_TRIAL_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import { findFirstScriptDifference } from '../simulation/scenarios/runDifference.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
-import { type DareProgress, judge, openStage } from './judge.ts';
+import { type DareProgress, judge, openStage, preview } from './judge.ts';
 
 const getSampleTime = (scenario: Scenario, index: number): Micros =>
   msToMicros(scenario.opensAtMs ?? 0) + index * getSampleMicros(scenario);
@@ -63,6 +63,28 @@ export class DareTracker {
     return this.checkpoints[count - 1]!.progress;
   }
 
+  /** Like `read`, but with the conditions' values at that very moment, so that they agree with a paused picture. */
+  *readExactly(run: PlaygroundRun, micros: Micros): Task<readonly DareProgress[]> {
+    const { scenario, playground, world } = run;
+    const progress = yield* this.read(run, micros);
+    const count = countSamplesBefore(scenario, micros);
+    if (count === 0) return progress;
+    const { entryCount } = this.checkpoints[count - 1]!;
+    const entries = this.entries.slice(0, entryCount);
+    const replica = this.createReplica(run, getSampleTime(scenario, count - 1), entries);
+    const previousMetrics = readMetrics(world, replica);
+    replica.runUntil(micros);
+    const sample = {
+      view: replica.view,
+      metrics: readMetrics(world, replica),
+      previousMetrics,
+      entries,
+      newEntries: entries.slice(entryCount),
+      intervalMs: microsToMs(getSampleMicros(scenario)),
+    };
+    return playground.dares.map((dare, index) => preview(dare, progress[index]!, sample));
+  }
+
   private discardOutdated({ history, scenario }: PlaygroundRun): void {
     const editMicros =
       history === this.run?.history ? findFirstScriptDifference(this.run.scenario.script, scenario.script) : 0;
@@ -77,7 +99,7 @@ export class DareTracker {
     const { scenario, playground, world } = run;
     const { entries } = this;
     const last = this.checkpoints.at(-1);
-    this.replica ??= this.createReplica(run, last ? getSampleTime(scenario, this.checkpoints.length - 1) : 0);
+    this.replica ??= this.createReplica(run, last ? getSampleTime(scenario, this.checkpoints.length - 1) : 0, entries);
     const previousMetrics = this.metrics ?? readMetrics(world, this.replica);
     this.replica.runUntil(getSampleTime(scenario, this.checkpoints.length));
     this.metrics = readMetrics(world, this.replica);
@@ -101,12 +123,16 @@ export class DareTracker {
     return { entryCount: entries.length, progress };
   }
 
-  private createReplica({ scenario, playground, world, history }: PlaygroundRun, fromMicros: Micros): Simulation {
+  private createReplica(
+    { scenario, playground, world, history }: PlaygroundRun,
+    fromMicros: Micros,
+    entries: TraceEntry[],
+  ): Simulation {
     const recorder: Fold<number> = {
       id: 'dareEntries',
       entryKinds: [...new Set(playground.dares.flatMap(({ entryKinds = [] }) => entryKinds))],
-      start: this.entries.length,
-      step: (_, entry) => this.entries.push(entry),
+      start: entries.length,
+      step: (_, entry) => entries.push(entry),
     };
     return history.fork(fromMicros, {
       folds: [...world.metrics, recorder],

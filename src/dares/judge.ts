@@ -32,18 +32,35 @@ export function judge(dare: Dare, before: DareProgress, sample: DareSample): Dar
   const stage = dare.stages[before.metCount];
   if (stage === undefined) return before;
   const moment = { ...sample, stageMicros: before.stageMicros };
-  const readings = stage.when.map((condition, index) => condition.read(moment, before.values[index]));
-  const progress = { ...before, ...measure(stage, before, readings, sample.intervalMs) };
+  const progress = readConditions(stage, before, moment);
   const isMet =
     progress.heldMs >= (stage.forMs ?? 0) &&
     stage.when.every((condition, index) => isWithin(progress.values[index]!, condition));
-  if (!isMet)
-    return { ...progress, notice: stage.findNotice?.(moment, before.notice) ?? explainRestart(stage, progress) };
+  if (!isMet) return withNotice(stage, progress, moment);
 
   const next = openStage(dare, before.metCount + 1, sample);
   const isSolved = next.metCount === dare.stages.length;
   return isSolved ? { ...next, solvedAtMicros: next.stageMicros, lesson: dare.getLesson(moment) } : next;
 }
+
+/** The conditions' values between two samples. It meets no stage and adds no time, because only a sample does. */
+export function preview(dare: Dare, before: DareProgress, sample: DareSample): DareProgress {
+  const stage = dare.stages[before.metCount];
+  if (stage === undefined) return before;
+  const moment = { ...sample, stageMicros: before.stageMicros };
+  const progress = readConditions(stage, before, moment);
+  return withNotice(stage, { ...progress, heldMs: Math.min(before.heldMs, progress.heldMs) }, moment);
+}
+
+function readConditions(stage: DareStage, before: DareProgress, moment: DareMoment & DareSample): DareProgress {
+  const readings = stage.when.map((condition, index) => condition.read(moment, before.values[index]));
+  return { ...before, ...measure(stage, before, readings, moment.intervalMs) };
+}
+
+const withNotice = (stage: DareStage, progress: DareProgress, moment: DareMoment): DareProgress => ({
+  ...progress,
+  notice: stage.findNotice?.(moment, progress.notice) ?? explainRestart(stage, progress),
+});
 
 const explainRestart = ({ countsWhile }: DareStage, { hasRestarted }: DareProgress): string | undefined =>
   hasRestarted && countsWhile ? `The count has started again, because it only runs while ${countsWhile}.` : undefined;

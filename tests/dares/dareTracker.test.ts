@@ -32,6 +32,15 @@ it.each([
   expect(complete(new DareTracker().read(createRun(script), second * SECOND))).toMatchObject([expected]);
 });
 
+it('reads the conditions between two samples for a paused run, but leaves meeting a stage to the next sample', () => {
+  const tracker = new DareTracker();
+  const run = createRun('crash@3 crash@3.1 crash@3.2');
+  const read = (second: number) => complete(tracker.readExactly(run, second * SECOND));
+  expect(read(3.15)).toMatchObject([{ values: [2, 2, expect.any(Number)] }]);
+  expect(read(3.25)).toMatchObject([{ metCount: 0, values: [3, 3, expect.any(Number)] }]);
+  expect(read(3.6)).toEqual(complete(new DareTracker().read(run, 3.6 * SECOND)));
+});
+
 it.each([
   ['a rewind', 'crash@3 crash@5', 4.1, [1, 1, 4], 0],
   ['playing on', 'crash@3 crash@5', 7.1, [2, 2, 10], 2],

@@ -108,6 +108,21 @@ describe('the open dare', () => {
 });
 
 describe('dares', () => {
+  it('count the servers of a paused picture, even a moment after a kill', async () => {
+    await loadCatalogue('replicated-queue');
+    await visit('s=sandbox-raft&do=crash:server-1@1001&t=1002');
+    await expectText('[data-dare-need]', '4 servers');
+  });
+
+  it.each([
+    ['with a backlog', 'do=set:processingMs=5000@8000&t=38000', true],
+    ['without a backlog', 't=38000', false],
+  ])('have a hint that suggests starting again only if that helps: %s', async (_, query, suggestsRestart) => {
+    await visit(`s=sandbox-retries&${query}`);
+    await click('button', 'Hint');
+    expect(document.querySelector('[data-dare]')!.textContent.includes('Start again')).toBe(suggestsRestart);
+  });
+
   it('show the lesson, and Undo after Next dare brings back the run and its dare', async () => {
     await visit();
     await click('button', 'Hint');

@@ -10,7 +10,7 @@ import { hasDares } from './hasDares.ts';
 
 const SLICE_MS = 4;
 
-/** Reports the dares' progress at the playhead after each sample, seek and edit. Returns a function that stops it. */
+/** Reports the dares' progress at the playhead after each sample, seek, edit and pause. Returns a function that stops it. */
 export function followProgress(
   session: Session,
   createTracker: () => DareTracker,
@@ -23,9 +23,10 @@ export function followProgress(
 
   function update(): void {
     const state = session.getState();
-    const { scenario, viewMicros, linkedDare } = state;
+    const { scenario, viewMicros, linkedDare, playing } = state;
     const isSeeking = state.pendingSeekMicros !== undefined;
-    const inputs = [session.history(), scenario, countSamplesBefore(scenario, viewMicros), isSeeking, linkedDare];
+    const position = playing ? countSamplesBefore(scenario, viewMicros) : viewMicros;
+    const inputs = [session.history(), scenario, playing, position, isSeeking, linkedDare];
     if (isShallowEqual(inputs, known)) return;
     known = inputs;
     cancel?.();
@@ -34,11 +35,9 @@ export function followProgress(
     trackedLink = linkedDare;
     dareTrackers.set(session, tracker);
     if (isSeeking || !hasDares(state)) return;
-    cancel = runInSlices(
-      tracker.read(toPlaygroundRun(session, getPlayground(scenario)), viewMicros),
-      SLICE_MS,
-      onProgress,
-    );
+    const run = toPlaygroundRun(session, getPlayground(scenario));
+    const task = playing ? tracker.read(run, viewMicros) : tracker.readExactly(run, viewMicros);
+    cancel = runInSlices(task, SLICE_MS, onProgress);
   }
 
   update();

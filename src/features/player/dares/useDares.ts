@@ -3,6 +3,7 @@ import { describeNeed } from '../../../dares/describeNeed.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
 import { toSolvedId, useSolvedDares } from '../../../state/solvedDares.ts';
 import { isString, readStored, useStored } from '../../../state/storage.ts';
+import type { MetricId } from '../../../worlds/registry/metricIds.ts';
 import { usePlayground } from '../../controls/usePlayground.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import { getChosenDareKey, getDareStore } from './dareStore.ts';
@@ -39,6 +40,16 @@ export function useAreDaresDone(): boolean {
   const { isFollowing } = useFollowing();
   const isReplaying = chosenId === toSolvedId(preset, current.id) || isLinked || isFollowing;
   return dares.every(({ isStored }) => isStored) && current.stage !== undefined && !isReplaying;
+}
+
+/** Whether more work is waiting than the setup counts as normal. The hints assume that none is. */
+export function useHasBacklog(): boolean {
+  const backlogs = usePlayground().outcomes.filter(({ isBacklog }) => isBacklog);
+  return useSession(({ frame }) =>
+    backlogs.some(
+      ({ id, read, limit = 0 }) => (read?.(frame) ?? frame.metrics.get(id as MetricId)?.value ?? 0) > limit,
+    ),
+  );
 }
 
 /** What the current stage needs next, at the playhead. */

@@ -1,14 +1,13 @@
-import type { CSSProperties } from 'react';
-import { getItemHue } from '../../scene/parts/hue.ts';
 import type { Address, WorldView } from '../../simulation/kernel/types.ts';
 import type { JobAction, JobLocation, ListedJob } from '../../simulation/metrics/jobLocations.ts';
 import { getJobNoun, withDisplayNames } from '../../simulation/scenarios/names.ts';
 import type { World } from '../../simulation/scenarios/types.ts';
 import { findPlaygroundBase } from '../../state/worldModules.ts';
-import { Button, VisuallyHidden } from '../../ui/index.ts';
+import { Button } from '../../ui/index.ts';
 import { capitalize } from '../../utils/text.ts';
 import { performAtPlayhead } from '../session/actions.ts';
-import shared from '../session/parts/shared.module.css';
+import { ItemChip } from '../session/parts/ItemChip.tsx';
+import { PagedJobs } from '../session/parts/PagedJobs.tsx';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import { useCanInjectFaults } from '../stage/tools/toolStore.ts';
 import styles from './QueueList.module.css';
@@ -27,15 +26,26 @@ export function QueueList({ contents }: { readonly contents: readonly JobLocatio
   return filled.map(({ title, count, jobs }) => (
     <section key={title} aria-label={title}>
       {contents.length > 1 && <h3 className={styles.title}>{`${title}: ${count}`}</h3>}
-      <ul className={styles.jobs}>
-        {jobs.map((job, index) => (
-          // A job can be in a queue twice. The rows keep their keys when an earlier one leaves.
-          <Job key={`${job.id} ${jobs.slice(0, index).filter(({ id }) => id === job.id).length}`} job={job} />
-        ))}
-      </ul>
-      {count > jobs.length && <p className={styles.note}>{`and ${count - jobs.length} more`}</p>}
+      <PagedJobs location={{ count, jobs }}>
+        {(shown) => (
+          <ul className={styles.jobs}>
+            {withKeys(shown).map(({ key, job }) => (
+              <Job key={key} job={job} />
+            ))}
+          </ul>
+        )}
+      </PagedJobs>
     </section>
   ));
+}
+
+/** A job can be in a queue twice. The rows keep their keys when an earlier one leaves. */
+function withKeys(jobs: readonly ListedJob[]) {
+  const copies = new Map<number, number>();
+  return jobs.map((job) => {
+    copies.set(job.id, (copies.get(job.id) ?? 0) + 1);
+    return { key: `${job.id} ${copies.get(job.id)}`, job };
+  });
 }
 
 function Job({ job: { id, isPoison, who, words, action } }: { readonly job: ListedJob }) {
@@ -45,15 +55,7 @@ function Job({ job: { id, isPoison, who, words, action } }: { readonly job: List
   const [first, ...rest] = details.map((detail) => withDisplayNames(world, detail));
   return (
     <li className={styles.job} data-has-details={first !== undefined}>
-      <span className={shared.chip} style={{ '--hue': getItemHue(id) } as CSSProperties}>
-        <VisuallyHidden>{`${capitalize(noun)} `}</VisuallyHidden>
-        {id}
-        {isPoison && (
-          <span role="img" aria-label=", poison">
-            ☠
-          </span>
-        )}
-      </span>
+      <ItemChip id={id} poison={isPoison} />
       {first !== undefined && (
         <span className={styles.details}>
           {capitalize(first)} <small>{rest.join(', ')}</small>

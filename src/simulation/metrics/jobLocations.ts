@@ -20,12 +20,13 @@ export type JobAction = { readonly label: string; readonly command: Command };
 export type JobLocation = {
   readonly title: string;
   readonly count: number;
-  /** The first `MAX_LISTED_JOBS` jobs. */
+  /** Fewer than `count` if the run no longer tracks them all. */
   readonly jobs: readonly ListedJob[];
   /** Actions on all the jobs in this location. */
   readonly actions?: readonly JobAction[];
 };
 
+/** How many jobs a list shows at first, and how many of the finished ones a run tracks. */
 export const MAX_LISTED_JOBS = 24;
 
 /** The jobs that may be in a location, before deduplication. */
@@ -65,7 +66,7 @@ export function assignJobLocations(
 export const toJobLocation = ({ title, jobs, actions, unnamed = 0 }: LocationCandidates): JobLocation => ({
   title,
   count: jobs.length + unnamed,
-  jobs: jobs.slice(0, MAX_LISTED_JOBS),
+  jobs,
   ...(actions && { actions }),
 });
 

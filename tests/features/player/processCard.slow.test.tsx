@@ -144,6 +144,22 @@ describe('a card’s own actions', () => {
     await waitFor(() => expect(card.queryAllByRole('listitem')).toEqual([]));
   });
 
+  it('reach every dead letter, however many there are', async () => {
+    await visit('s=sandbox-retries&do=set:failureProbability=1@0&t=60000&card=process-dead-letter-queue');
+    const card = await findCard();
+    const letterCount = getRun().frame.metrics.get('deadLetters')!.value!;
+    expect(letterCount).toBeGreaterThan(24);
+    fireEvent.click(card.getByText(/^Show \d+ more$/));
+    const rows = card.getAllByRole('listitem');
+    expect(rows).toHaveLength(letterCount);
+    const [chip, redrive] = rows.at(-1)!.querySelectorAll('button');
+    const id = Number(chip!.textContent);
+    fireEvent.click(redrive!);
+    expect(getRun().scenario.script.at(-1)).toMatchObject({ do: 'redrive', item: id });
+    fireEvent.click(card.getAllByRole('listitem')[0]!.querySelector('button')!);
+    await waitFor(() => expect(getCard()).toMatchObject({ kind: 'job' }));
+  });
+
   it('stay while the process is frozen', async () => {
     await visit('s=sandbox-raft&t=900&card=process-client-1');
     const card = await findCard();

@@ -2,6 +2,7 @@ import type { JobAction, JobLocation, ListedJob } from '../../../simulation/metr
 import { getJobNoun, withDisplayNames } from '../../../simulation/scenarios/names.ts';
 import { Button, formatDuration, Panel } from '../../../ui/index.ts';
 import { AddressChip, ItemChip } from '../../session/parts/ItemChip.tsx';
+import { PagedJobs } from '../../session/parts/PagedJobs.tsx';
 import shared from '../../session/parts/shared.module.css';
 import { useFrame, useSession, useSessionStore } from '../../session/useSession.ts';
 import { useCanInjectFaults } from '../../stage/tools/toolStore.ts';
@@ -27,7 +28,7 @@ export function Jobs() {
 }
 
 function LocationSection({ place, atMicros }: { readonly place: JobLocation; readonly atMicros: number }) {
-  const { title, count, jobs, actions = [] } = place;
+  const { title, count, actions = [] } = place;
   return (
     <section className={shared.section}>
       <h3 className={shared.head}>
@@ -40,13 +41,16 @@ function LocationSection({ place, atMicros }: { readonly place: JobLocation; rea
           ))}
         </p>
       )}
-      <ul className={styles.jobs}>
-        {jobs.map((job, k) => (
-          // A job can be in the same location twice.
-          <Job key={`${job.id} ${k}`} job={job} atMicros={atMicros} />
-        ))}
-      </ul>
-      {count > jobs.length && <p className={shared.soft}>{`and ${count - jobs.length} more`}</p>}
+      <PagedJobs location={place}>
+        {(jobs) => (
+          <ul className={styles.jobs}>
+            {jobs.map((job, k) => (
+              // A job can be in the same location twice.
+              <Job key={`${job.id} ${k}`} job={job} atMicros={atMicros} />
+            ))}
+          </ul>
+        )}
+      </PagedJobs>
     </section>
   );
 }

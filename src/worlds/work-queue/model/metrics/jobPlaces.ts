@@ -7,7 +7,6 @@ import {
   type ListedJob,
   type LocationCandidates,
   lostJobs,
-  MAX_LISTED_JOBS,
   toJobLocation,
 } from '../../../../simulation/metrics/jobLocations.ts';
 import { BROKER } from '../../../shared/model/addresses.ts';
@@ -94,7 +93,7 @@ function splitDoneJobs(done: JobLocation, doneDeadLetters: readonly ListedJob[])
     {
       title: 'Done, but also dead letters',
       count: deadLetters.size,
-      jobs: [...deadLetters.values()].slice(0, MAX_LISTED_JOBS),
+      jobs: [...deadLetters.values()],
     },
     { ...done, count: done.count - deadLetters.size, jobs: done.jobs.filter(({ id }) => !deadLetters.has(id)) },
   ];

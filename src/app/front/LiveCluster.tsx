@@ -84,7 +84,7 @@ export function LiveCluster({ isRunning, killRequest, onKill, onStatus }: LiveCl
       <div className={styles.live} style={{ '--unit': fontScale } as CSSProperties} inert>
         <SessionContext value={session}>
           <CanInjectFaultsContext value={false}>
-            <Stage insets={HERO_INSETS} onController={setController} />
+            <Stage insets={HERO_INSETS} isIllustration onController={setController} />
           </CanInjectFaultsContext>
         </SessionContext>
       </div>

@@ -30,6 +30,8 @@ import { useViewport } from './useViewport.ts';
 export type StageProps = {
   /** Pixels to keep clear for overlays: the action buttons at the top, the caption at the bottom. */
   readonly insets?: Viewport['insets'];
+  /** The stage only illustrates a text beside it, so it has no hidden text of its own. */
+  readonly isIllustration?: boolean;
   /** Called with the scene controller, and again with a new one after each resize. */
   readonly onController?: ((controller: SceneController) => void) | undefined;
 };
@@ -37,7 +39,12 @@ export type StageProps = {
 const StageMenu = lazyComponent('the menu', () => import('./StageMenu.tsx'), { silent: true });
 
 /** Renders a world's stage from its scene description. */
-export function WorldStage({ world, insets, onController }: StageProps & { readonly world: SceneDescription }) {
+export function WorldStage({
+  world,
+  insets,
+  isIllustration,
+  onController,
+}: StageProps & { readonly world: SceneDescription }) {
   const box = useRef<HTMLElement>(null);
   const ruler = useRef<HTMLElement>(null);
   const heading = useId();
@@ -49,7 +56,15 @@ export function WorldStage({ world, insets, onController }: StageProps & { reado
         <h2 id={heading}>Who is doing what?</h2>
       </VisuallyHidden>
       <i ref={ruler} className={styles.ruler} aria-hidden="true" />
-      {viewport && <StageContent world={world} viewport={viewport} isOpening={isOpening} onController={onController} />}
+      {viewport && (
+        <StageContent
+          world={world}
+          viewport={viewport}
+          isOpening={isOpening}
+          isIllustration={isIllustration}
+          onController={onController}
+        />
+      )}
     </section>
   );
 }
@@ -70,11 +85,13 @@ function StageContent({
   world,
   viewport,
   isOpening,
+  isIllustration,
   onController,
 }: {
   readonly world: SceneDescription;
   readonly viewport: Viewport;
   readonly isOpening: boolean;
+  readonly isIllustration: StageProps['isIllustration'];
   readonly onController: StageProps['onController'];
 }) {
   const session = useSessionStore();
@@ -171,7 +188,7 @@ function StageContent({
       {usesTool && context.canAct && context.canInjectFaults && controller.hasCutPartition() && (
         <HealButton actions={actions} bottomPx={viewport.insets.bottom} />
       )}
-      {isPainted && <AccessibleNodeTable nodes={described} notices={notices} />}
+      {isPainted && !isIllustration && <AccessibleNodeTable nodes={described} notices={notices} />}
       {/* A hidden menu couldn't take the focus, so it waits for the picture. */}
       {menu && !isOpening && <StageMenu {...menu} controller={controller} />}
     </>

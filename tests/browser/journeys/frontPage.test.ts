@@ -71,6 +71,9 @@ test('a press before the hero has loaded leads to term 2, and a click on a serve
   await fastForwardUntil(page, async () => (await announcement.count()) > 0);
   const [leader] = (await announcement.textContent())!.match(/\d/)!;
   expect(await killButton(page).evaluate((element) => element === document.activeElement)).toBe(true);
+  // The heartbeats to the dead server get lost, but the election's result is the figure's only sentence.
+  await expectAbsent(page.locator('figure table'));
+  expect(await headline(page).allTextContents()).toEqual([expect.stringContaining(`${leader} leads term 2`)]);
 
   const { x, y, width, height } = (await page
     .locator(`[data-address="server-${leader}"] circle`)

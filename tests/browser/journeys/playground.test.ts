@@ -283,7 +283,7 @@ test.for([LAPTOP, PHONE])(
     const box = (await readout(page).boundingBox())!;
     await fastForwardTo(status(page).getByText(/^Backoff has prevented \d+ lost jobs\.$/));
     await readout(page)
-      .getByRole('button', { name: /^Lost \d+, \d+ without it/ })
+      .getByRole('button', { name: /^Lost \d+, \d+ without / })
       .waitFor();
     expect(await readout(page).boundingBox()).toEqual(box);
     expect((await status(page).locator('..').boundingBox())!.y).toBeGreaterThanOrEqual(box.y);

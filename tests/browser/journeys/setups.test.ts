@@ -112,6 +112,52 @@ function toHarmLink(preset: string): Promise<string> {
   return toLink(scenario, Math.floor(endMicros / 1_000), 'light');
 }
 
+/** The labels, figures and comparisons that reach out of their meter or the window. */
+const findSpills = (page: Page) =>
+  page.locator('[data-meter] > *').evaluateAll((parts) =>
+    parts.flatMap((part) => {
+      const [box, meter] = [part.getBoundingClientRect(), part.parentElement!.getBoundingClientRect()];
+      const isInside =
+        box.top > meter.top && box.bottom < meter.bottom && box.right < Math.min(meter.right, innerWidth);
+      return part.checkVisibility() && !isInside ? [part.textContent] : [];
+    }),
+  );
+
+test.for([320, 390])(
+  'a paused phone of %d px shows what each fix has gained, inside its meters',
+  async (width, { open }) => {
+    const { page } = await open('#/limits', { ...PHONE, viewport: { width, height: 664 } });
+    for (const preset of SETUP_IDS) {
+      const base = getPlaygroundPreset(preset);
+      await goTo(page, await toLink(base, base.opensAtMs! + 10_000 * base.speed, 'light'));
+      await page.locator('[data-status]').getByText(getPlayground(preset).summary).waitFor();
+      await waitForIdle(page);
+      expect.soft(await findSpills(page), preset).toEqual([]);
+
+      const { steps, seconds = 20 } = Object.values(readCases(preset).gains)[0]!;
+      const { scenario, endMicros } = playSetup(preset, steps, Math.max(...steps.map(([second]) => second)) + seconds);
+      await goTo(page, await toLink(scenario, Math.floor(endMicros / 1_000), 'light'));
+      await page
+        .locator('[data-meter][data-gain="1"] small')
+        .getByText(/^without (?!it$)/)
+        .waitFor();
+      await waitForIdle(page);
+      expect.soft(await findSpills(page), `${preset}, with a fix`).toEqual([]);
+    }
+  },
+);
+
+test('the projector theme fits a window that is higher than it is wide', async ({ open }) => {
+  const { page } = await open('#/limits', { ...PROJECTOR, viewport: { width: 820, height: 900 } });
+  const base = getPlaygroundPreset('sandbox-retries');
+  await goTo(page, await toLink(base, base.opensAtMs!, 'projector'));
+  await page.locator('[data-meter]').first().waitFor();
+  await waitForIdle(page);
+  const timeline = page.getByRole('region', { name: 'Transport' }).getByRole('slider');
+  expect((await timeline.boundingBox())!.width).toBeGreaterThanOrEqual(140);
+  expect(await findOverflows(page)).toEqual([]);
+});
+
 /** Those with the most controls and the longest labels. */
 const CROWDED = ['sandbox-retries', 'sandbox-leader', 'sandbox-reads'];
 

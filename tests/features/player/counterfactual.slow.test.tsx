@@ -43,7 +43,7 @@ it('counts the win from the fix, and compares the totals on its meter', async ()
   show(RETRIES, 31);
   await waitForCounterfactual();
   expect([getSentence(), getLostMeter().dataset.gain]).toEqual([WIN, '1']);
-  expect(getLostMeter()).toHaveAccessibleName('Lost 8, 17 without it');
+  expect(getLostMeter()).toHaveAccessibleName('Lost 8, 17 without backoff');
 });
 
 it('shows a win in place of an old harm, with a tick', async () => {
@@ -78,7 +78,7 @@ it('on a phone, gives way to an alarm, but not to the fix’s intended effect', 
   emulatePhone();
   const player = show(`${FAILURES},set:maxReceiveCount=5@20000`, 31);
   await waitForCounterfactual();
-  screen.getByRole('button', { name: /^Dead letters \d+, 0 without it/ });
+  screen.getByRole('button', { name: /^Dead letters \d+, 0 without the dead-letter queue/ });
   expect(getStatus()).toMatch(/^The dead-letter queue has prevented \d+ lost jobs/);
   act(() => player.state.seek(21_000_000));
   expect(getStatus()).toMatch(/^\d+ jobs lost/);

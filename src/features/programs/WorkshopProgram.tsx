@@ -167,7 +167,7 @@ function EditorStep(props: StepProps) {
     useStore(store);
   const [firstLevel] = useState(level);
   const isPhone = useIsPhone();
-  const { earlier, reached } = getStepLevels(program, step);
+  const { own, earlier, reached } = getStepLevels(program, step);
   // A quick pair goes on with the later levels until the projector moves.
   const isAhead = next === undefined && reached.every(({ id }) => passedLevels.includes(id));
   const upToOpenLevel = program.levels.slice(0, program.levels.indexOf(level) + 1);
@@ -199,20 +199,24 @@ function EditorStep(props: StepProps) {
   const restart = isBuilding
     ? undefined
     : { label: 'Start again', perform: canPlay ? () => store.showLevel(true) : undefined };
-  // The projector doesn't wait for the trainer's own solution. But once it passes a level, the next level comes first.
-  const projectorLevel = isProjected && isBuilding ? action?.laterLevel : undefined;
-  const projectorLabel = action?.label;
+  // The projector doesn't wait for the trainer's own solution, and shows each of the step's levels before it leaves.
+  const laterOwnLevel =
+    upToOpenLevel.length > 0 ? own.find(({ id }) => upToOpenLevel.every((seen) => seen.id !== id)) : undefined;
+  const canChangeLevel = isProjected && isBuilding && ranCode !== undefined;
+  const projectorLevel = canChangeLevel ? (action?.laterLevel ?? laterOwnLevel) : undefined;
+  const projectorLabel = projectorLevel && `Next: ${projectorLevel.title}`;
   useEffect(() => {
     if (projectorLevel === undefined) return;
     onNextLevel({ label: projectorLabel!, onPress: () => store.selectLevel(projectorLevel) });
     return () => onNextLevel(undefined);
   }, [projectorLevel, projectorLabel, store, onNextLevel]);
-  const isLeaveFirst = isProjected && projectorLevel === undefined;
-  const primary = (isLeaveFirst ? leave : (task ?? leave)) ?? restart ?? WAIT_FOR_PROJECTOR;
+  const onward = projectorLevel ? { label: projectorLabel!, perform: () => store.selectLevel(projectorLevel) } : leave;
+  const isOnwardFirst = isProjected && !(isBuilding && action?.laterLevel);
+  const primary = (isOnwardFirst ? onward : (task ?? leave)) ?? restart ?? WAIT_FOR_PROJECTOR;
 
   function getSecondary(): ProgramAction | undefined {
     if (task === undefined) return next && restart;
-    if (isLeaveFirst) return task;
+    if (isOnwardFirst) return task;
     // While building, a phone has room for it only in the steps' menu, unless the level is an extra.
     return next && (!isPhone || task === start || isBeyondStep) ? { label: 'Skip', perform: next.onPress } : undefined;
   }

@@ -9,10 +9,10 @@ import { checkScenario } from '../../simulation/scenarios/schema.ts';
 import type { Json, Scenario } from '../../simulation/scenarios/types.ts';
 import { getCatalogue, getLoadedPreset } from '../../state/catalogues.ts';
 import { saveWork } from '../../state/savedWork.ts';
-import { readStored, useStored } from '../../state/storage.ts';
+import { readStored, useStored, writeStored } from '../../state/storage.ts';
 import { isObject } from '../../utils/values.ts';
 
-const getStorageKey = ({ lesson }: Challenge) => `lockstep.chosen.${lesson}`;
+const getStorageKey = ({ lesson }: Pick<Challenge, 'lesson'>) => `lockstep.chosen.${lesson}`;
 const isChosenSettings = (value: unknown): value is ChosenSettings => isObject(value);
 
 /** By lesson: the stored settings, and the validated settings derived from them. */
@@ -49,6 +49,8 @@ function readSettings(challenge: Challenge): ChosenSettings {
 export function saveChallengeSetting(challenge: Challenge, name: string, value: Json): void {
   saveWork(getStorageKey(challenge), { ...readSettings(challenge), [name]: value });
 }
+
+export const resetChallengeSettings = (lesson: string): void => void writeStored(getStorageKey({ lesson }), undefined);
 
 /** The settings that the learner has chosen with the sliders. */
 export const useChallengeSettings = (challenge: Challenge): ChosenSettings => useStored(() => readSettings(challenge));

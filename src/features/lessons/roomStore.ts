@@ -33,8 +33,11 @@ export type Room = {
     readonly Bars: ComponentType<RoomAnswersProps>;
     readonly Fields: ComponentType<{ readonly answerCount: number }>;
     readonly setCounts: (counts: readonly number[]) => void;
-    /** The browser refused to store the record. */
-    readonly isUnsaved: boolean;
+    /** What the trainer has typed for the room, by text field. */
+    readonly texts: { readonly [field: string]: string } | undefined;
+    readonly setText: (field: string, text: string) => void;
+    /** Where the browser stores the numbers and the texts. */
+    readonly storageKey: string;
     readonly offerNewWorkshop: () => void;
   };
 };

@@ -2,6 +2,7 @@ import { useContext, useEffect, useEffectEvent, useLayoutEffect } from 'react';
 import type { LessonPath } from '../../curriculum/lessonPath.ts';
 import { useLiveSession } from '../../state/liveSession.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
+import { resetChallengeSettings } from '../lessons/challengeSettings.ts';
 import { RoomByHand } from '../room/RoomByHand.tsx';
 import { useSessionStore } from '../session/useSession.ts';
 import { JoiningScreen } from './JoiningScreen.tsx';
@@ -45,6 +46,7 @@ export function ProjectorLesson({ lesson, interlude, goTo, path }: ProjectorLess
   useLayoutEffect(() => () => setProjectedLesson(undefined), []);
   function startNewWorkshop(): void {
     resetProjectorEditors([...path.all.values()].flatMap(({ step }) => (step.kind === 'code' ? step.exercise : [])));
+    resetChallengeSettings(lesson.id);
     startJoining();
     goTo(path.main[0]!.step.id);
   }

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
+import { useIsUnsaved } from '../../state/storage.ts';
 import { type HelpSection, isTyping, useHelpSection } from '../../ui/index.ts';
 import { clamp } from '../../utils/math.ts';
 import { useRoom } from '../lessons/roomStore.ts';
@@ -22,6 +23,7 @@ export function HandFields({ answerCount }: { readonly answerCount: number }) {
   const id = useId();
   const group = useRef<HTMLFieldSetElement>(null);
   const { counts = [], byHand } = useRoom() ?? {};
+  const isUnsaved = useIsUnsaved(byHand?.storageKey ?? '');
   /** The texts that are being typed, or were refused. */
   const [drafts, setDrafts] = useState<{ readonly [index: number]: string | undefined }>({});
   /** A refused text falls back to this, and not to its first digits. */
@@ -51,7 +53,7 @@ export function HandFields({ answerCount }: { readonly answerCount: number }) {
   }
   function getProblem(): string | undefined {
     if (indexes.some(isRefused)) return `Enter the number of people, from 0 to ${MAX_HANDS}.`;
-    if (byHand?.isUnsaved && counts.length > 0)
+    if (isUnsaved && counts.length > 0)
       return 'This browser can’t save the numbers. Press “Keep this workshop” before you close this tab.';
     return undefined;
   }

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { Lesson } from '../../curriculum/lesson.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { usePollStore } from '../../state/pollStore.ts';
-import { useIsUnsaved, useStored } from '../../state/storage.ts';
+import { useStored } from '../../state/storage.ts';
 import { Button, Dialog } from '../../ui/index.ts';
 import { isProgramShown } from '../lessons/panelStore.ts';
 import { type Room, useProvidedRoom } from '../lessons/roomStore.ts';
@@ -26,8 +26,8 @@ import { addPoll, addQuestion, createRunTracker, getRunLinks } from './recordedR
 const LONG_BREAK_MS = 2 * 60 * 60_000;
 
 function isFromEarlierGroup(record: HandRecord): boolean {
-  const { runs, polls } = summarizeHandRecord(record, '');
-  return runs.length + polls.length > 0 && Date.now() - record.updatedAtMs > LONG_BREAK_MS;
+  const { runs, polls, sentences } = summarizeHandRecord(record, '');
+  return runs.length + polls.length + sentences.length > 0 && Date.now() - record.updatedAtMs > LONG_BREAK_MS;
 }
 
 type RoomByHandProps = {
@@ -39,7 +39,6 @@ type RoomByHandProps = {
 /** The room of a lesson without a live server. It records the runs, and the numbers that the trainer enters. */
 export function RoomByHand({ lesson: { id, title }, onNewWorkshop }: RoomByHandProps) {
   const record = useStored(() => readHandRecord(id));
-  const isUnsaved = useIsUnsaved(getHandRecordKey(id));
   const [isOfferOpen, setOfferOpen] = useState(() => isFromEarlierGroup(record));
   const recordQuestion = useRunRecording(id);
   const opened = useSession((state) => state.opened);
@@ -62,11 +61,13 @@ export function RoomByHand({ lesson: { id, title }, onNewWorkshop }: RoomByHandP
             counts: { ...counts, [key]: entered },
             polls: poll ? addPoll(polls, poll) : polls,
           })),
-        isUnsaved,
+        texts: record.texts,
+        setText: (field, text) => updateHandRecord(id, ({ texts }) => ({ texts: { ...texts, [field]: text } })),
+        storageKey: getHandRecordKey(id),
         offerNewWorkshop: () => setOfferOpen(true),
       },
     }),
-    [id, title, key, poll, counts, isUnsaved, recordQuestion],
+    [id, title, key, poll, counts, record.texts, recordQuestion],
   );
   useProvidedRoom(room);
 
@@ -95,7 +96,7 @@ export function RoomByHand({ lesson: { id, title }, onNewWorkshop }: RoomByHandP
       }
     >
       <p>
-        {`This browser has the runs, bets and votes of your workshop on ${day}. A new workshop deletes them, so press “Keep this workshop” first if you still need them. It also resets the screen’s editor, where you can bring your code back.`}
+        {`This browser has the runs and answers of your workshop on ${day}. A new workshop deletes them, so press “Keep this workshop” first if you still need them. It also resets the screen’s sliders and its editor, where you can bring your code back.`}
       </p>
     </Dialog>
   );

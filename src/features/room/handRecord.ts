@@ -3,7 +3,12 @@ import { pollSchema } from '../../live-protocol/messages.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
 import { listAnsweredPolls, listPlayedRuns, runSchema } from './recordedRuns.ts';
-import { getSummaryFileName, renderSessionSummary, type SessionSummary } from './sessionSummary.ts';
+import {
+  getSummaryFileName,
+  groupAnswersByQuestion,
+  renderSessionSummary,
+  type SessionSummary,
+} from './sessionSummary.ts';
 
 /* The record of a lesson that is projected without a live server. Each lesson has its own. */
 
@@ -19,6 +24,8 @@ const handRecordSchema = v.object({
   polls: v.pipe(v.array(pollSchema), v.readonly()),
   /** The numbers that the trainer has entered, by the key of the bet or the choice. */
   counts: v.record(v.string(), v.pipe(v.array(countSchema), v.readonly())),
+  /** What the trainer has typed for the room, by text field. Releases up to 1.11.0 have none. */
+  texts: v.optional(v.record(v.string(), v.string())),
 });
 
 export type HandRecord = v.InferOutput<typeof handRecordSchema>;
@@ -59,7 +66,9 @@ export function summarizeHandRecord(record: HandRecord, title: string): SessionS
     formatBets: (bets) => `${bets} bet on it.`,
     polls: listAnsweredPolls(record.polls, getCounts),
     formatPeople: String,
-    sentences: [],
+    sentences: groupAnswersByQuestion(
+      Object.fromEntries(Object.entries(record.texts ?? {}).map(([field, text]) => [field, text.trim() ? [text] : []])),
+    ),
     programs: [],
     rules: [],
   };

@@ -156,6 +156,29 @@ test('a new workshop starts at the first step without the numbers, and is offere
   expect((await keep()).textContent).not.toContain('bet on it');
 });
 
+test('what the room answers on the projector never becomes the trainer’s own answer', async () => {
+  await openBet();
+  await userEvent.click(panel().getByText(getRun().opened.answers![0]!.text));
+  await follow('lesson=04-consensus&step=idempotency-key');
+  await pressPrimary('Run it');
+  await skipToResult();
+  await expectPrimary('Run the next one');
+  expect(Object.keys(localStorage).filter((key) => /^lockstep\.(bet|choice)\./.test(key))).toEqual([]);
+});
+
+test('a text that is typed for the room is kept until a new workshop, apart from the trainer’s own', async () => {
+  await loadCatalogue('streams');
+  open('lesson=05-streams&step=your-consumer');
+  await screen.findByRole('button', { name: /^Facilitator/ });
+  await userEvent.type(await panel().findByRole('textbox'), 'A lost payment.');
+  reload();
+  await screen.findByDisplayValue('A lost payment.');
+  expect((await keep()).textContent).toContain('A lost payment.');
+  await chooseFromMenu(/^Start a new workshop/);
+  await userEvent.click(screen.getByRole('button', { name: 'Start a new workshop' }));
+  expect(Object.values(localStorage).join()).not.toContain('A lost payment.');
+});
+
 test('a damaged record counts as empty', async () => {
   localStorage.setItem('lockstep.hands.01-work-queues', '{"counts":{"a":["x"]}}');
   await openBet();

@@ -3,18 +3,34 @@ import { useLiveSession, usePresenter } from '../../../state/liveSession.ts';
 import { saveWork } from '../../../state/savedWork.ts';
 import { isString, readStored, useStored } from '../../../state/storage.ts';
 import type { TextFieldProps } from '../lessonContext.ts';
+import { useRoom } from '../roomStore.ts';
 import styles from './parts.module.css';
 import { UnsavedWarning } from './UnsavedWarning.tsx';
+
+const MAX_LENGTH = 500;
 
 const getStorageKey = (id: string) => `lockstep.guess.${id}`;
 /** The user's saved answer for a text field. */
 export const readGuess = (id: string): string | undefined => readStored(getStorageKey(id), isString);
-const useGuess = (id: string) => useStored(() => readGuess(id));
+
+/** On a projector without a live server, the text is the room's, so it goes into the workshop's record. */
+function useGuess(id: string) {
+  const own = useStored(() => readGuess(id));
+  const byHand = useRoom()?.byHand;
+  if (byHand)
+    return {
+      text: byHand.texts?.[id] ?? '',
+      storageKey: byHand.storageKey,
+      save: (text: string) => byHand.setText(id, text),
+    };
+  const storageKey = getStorageKey(id);
+  return { text: own ?? '', storageKey, save: (text: string) => saveWork(storageKey, text === '' ? undefined : text) };
+}
 
 /** A text field for the user's guess, which is saved locally and shown again by `RecalledGuess`. */
 export function Guess({ id, children }: TextFieldProps) {
   const field = useId();
-  const text = useGuess(id) ?? '';
+  const { text, storageKey, save } = useGuess(id);
   const live = useLiveSession();
   if (live?.role === 'presenter')
     return (
@@ -32,12 +48,15 @@ export function Guess({ id, children }: TextFieldProps) {
         id={field}
         data-autosaves
         rows={2}
-        maxLength={500}
+        maxLength={MAX_LENGTH}
         value={text}
-        onChange={({ target }) => saveWork(getStorageKey(id), target.value === '' ? undefined : target.value)}
+        onChange={({ target }) => save(target.value)}
       />
-      <UnsavedWarning storageKey={getStorageKey(id)}>Your answer</UnsavedWarning>
+      <UnsavedWarning storageKey={storageKey}>Your answer</UnsavedWarning>
       <p className={styles.muted}>
+        {text.length >= MAX_LENGTH && (
+          <span role="status">{`You’ve reached the limit of ${MAX_LENGTH} characters. `}</span>
+        )}
         {live ? 'If you send it, the trainer sees it without your name.' : 'It stays on this device.'}
       </p>
       {live && <live.SendTask field={id} text={text} />}
@@ -47,7 +66,7 @@ export function Guess({ id, children }: TextFieldProps) {
 
 /** Quotes the answer to an earlier question: the user's own, or on the projector those of the participants. */
 export function RecalledGuess({ id }: Pick<TextFieldProps, 'id'>) {
-  const text = useGuess(id);
+  const { text } = useGuess(id);
   const presenter = usePresenter();
   if (presenter) return <presenter.Sentences field={id} />;
   return text && <blockquote className={styles.quote}>{text}</blockquote>;

@@ -104,8 +104,9 @@ export function RunPanel(props: RunPanelProps) {
   const reportPhase = useEffectEvent(onPhase);
   useEffect(() => reportPhase(phase), [phase]);
 
-  // On a lesson's projector, a stored bet would be from a rehearsal or an earlier group.
-  const [ownBet, setBet] = useState(() => (isProjected && betting === 'required' ? undefined : readBet(opened, live)));
+  // A bet on a lesson's projector is the room's, so it's neither read from the trainer's answers nor saved with them.
+  const isRoomsBet = isProjected && betting === 'required';
+  const [ownBet, setBet] = useState(() => (isRoomsBet ? undefined : readBet(opened, live)));
   // A participant who follows sees only a bet that the room has counted, and never one from an earlier visit.
   const bet = betting === 'none' ? undefined : isFollowing ? getRoomBet?.(opened) : (ownBet ?? getRoomBet?.(opened));
   const chosen = bet === undefined || room?.counts.length ? undefined : opened.answers?.[bet];
@@ -188,7 +189,7 @@ export function RunPanel(props: RunPanelProps) {
           // The bet stays open if the text loses its room later.
           if (showsTextWithBet) openBet();
           setBet(answer);
-          saveBet(opened, answer);
+          if (!isRoomsBet) saveBet(opened, answer);
           if (live?.role === 'participant') live.placeBet(opened, answer);
         };
         return (

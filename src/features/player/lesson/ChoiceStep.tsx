@@ -165,6 +165,7 @@ function Option(props: PartProps & { readonly open: number }) {
   const room = useRoom();
   const { isReturn, isAtVerdict } = useStepState() ?? {};
   const isShort = useIsVerdictShort();
+  const isProjected = useIsProjected();
   const run = useRunPhase('bet', rule);
   const phase = run.phase === 'verdict' ? 'verdict' : 'run';
   const reportPhase = useEffectEvent(onPhase);
@@ -179,7 +180,8 @@ function Option(props: PartProps & { readonly open: number }) {
   const recordOption = useEffectEvent(() => {
     if (isFollowing || !isNew) return;
     updateStepState(step.id, { tried });
-    saveChoice(step.preset, open, choice.rightAt);
+    // A projector runs the room's choices, which aren't the trainer's own answers.
+    if (!isProjected) saveChoice(step.preset, open, choice.rightAt);
   });
   // Only as the verdict appears. A navigation also empties `tried`, and the new history entry may be another step's.
   useEffect(() => void (phase === 'verdict' && recordOption()), [phase]);

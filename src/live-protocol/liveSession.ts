@@ -111,6 +111,7 @@ export class LiveSession {
     sinceMs,
     tab,
     ask,
+    closedBets,
     run,
     place,
     view,
@@ -136,6 +137,7 @@ export class LiveSession {
       this.betQuestion = ask;
       this.areAggregatesCurrent = false;
     }
+    if (closedBets !== undefined) this.setIfChanged('closedBets', closedBets);
     if (run !== undefined) this.set('run', run);
     if (place !== undefined) this.set('place', place);
     if (view !== undefined) this.set('view', view);
@@ -184,7 +186,7 @@ export class LiveSession {
     this.areAggregatesCurrent = false;
     // The presenter's record is the durable copy, so it doesn't wait for the next tick.
     for (const listener of this.projectors) this.notify(listener);
-    return toReply(participant, nowMs);
+    return toReply(id, participant, nowMs);
   }
 
   /** Takes back the presenter's record after a restart. What participants have sent since then is newer. */
@@ -228,7 +230,7 @@ export class LiveSession {
       participant.cooldownEndsAtMs = nowMs + this.cooldownMs();
       this.enqueueAction({ press: action, by: this.ensureName(participant) }, nowMs);
     }
-    return { ...toReply(participant, nowMs), isTaken };
+    return { ...toReply(id, participant, nowMs), isTaken };
   }
 
   /** Queues a vote for the server being asked. Returns undefined if that server isn't assigned to this participant. */
@@ -238,7 +240,7 @@ export class LiveSession {
     if (participant === undefined || asked === undefined || !servers[asked.voter]?.includes(participant.name))
       return undefined;
     this.enqueueAction({ press: action, by: participant.name }, nowMs);
-    return toReply(participant, nowMs);
+    return toReply(id, participant, nowMs);
   }
 
   /** Queues a remote-control action from the presenter's phone. */
@@ -490,7 +492,8 @@ const toScoreboardEntries = ({ name, submission, resultAtMs }: Author): Scoreboa
 const toProgramBoardEntries = ({ id, name, submission: { programs = [] } }: Author): ProgramBoardEntry[] =>
   programs.map(({ program, passed, code }) => ({ id, name, program, passed, hasCode: code !== undefined }));
 
-const toReply = ({ name, cooldownEndsAtMs }: Participant, nowMs: number): ParticipantReply => ({
+const toReply = (id: string, { name, cooldownEndsAtMs }: Participant, nowMs: number): ParticipantReply => ({
+  id,
   name,
   waitMs: Math.max(0, cooldownEndsAtMs - nowMs),
 });

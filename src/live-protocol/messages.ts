@@ -16,11 +16,14 @@ const link = v.pipe(v.string(), v.startsWith('#/'), v.maxLength(LIVE_LIMITS.maxP
 /** Whitespace, control characters and bidirectional overrides. */
 const UNSAFE_CHARACTERS = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\s\u200e\u200f\u202a-\u202e\u2066-\u2069]+/gu;
 
+/** User text as the presenter gets it. */
+export const toSingleLine = (text: string): string => text.replace(UNSAFE_CHARACTERS, ' ').trim();
+
 /** User text, sanitised to a single line and truncated. */
 const sanitizedText = (maxLength: number) =>
   v.pipe(
     v.string(),
-    v.transform((text) => text.replace(UNSAFE_CHARACTERS, ' ').trim()),
+    v.transform(toSingleLine),
     v.transform((text) => [...text].slice(0, maxLength).join('')),
   );
 
@@ -46,6 +49,12 @@ const clock = v.strictObject({
 const betQuestion = v.pipe(v.string(), v.maxLength(500));
 
 const answerIndex = v.pipe(nonNegativeInteger, v.maxValue(9));
+
+/** The answer that counts for each participant, by id. */
+export const countedAnswersSchema = v.record(v.pipe(v.string(), v.maxLength(40)), answerIndex);
+
+/** The presenter's question. It has `answers` once it takes no more bets. */
+const closedBets = v.strictObject({ ask: betQuestion, answers: v.optional(countedAnswersSchema) });
 
 /** A step's goal or choice. Participants answer it as a bet under `key`: 0 for a goal that they have met, or an option's index. */
 export const pollSchema = v.strictObject({
@@ -119,6 +128,7 @@ const presenterUpdate = v.strictObject({
   view: v.optional(view),
   clock: v.optional(clock),
   ask: v.optional(betQuestion),
+  closedBets: v.optional(closedBets),
   /** Whether participants may act on the run now. */
   isOpen: v.optional(v.boolean()),
   /** A sentence for display that describes the last participant action. */
@@ -240,6 +250,7 @@ export const unpackGesture = (action: RemoteAction): readonly RemoteAction[] =>
 
 export type Actors = v.InferOutput<typeof actors>;
 export type ArmedButtons = v.InferOutput<typeof armed>;
+export type ClosedBets = v.InferOutput<typeof closedBets>;
 export type Refusal = v.InferOutput<typeof refusal>;
 export type PresenterRun = v.InferOutput<typeof run>;
 export type PresenterLocation = v.InferOutput<typeof lessonLocation>;
@@ -255,8 +266,8 @@ export type ExerciseScore = v.InferOutput<typeof exerciseResult>;
 export type SubmittedProgram = v.InferOutput<typeof submittedProgram>;
 export type RemoteAction = v.InferOutput<typeof remoteAction>;
 
-/** The reply to a participant: their assigned name and remaining cooldown. */
-export type ParticipantReply = { readonly name: string; readonly waitMs: number };
+/** The reply to a participant: their id, assigned name and remaining cooldown. */
+export type ParticipantReply = { readonly id: string; readonly name: string; readonly waitMs: number };
 
 /** A queued action (`press`). `by` is the participant's name, absent for the presenter's phone. */
 export type QueuedAction = { readonly number: number; readonly press: RemoteAction; readonly by?: string };
@@ -286,6 +297,7 @@ export type SessionUpdate = {
   readonly place?: PresenterLocation;
   readonly view?: PresenterView;
   readonly clock?: PresenterClock;
+  readonly closedBets?: ClosedBets;
   /** Whether participants may act on the run now. */
   readonly isOpen?: boolean;
   /** A sentence for display that describes the last participant action. */

@@ -115,9 +115,11 @@ function limitSize(submission: Submission): Submission {
   return limited;
 }
 
-/** The number of bets on each answer to a question, up to the last answer that has any. */
-export function countBets(submissions: readonly Submission[], ask: string): number[] {
-  const choices = submissions.flatMap(({ bets }) => (ask !== '' && Object.hasOwn(bets, ask) ? [bets[ask]!] : []));
+export const countBets = (submissions: readonly Submission[], ask: string): number[] =>
+  countAnswers(submissions.flatMap(({ bets }) => (ask !== '' && Object.hasOwn(bets, ask) ? [bets[ask]!] : [])));
+
+/** How often each answer was chosen, up to the last one that anybody chose. */
+export function countAnswers(choices: readonly number[]): number[] {
   return Array.from(
     { length: Math.max(-1, ...choices) + 1 },
     (_, at) => choices.filter((choice) => choice === at).length,

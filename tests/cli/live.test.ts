@@ -130,7 +130,12 @@ describe('a live server', () => {
     expect((await live.act(crash)).status).toBe(403);
     await live.lead({ sinceMs: 1, isOpen: true });
     const { status, text } = await live.act(crash);
-    expect({ status, ...JSON.parse(text) }).toEqual({ status: 200, name: expect.any(String), waitMs: 3000 });
+    expect({ status, ...JSON.parse(text) }).toEqual({
+      status: 200,
+      id: expect.any(String),
+      name: expect.any(String),
+      waitMs: 3000,
+    });
     expect((await live.act(crash)).status).toBe(429);
     expect((await live.act({ target: 'server-1' })).status).toBe(400);
     const { name } = JSON.parse(text);

@@ -146,7 +146,7 @@ describe('LiveSession', () => {
     });
     expect(session.vote('a', vote, 0)).toBeUndefined();
     // Votes have no cooldown, and work while other actions are disabled.
-    expect(session.vote('b', vote, 0)).toEqual({ name: 'Bob', waitMs: 0 });
+    expect(session.vote('b', vote, 0)).toEqual({ id: 'b', name: 'Bob', waitMs: 0 });
     expect(projector.news.at(-1)!.presses).toEqual([{ number: 1, press: vote, by: 'Bob' }]);
     session.updateFromPresenter({ sinceMs: 1, votes: { servers } });
     expect(session.vote('b', vote, 0)).toBeUndefined();

@@ -41,7 +41,10 @@ export function ParticipantProvider({ client, children }: ParticipantProviderPro
     }),
     [isFollowing, canAct, bets, openPollKey],
   );
-  const isWaiting = useStore(client.store, (state) => state.isFollowing && !state.hasRun);
+  const isWaiting = useStore(
+    client.store,
+    (state) => state.isFollowing && (!state.hasRun || state.nameDraft !== undefined),
+  );
 
   const report = useStore(fileTabStore, (state) => state.report);
   const links = useStore(fileTabStore, (state) => state.file?.links);

@@ -51,7 +51,10 @@ export function PresenterProvider({ client, children }: PresenterProviderProps) 
     [client],
   );
   const counts = useStore(client.store, (state) => state.bets);
-  const areRevealed = useStore(client.store, (state) => state.revealedQuestion === state.question);
+  const areRevealed = useStore(
+    client.store,
+    (state) => state.areBetsFinal || state.revealedQuestion === state.question,
+  );
   const submissions = useStore(client.store, (state) => state.submissions);
   const totalCount = useStore(client.store, (state) => state.totalCount);
   const room = useMemo(

@@ -16,12 +16,16 @@ import { LaptopCheck } from '../package/LaptopCheck.tsx';
 import { NO_CLOCK } from '../presenter/lessonClock.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
 import { setLessonClock } from '../presenter/projectorStore.ts';
+import { readTabText, writeTabText } from './browserStorage.ts';
 import styles from './WorkshopPicker.module.css';
 
 type WorkshopPickerProps = { readonly notes: LiveNotes; readonly onDone: () => void };
 
 /** The option for steps that the trainer has ticked on a run sheet. */
 const OWN_STEPS = 'own';
+
+/** Holds a pasted link until its plan begins. */
+const LINK_DRAFT_KEY = 'lockstep.planDraft';
 
 /** A whole title, such as “Raft: a queue that survives crashes”, is too long for the field. */
 const getLabel = ({ number, title }: Lesson) => `Workshop ${number}: ${title.split(':')[0]}`;
@@ -51,14 +55,20 @@ export function WorkshopPicker({ notes, onDone }: WorkshopPickerProps) {
   ];
   const shown = usePositionStore((state) => state.shown);
   const open = options.some(({ value }) => value === shown?.lesson) ? shown : undefined;
-  const [picked, setPicked] = useState<PlannedLesson>();
-  const [link, setLink] = useState<string>();
+  const [link, showLink] = useState(() => readTabText(LINK_DRAFT_KEY));
+  const [picked, setPicked] = useState(() => (link ? findLinkedPlan(link) : undefined));
+  const [isLinkSaved, setLinkSaved] = useState(true);
   const pick = picked ?? { id: open?.lesson ?? options[0]!.value, plan: open?.plan ?? {} };
   const { id, plan } = pick;
   const isWorkshop = lessons.some((lesson) => lesson.id === id);
   const isOpen = id === open?.lesson && getPlanKeys(plan).join() === getPlanKeys(open.plan).join();
   const length = String((link === undefined && findStandardLength(pick)) || OWN_STEPS);
   const isLinkInvalid = link !== undefined && findLinkedPlan(link) === undefined;
+
+  function setLink(text: string | undefined): void {
+    showLink(text);
+    setLinkSaved(writeTabText(LINK_DRAFT_KEY, text || undefined));
+  }
 
   function choose(lessonId: string, minutes: string): void {
     setLink(undefined);
@@ -71,6 +81,7 @@ export function WorkshopPicker({ notes, onDone }: WorkshopPickerProps) {
   }
 
   function confirm(): void {
+    setLink(undefined);
     onDone();
     if (isOpen) return;
     setLessonClock(NO_CLOCK);
@@ -108,6 +119,7 @@ export function WorkshopPicker({ notes, onDone }: WorkshopPickerProps) {
           </label>
           <p role="status">
             {link.trim() !== '' && isLinkInvalid && 'That link names no workshop. '}
+            {link !== '' && !isLinkSaved && 'This browser can’t keep the link across a reload. '}
             Copy it from the{' '}
             <a href={to.runSheet(id, plan)} target="_blank" rel="noopener">
               run sheet

@@ -22,13 +22,14 @@ export function readTabText(key: string): string | undefined {
   }
 }
 
-/** `undefined` removes the key. */
-export function writeTabText(key: string, text: string | undefined): void {
+/** `undefined` removes the key. Returns false if the storage is full or blocked. */
+export function writeTabText(key: string, text: string | undefined): boolean {
   try {
     if (text === undefined) sessionStorage.removeItem(key);
     else sessionStorage.setItem(key, text);
+    return true;
   } catch {
-    // The presenter's record reports a storage that is denied.
+    return false;
   }
 }
 

@@ -73,7 +73,9 @@ export function createLiveNotes(
         participantCount,
         bets,
         revealedQuestion,
+        areBetsFinal,
         areActionsAllowed,
+        actionObstacle,
         sentences,
         shownSentences,
         board,
@@ -85,11 +87,12 @@ export function createLiveNotes(
         here: participantCount,
         bets,
         isOpen: areActionsAllowed,
+        actionObstacle,
         sentences,
         board,
         programBoard,
         programInNotes: findProgramInNotes(),
-        areBetsShown: revealedQuestion !== undefined && revealedQuestion === getCurrentQuestion(),
+        areBetsShown: areBetsFinal || (revealedQuestion !== undefined && revealedQuestion === getCurrentQuestion()),
         shown: shownSentences,
         lessons: readLessons()
           .filter((saved) => !isFromLink(saved))

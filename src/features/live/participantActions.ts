@@ -41,6 +41,21 @@ export function acceptsParticipantActions(session: Session): boolean {
   );
 }
 
+/** Tells the trainer why “Everyone may break it” has no effect now. */
+export function findActionObstacle(session: Session): string | undefined {
+  if (canPerformNow(session)) return undefined;
+  const state = session.getState();
+  if (isProgramShown()) return 'People can’t break a program on the screen, only the one on their own device.';
+  if (state.scenario.compare !== undefined)
+    return 'People can’t break a comparison. After its verdict, press “Tools” and “Playground”.';
+  if (isRound(state.opened)) return 'People can’t break a game, because everyone plays their own.';
+  if (state.scenario.rule !== undefined) return 'People can’t break a run that follows someone’s rule or votes.';
+  if (isReservedForPoll(state)) return 'People can break this step’s run after the verdict of a solution or a fix.';
+  if (state.viewMicros < state.frontierMicros)
+    return 'People can break this run again once it’s past the replayed part.';
+  return 'People can break this run while it’s playing.';
+}
+
 /** Decides both whether a participant's action is performed, and whether the presenter's page invites one. */
 export function canPerformNow(session: Session): boolean {
   const { playing, pendingSeekMicros } = session.getState();

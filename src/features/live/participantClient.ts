@@ -5,6 +5,7 @@ import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
 import type {
   Actors,
   ArmedButtons,
+  ClosedBets,
   ParticipantUpdate,
   Poll,
   PresenterClock,
@@ -61,7 +62,8 @@ import { openCard } from '../session/cards/openCard.ts';
 import { getSelectedSession } from '../session/sides.ts';
 import { getOtherActors } from './actors.ts';
 import { createArmRequest, unpackArmed } from './armedButtons.ts';
-import { browserStorage } from './browserStorage.ts';
+import { browserStorage, readTabText, writeTabText } from './browserStorage.ts';
+import { getCountedBets } from './closedBets.ts';
 import { getServerId, isUnanswered, openLiveConnection } from './connection.ts';
 import { isRefusalCurrent, REFUSAL_NOTICES, type RefusalReason, UNANSWERED_NOTICE } from './followerNotices.ts';
 import { getOpenPoll } from './openPoll.ts';
@@ -81,8 +83,14 @@ type ParticipantState = {
   readonly isFollowing: boolean;
   /** The presenter is at a workshop's last step, where there is no run to follow. */
   readonly isProjectorAtPlayground: boolean;
-  /** The bets that the participant has sent in this session, by question. */
+  /** The participant's bets in this session, by question. For a closed question, it's the one that was counted. */
   readonly bets: Submission['bets'];
+  /** The presenter's question, if it takes no more bets. */
+  readonly closedQuestion: string | undefined;
+  /** The participant's latest answer to that question reached the presenter after it had closed. */
+  readonly isBetLate: boolean;
+  /** What the server has accepted from this page. */
+  readonly delivered: Submission;
   /** The presenter's goal or choice, while it takes answers. */
   readonly openPoll: Poll | undefined;
   /** What the participant has sent to the presenter, by text field. */
@@ -93,6 +101,9 @@ type ParticipantState = {
   readonly programs: Submission['programs'];
   /** Empty until the server has assigned one. */
   readonly name: string;
+  /** A name that is being typed. The waiting screen stays until it's saved. */
+  readonly nameDraft: string | undefined;
+  readonly isNameDraftUnsaved: boolean;
   /** Participants may act on the presenter's run. */
   readonly areActionsAllowed: boolean;
   /** When the rate limit allows the next action, by this device's clock. */
@@ -113,6 +124,7 @@ export type ParticipantClient = {
   readonly reportTry: (goal: Poll, actionId: string, value: number) => void;
   /** Updates the store and sends the change to the server. */
   readonly submit: (change: Partial<Pick<ParticipantState, 'name' | 'sentences' | 'tried'>>) => void;
+  readonly setNameDraft: (text: string | undefined) => void;
   readonly submitProgram: (program: SubmittedProgram) => void;
   readonly findSentProgram: (programId: string) => SubmittedProgram | undefined;
   readonly vote: (number: number, isGranted: boolean) => void;
@@ -123,6 +135,8 @@ export type ParticipantClient = {
 };
 
 const customLessons = lazyModule(() => import('../authoring/lessons/presentedLesson.ts'));
+
+const NAME_DRAFT_KEY = 'lockstep.nameDraft';
 
 const HTTP_OK = 200;
 const RETRY_DELAY_MS = 1_000;
@@ -147,11 +161,16 @@ const INITIAL_STATE: ParticipantState = {
   isFollowing: true,
   isProjectorAtPlayground: false,
   bets: {},
+  closedQuestion: undefined,
+  isBetLate: false,
+  delivered: EMPTY_SUBMISSION,
   openPoll: undefined,
   sentences: {},
   tried: undefined,
   programs: undefined,
   name: '',
+  nameDraft: undefined,
+  isNameDraftUnsaved: false,
   areActionsAllowed: false,
   nextActionAtMs: 0,
   lastAction: '',
@@ -165,6 +184,11 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     storage: browserStorage,
     post: (verb, message) => connection.post(verb, message),
     onName: (assigned) => store.setState({ name: assigned }),
+    onDelivered(delivered, id) {
+      participantId = id;
+      store.setState({ delivered });
+      showBets();
+    },
   });
   const { name: savedName, sentences = {}, tried, programs } = submitter.read();
   const { bets } = applyUpdate(EMPTY_SUBMISSION, submitter.read());
@@ -173,6 +197,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     ...INITIAL_STATE,
     isFollowing: detachment === undefined,
     name: savedName,
+    nameDraft: readTabText(NAME_DRAFT_KEY),
     bets,
     sentences,
     tried,
@@ -180,6 +205,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   }));
   const isFollowing = () => store.getState().isFollowing;
   let serverId = '';
+  let participantId: string | undefined;
+  let closedBets: ClosedBets = { ask: '' };
   let run: PresenterRun | undefined;
   let presenterLocation: PresenterLocation | undefined;
   let actors: Actors = [];
@@ -348,11 +375,19 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       session.setState({ armed: unpackArmed(state, armed, store.getState().name) });
   }
 
+  function showBets(): void {
+    const own = applyUpdate(EMPTY_SUBMISSION, submitter.read()).bets;
+    const counted = participantId === undefined ? own : getCountedBets(own, closedBets, participantId);
+    const { ask, answers } = closedBets;
+    if (!shallow(counted, store.getState().bets)) store.setState({ bets: counted });
+    store.setState({ closedQuestion: answers && ask, isBetLate: own[ask] !== counted[ask] });
+  }
+
   function sendBet(ask: string, answerIndex: number): void {
-    const { bets } = store.getState();
-    if (bets[ask] === answerIndex) return;
-    store.setState({ bets: { ...bets, [ask]: answerIndex } });
+    const { bets, closedQuestion } = store.getState();
+    if (bets[ask] === answerIndex || ask === closedQuestion) return;
     submitter.submit({ bet: { ask, place: answerIndex } });
+    showBets();
   }
 
   function answerPoll(poll: Poll, answerIndex: number): void {
@@ -450,6 +485,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     armed = update.armed ?? armed;
     view = update.view ?? view;
     clock = update.clock ?? clock;
+    closedBets = update.closedBets ?? closedBets;
+    if (update.closedBets !== undefined) showBets();
     if (update.deed !== undefined) store.setState({ lastAction: update.deed });
     if (update.votes !== undefined) store.setState({ votes: update.votes });
     if (update.isOpen !== undefined) store.setState({ areActionsAllowed: update.isOpen });
@@ -571,6 +608,8 @@ export function createParticipantClient(name: string, key: string): ParticipantC
       // The submitter merges the sentences, also those of other tabs.
       store.setState({ ...change, sentences: submitter.read().sentences ?? {} });
     },
+    setNameDraft: (nameDraft) =>
+      store.setState({ nameDraft, isNameDraftUnsaved: !writeTabText(NAME_DRAFT_KEY, nameDraft) }),
     submitProgram,
     findSentProgram,
     vote,

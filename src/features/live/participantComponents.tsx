@@ -2,19 +2,21 @@ import { createContext, type ReactNode, useContext, useEffect, useReducer, useSt
 import { useStore } from 'zustand';
 import { PLAYGROUND_STEP_ID } from '../../curriculum/lesson.ts';
 import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
+import { toSingleLine } from '../../live-protocol/messages.ts';
 import { findSubmittedProgram } from '../../live-protocol/submissions.ts';
 import { formatAddress } from '../../simulation/kernel/addresses.ts';
 import { invariant } from '../../simulation/kernel/invariant.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { usePositionStore } from '../../state/positionStore.ts';
+import { useIsUnsaved } from '../../state/storage.ts';
 import { Button, cx, useIsPhone, useNewVersion } from '../../ui/index.ts';
 import { useStepTask } from '../lessons/stepTask.ts';
 import { getQuestionKey } from '../room/questionKey.ts';
 import { useIsInSlowMotion, useSession } from '../session/useSession.ts';
-import { readTabText, writeTabText } from './browserStorage.ts';
 import styles from './Live.module.css';
 import { findAssignedServer, ParticipantVote } from './ParticipantVote.tsx';
 import type { ParticipantClient } from './participantClient.ts';
+import { SUBMISSION_KEY } from './submitter.ts';
 
 const NO_CONNECTION = 'No connection to the screen. Trying again …';
 const OUTDATED = 'The screen is on a different version. Reload this page.';
@@ -22,12 +24,16 @@ const UNKNOWN_SESSION =
   'Compare the address with the one on the screen. If they match, you’ll join automatically as soon as the workshop opens.';
 const SESSION_FULL = 'You’ll join automatically as soon as a place is free. Until then, you can play on your own.';
 const CODE_TOO_LONG = `Your levels count, but this code is too long to send (at most ${LIVE_LIMITS.maxProgramLength.toLocaleString('en')} characters).`;
-const POLL_STATUS = {
+const ANSWER_STATUS = {
+  bet: { open: 'Place your bet.', answered: 'Your bet is in.' },
   goal: { open: 'Try it yourself.', answered: 'You did it.' },
   choice: { open: 'Vote for a fix.', answered: 'Your vote is in.' },
 };
+const NAME_UNSAVED = 'This browser can’t save your name, so a reload may lose it.';
+const SENDING = 'Sending …';
+const LATE_ANSWER = 'Your last answer arrived too late to count.';
+const ALREADY_ANSWERED = 'This question is closed.';
 const COUNTDOWN_INTERVAL_MS = 250;
-const NAME_DRAFT_KEY = 'lockstep.nameDraft';
 
 export const ParticipantClientContext = createContext<ParticipantClient | undefined>(undefined);
 
@@ -39,7 +45,8 @@ function useClient(): ParticipantClient {
 
 export function WaitingScreen() {
   const { store, stopFollowing } = useClient();
-  const { isConnected, isFull, isSessionUnknown } = useStore(store);
+  const { isConnected, isFull, isSessionUnknown, hasRun } = useStore(store);
+  const instruction = hasRun ? 'The workshop has begun. Press “Save” to join in.' : 'Look at the screen.';
   if (isFull)
     return (
       <main className={styles.welcome}>
@@ -53,7 +60,7 @@ export function WaitingScreen() {
       <h1>
         {isConnected ? 'You’re in.' : isSessionUnknown ? 'There’s no workshop at this address.' : 'Almost there.'}
       </h1>
-      <p role="status">{isConnected ? 'Look at the screen.' : isSessionUnknown ? UNKNOWN_SESSION : NO_CONNECTION}</p>
+      <p role="status">{isConnected ? instruction : isSessionUnknown ? UNKNOWN_SESSION : NO_CONNECTION}</p>
       <NameForm />
       <Button kind="plain" onClick={stopFollowing}>
         On my own
@@ -63,37 +70,40 @@ export function WaitingScreen() {
 }
 
 function NameForm() {
-  const { store, submit } = useClient();
-  const name = useStore(store, (state) => state.name);
-  const [draft, showDraft] = useState(() => readTabText(NAME_DRAFT_KEY));
-  const setDraft = (text: string | undefined) => {
-    showDraft(text);
-    writeTabText(NAME_DRAFT_KEY, text);
-  };
-  if (name === '') return null;
+  const { store, submit, setNameDraft: setDraft } = useClient();
+  const { name, nameDraft: draft, isNameDraftUnsaved } = useStore(store);
+  const isNameUnsaved = useIsUnsaved(SUBMISSION_KEY);
+  const [hasTyped, setHasTyped] = useState(false);
+  if (name === '' && draft === undefined) return null;
   return (
-    <form
-      className={styles.name}
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (draft?.trim()) submit({ name: draft.trim() });
-        setDraft(undefined);
-      }}
-    >
-      <label>
-        Your name, if you like
-        <input
-          value={draft ?? name}
-          maxLength={LIVE_LIMITS.maxNameLength}
-          autoComplete="off"
-          data-autosaves
-          onChange={({ currentTarget }) => setDraft(currentTarget.value)}
-        />
-      </label>
-      <Button disabled={!draft?.trim()} type="submit">
-        Save
-      </Button>
-    </form>
+    <>
+      <form
+        className={styles.name}
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (draft?.trim()) submit({ name: draft.trim() });
+          setDraft(undefined);
+        }}
+      >
+        <label>
+          Your name, if you like
+          <input
+            value={draft ?? name}
+            maxLength={LIVE_LIMITS.maxNameLength}
+            autoComplete="off"
+            data-autosaves
+            onChange={({ currentTarget }) => {
+              setHasTyped(true);
+              setDraft(currentTarget.value);
+            }}
+          />
+        </label>
+        <Button disabled={draft === undefined} type="submit">
+          Save
+        </Button>
+      </form>
+      {hasTyped && (isNameDraftUnsaved || isNameUnsaved) && <p role="alert">{NAME_UNSAVED}</p>}
+    </>
   );
 }
 
@@ -115,26 +125,34 @@ export function FollowButton() {
 export function FollowingBar({ children }: { readonly children?: ReactNode }) {
   const { store, stopFollowing } = useClient();
   const isPhone = useIsPhone();
-  const { isConnected, bets, openPoll, areActionsAllowed, votes, name } = useStore(store);
+  const { isConnected, bets, closedQuestion, isBetLate, delivered, openPoll, areActionsAllowed, votes, name } =
+    useStore(store);
   const server = findAssignedServer(votes, name);
   const opened = useSession((state) => state.opened);
   const hasPoll = usePollStore(({ poll }) => poll !== undefined);
   const isBetting = usePositionStore(({ presented }) => presented?.phase === 'bet') && !hasPoll;
   const isSlowed = useIsInSlowMotion();
   const isOutdated = useNewVersion(({ isAvailable }) => isAvailable);
-  const showsActions = areActionsAllowed && !isBetting && !openPoll;
+  const showsActions = areActionsAllowed && !isBetting && !openPoll && !isBetLate;
 
   function getStatus(): string {
     if (isOutdated) return OUTDATED;
     if (server) return `You are ${formatAddress(server)}.`;
-    if (openPoll) return POLL_STATUS[openPoll.kind][openPoll.key in bets ? 'answered' : 'open'];
-    if (!isBetting) return 'You’re following the screen.';
-    return getQuestionKey(opened) in bets ? 'Your bet is in.' : 'Place your bet.';
+    if (isBetLate) return LATE_ANSWER;
+    if (!openPoll && !isBetting) return 'You’re following the screen.';
+    const question = openPoll?.key ?? getQuestionKey(opened);
+    const status = ANSWER_STATUS[openPoll?.kind ?? 'bet'];
+    if (question === closedQuestion) return ALREADY_ANSWERED;
+    if (!(question in bets)) return status.open;
+    return delivered.bets[question] === bets[question] ? status.answered : SENDING;
   }
 
   return (
     <section className={styles.strip} aria-label="Live workshop">
-      <p role="status" className={cx(isPhone && (showsActions || !isConnected || isOutdated) && styles.compact)}>
+      <p
+        role="status"
+        className={cx(isPhone && (showsActions || !isConnected || isOutdated || isBetLate) && styles.compact)}
+      >
         {!isConnected ? NO_CONNECTION : showsActions ? <ActionStatus /> : getStatus()}
       </p>
       {isSlowed && <span className={styles.slowMotion}>Slow motion</span>}
@@ -198,13 +216,16 @@ function ActionStatus() {
 export function SendTask({ field, text }: { readonly field: string; readonly text: string }) {
   const { store, submit } = useClient();
   const sentences = useStore(store, (state) => state.sentences);
+  const line = toSingleLine(text);
   // Sending an empty text withdraws the earlier one.
-  const isUpToDate = (sentences[field] ?? '') === text.trim();
+  const isUpToDate = (sentences[field] ?? '') === line;
+  const isDelivered = useStore(store, ({ delivered }) => delivered.sentences[field] === sentences[field]);
+  const sentLabel = isDelivered ? 'Sent' : SENDING;
   useStepTask({
-    label: isUpToDate && text.trim() !== '' ? 'Sent' : 'Send',
+    label: isUpToDate && line !== '' ? sentLabel : 'Send',
     isDisabled: isUpToDate,
     isDone: isUpToDate,
-    onPress: () => submit({ sentences: { [field]: text.trim() } }),
+    onPress: () => submit({ sentences: { [field]: line } }),
   });
   return null;
 }

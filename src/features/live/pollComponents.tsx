@@ -5,7 +5,7 @@ import { GOAL_MET } from '../lessons/polls.ts';
 import { countBets } from '../presenter/scores.ts';
 import liveStyles from './Live.module.css';
 import styles from './Poll.module.css';
-import { useClient } from './presenterComponents.tsx';
+import { AskAgainButton, useClient } from './presenterComponents.tsx';
 
 /** “On your phone: 11 of 17 have done it”. */
 export function GoalCount() {
@@ -29,13 +29,14 @@ export function DareCount({ id }: { readonly id: string }) {
 /** Like bets, the votes for each option stay hidden until the presenter reveals them, or runs one. */
 export function VoteCount() {
   const { store, notes } = useClient();
-  const { totalCount, bets, question, revealedQuestion } = useStore(store);
+  const { totalCount, bets, question, revealedQuestion, areBetsFinal } = useStore(store);
   const optionCount = usePollStore(({ poll }) => poll?.options.length ?? 0);
   const voted = countBets(bets, optionCount);
   return (
     <div className={liveStyles.betting}>
       <p role="status">{`${voted} of ${Math.max(voted, totalCount)} ${voted === 1 ? 'has' : 'have'} voted`}</p>
-      {revealedQuestion !== question && (
+      {areBetsFinal && <AskAgainButton />}
+      {!areBetsFinal && revealedQuestion !== question && (
         <Button onClick={() => notes.execute({ do: 'showBets' })}>Show the votes</Button>
       )}
     </div>

@@ -9,7 +9,7 @@ import type {
   QueuedAction,
   SessionUpdate,
 } from '../../live-protocol/messages.ts';
-import { collectPrograms, collectSentences, countBets, countSolvedDares } from '../../live-protocol/submissions.ts';
+import { collectPrograms, collectSentences, countSolvedDares } from '../../live-protocol/submissions.ts';
 import { getComparison } from '../../playback/comparison.ts';
 import { startFrameLoop } from '../../playback/frameLoop.ts';
 import type { Session } from '../../playback/session.ts';
@@ -18,10 +18,12 @@ import { isHolding } from '../../playback/stops.ts';
 import type { SessionState } from '../../playback/types.ts';
 import { formatCardSubject } from '../../simulation/scenarios/cardSubject.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { hasBet } from '../../state/bets.ts';
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
 import { openLink } from '../../state/openLink.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { type LessonPlace, usePositionStore } from '../../state/positionStore.ts';
+import { hasBegun } from '../../state/runProgress.ts';
 import { hideSecretFragment } from '../../state/secretFragment.ts';
 import { getCardKeys } from '../../state/sidePanel/cardKeys.ts';
 import { useSidePanel } from '../../state/sidePanel/sidePanel.ts';
@@ -29,6 +31,7 @@ import { getSideKeys } from '../../state/viewLink.ts';
 import { reloadPage } from '../../ui/reloadPage.ts';
 import { sleep } from '../../ui/sleep.ts';
 import { exercises } from '../../worlds/registry/exercises.ts';
+import { resetChallengeSettings } from '../lessons/challengeSettings.ts';
 import { isProgramShown } from '../lessons/panelStore.ts';
 import { executeNotesCommand, getNotesUpdate, subscribeToPresentation } from '../presenter/notesChannel.ts';
 import type { LiveNotes } from '../presenter/notesContext.ts';
@@ -41,9 +44,10 @@ import { createActionArbiter } from './actionArbiter.ts';
 import { packActors, unpackActors } from './actors.ts';
 import { packArmed } from './armedButtons.ts';
 import { browserStorage } from './browserStorage.ts';
+import { countRecordedBets, findBettingStatus, findClosedBets, reopenBets } from './closedBets.ts';
 import { getServerId, openLiveConnection } from './connection.ts';
 import { createLiveNotes } from './liveNotes.ts';
-import { acceptsParticipantActions } from './participantActions.ts';
+import { acceptsParticipantActions, findActionObstacle } from './participantActions.ts';
 import type { PresenterState } from './presenterState.ts';
 import { createRecorder, type Recorder } from './recorder.ts';
 import { exposeRunDigest } from './runDigest.ts';
@@ -59,6 +63,8 @@ export type PresenterClient = {
   readonly recordQuestion: (opened: Scenario) => void;
   readonly recordGame: Recorder['recordGame'];
   readonly recordSetting: Recorder['recordSetting'];
+  /** Takes bets on the current question again, although the room has seen its answer. */
+  readonly askAgain: () => void;
   /** Makes this window the presenter again after another one has replaced it. */
   readonly takeOver: () => void;
   /** Leaves this session for a new one. Returns false if the server doesn't answer. */
@@ -94,6 +100,7 @@ const INITIAL_STATE: PresenterState = {
   participantNames: [],
   question: '',
   bets: [],
+  areBetsFinal: false,
   revealedQuestion: undefined,
   sentences: {},
   shownSentences: [],
@@ -104,6 +111,7 @@ const INITIAL_STATE: PresenterState = {
   programBoard: [],
   areActionsAllowed: false,
   isRunOpen: false,
+  actionObstacle: undefined,
   recentActions: [],
   joinUrls: [],
   notesKey: '',
@@ -131,6 +139,7 @@ export function createPresenterClient(
   const store = createStore<PresenterState>(() => ({ ...INITIAL_STATE, ...readChoices(), isReplaced }));
   /** The key of the question, goal or choice that the presenter asks. */
   let ask = '';
+  /** The key and its betting status. */
   let sentAsk: string | undefined;
   const tab = crypto.getRandomValues(new Uint32Array(2)).join('-');
   let sinceMs = Date.now();
@@ -148,6 +157,7 @@ export function createPresenterClient(
   let recorded: { readonly links: PresenterRun; readonly isPlaying: boolean } | undefined;
   let canFollow = true;
   let sentOpen: boolean | undefined;
+  let shownObstacle: string | undefined;
   let sentNotes: string | undefined;
   const votes = createVoteCoordinator();
   let sentVotes: string | undefined;
@@ -220,7 +230,8 @@ export function createPresenterClient(
       sentClock = undefined;
       sendActors(state);
     }
-    sendQuestion(state.opened);
+    sendQuestion(state, place);
+    showActionObstacle(canFollow ? findActionObstacle(session) : TOO_LONG_NOTICE);
     const isOpen = canFollow && store.getState().areActionsAllowed && acceptsParticipantActions(session);
     if (isOpen !== sentOpen) {
       sentOpen = isOpen;
@@ -253,11 +264,22 @@ export function createPresenterClient(
     });
   }
 
-  function sendQuestion(opened: Scenario): void {
-    ask = getAskedKey(opened);
-    if (ask === sentAsk) return;
-    sentAsk = ask;
-    pending = { ...pending, ask };
+  function showActionObstacle(obstacle: string | undefined): void {
+    const actionObstacle = store.getState().areActionsAllowed ? obstacle : undefined;
+    if (actionObstacle === shownObstacle) return;
+    shownObstacle = actionObstacle;
+    // Later, because a change of the store calls `sync` again.
+    queueMicrotask(() => store.setState({ actionObstacle }));
+  }
+
+  function sendQuestion(state: SessionState, place: PresenterLocation | undefined): void {
+    ask = getAskedKey(state.opened);
+    const isUnchanged = place?.phase === 'verdict' && hasBet(state.opened, state.scenario);
+    const status = place && findBettingStatus(place, { hasBegun: hasBegun(state), isUnchanged });
+    if (`${ask} ${status}` === sentAsk) return;
+    sentAsk = `${ask} ${status}`;
+    if (status !== undefined && !store.getState().isReplaced) recorder.recordBettingStatus(ask, status);
+    pending = { ...pending, ask, closedBets: { ask, answers: findClosedBets(recorder.read(), ask)?.answers } };
     send();
     // Later, because a change of the store calls `sync` again.
     queueMicrotask(showSubmissions);
@@ -350,11 +372,13 @@ export function createPresenterClient(
 
   /** Bets, sentences, dares and programs come from the record, which is complete even while a restarted server is not. */
   function showSubmissions(): void {
-    const submissions = Object.values(recorder.read().submissions);
+    const record = recorder.read();
+    const submissions = Object.values(record.submissions);
     store.setState({
       question: ask,
       submissions,
-      bets: countBets(submissions, ask),
+      bets: countRecordedBets(record, ask),
+      areBetsFinal: findClosedBets(record, ask)?.isFinal ?? false,
       sentences: collectSentences(submissions),
       programs: collectPrograms(submissions),
       dareCounts: countSolvedDares(submissions),
@@ -459,6 +483,12 @@ export function createPresenterClient(
         sendNotes();
       };
     },
+    askAgain() {
+      if (store.getState().isReplaced) return;
+      recorder.update({ closedBets: reopenBets(recorder.read(), ask) });
+      sentAsk = undefined;
+      store.setState({ revealedQuestion: undefined });
+    },
     takeOver: () => takeOver(Math.max(Date.now(), latestSinceMs + 1)),
     async startFresh() {
       const { location: url } = await connection.post('fresh', {});
@@ -466,6 +496,7 @@ export function createPresenterClient(
       // Stop saving this session's position, which would otherwise hold the new secret.
       store.setState({ isReplaced: true });
       resetProjectorEditors(exercises.map(({ id }) => id));
+      resetChallengeSettings(recorder.read().lesson);
       history.replaceState(null, '', url);
       hideSecretFragment();
       reloadPage();

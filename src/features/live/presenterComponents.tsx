@@ -66,7 +66,7 @@ export function ParticipantsBadge() {
 function JoinDialog({ onClose }: { readonly onClose: () => void }) {
   const client = useClient();
   const { store, notes } = client;
-  const { participantCount, joinUrls, areActionsAllowed } = useStore(store);
+  const { participantCount, joinUrls, areActionsAllowed, actionObstacle } = useStore(store);
   const [url, ...otherUrls] = joinUrls;
   const [hasWaited, setHasWaited] = useState(false);
   useEffect(() => {
@@ -91,6 +91,7 @@ function JoinDialog({ onClose }: { readonly onClose: () => void }) {
       <WorkshopPicker notes={notes} onDone={onClose} />
       <Switch
         label="Everyone may break it"
+        description={actionObstacle}
         checked={areActionsAllowed}
         onChange={(isOpen) => notes.execute({ do: 'letAct', isOpen })}
       />
@@ -102,10 +103,11 @@ function JoinDialog({ onClose }: { readonly onClose: () => void }) {
 /** A question's answers. The number of bets on each stays hidden until the presenter reveals it, or runs it. */
 export function Bets({ answers }: { readonly answers: readonly AnswerOption[] }) {
   const { store, notes } = useClient();
-  const { totalCount, bets, revealedQuestion } = useStore(store);
+  const { totalCount, bets, revealedQuestion, areBetsFinal } = useStore(store);
   const question = useSession(({ opened }) => getQuestionKey(opened));
   const total = countBets(bets, answers.length);
-  const isRevealed = useSession(hasBegun) || revealedQuestion === question;
+  const isRunning = useSession(hasBegun);
+  const isRevealed = isRunning || areBetsFinal || revealedQuestion === question;
   return (
     <>
       <AnswerBars answers={answers} counts={isRevealed ? bets : undefined} />
@@ -114,8 +116,20 @@ export function Bets({ answers }: { readonly answers: readonly AnswerOption[] })
           {total} of {Math.max(total, totalCount)} have bet
         </p>
         {!isRevealed && <Button onClick={() => notes.execute({ do: 'showBets' })}>Show the bets</Button>}
+        {areBetsFinal && !isRunning && <AskAgainButton />}
       </div>
     </>
+  );
+}
+
+export function AskAgainButton() {
+  return (
+    <Button
+      title="The room has seen the answer, so the numbers stay as they are until you ask again."
+      onClick={useClient().askAgain}
+    >
+      Ask again
+    </Button>
   );
 }
 

@@ -17,6 +17,8 @@ export type PresenterState = {
   readonly question: string;
   /** The number of bets on each answer to the current question. */
   readonly bets: readonly number[];
+  /** The room has seen the answer, so the current question takes no more bets. */
+  readonly areBetsFinal: boolean;
   /** The question whose bets the presenter has revealed. */
   readonly revealedQuestion: string | undefined;
   /** What participants wrote, by text field. */
@@ -37,6 +39,8 @@ export type PresenterState = {
   readonly areActionsAllowed: boolean;
   /** What the participants were told: actions are allowed, and the open run takes them. */
   readonly isRunOpen: boolean;
+  /** Why participants can't act now, although they are allowed to. */
+  readonly actionObstacle: string | undefined;
   /** Descriptions of what participants did to the run, newest first. */
   readonly recentActions: readonly string[];
   /** The URLs at which participants can join, best first. */

@@ -5,6 +5,7 @@ import type { Scenario } from '../../simulation/scenarios/types.ts';
 import type { ShownGame, ShownSetting } from '../lessons/tallies.ts';
 import { addPoll, addQuestion, createRunTracker, runSchema } from '../room/recordedRuns.ts';
 import type { DeviceStorage } from './browserStorage.ts';
+import { applyBettingStatus, type BettingStatus } from './closedBets.ts';
 import { getServerId, type LiveConnection, postUntilAnswered } from './connection.ts';
 import { readReleasedSessionLog } from './releasedSessionLog.ts';
 import { EMPTY_RECORD, getRecordKey, readRecord, type WorkshopRecord } from './workshopRecord.ts';
@@ -17,6 +18,7 @@ export type Recorder = {
   /** Records that the room was asked a run's question. */
   readonly recordQuestion: (opened: Scenario) => void;
   readonly recordPoll: (poll: Poll) => void;
+  readonly recordBettingStatus: (ask: string, status: BettingStatus) => void;
   readonly recordGame: (game: ShownGame) => void;
   readonly recordSetting: (setting: ShownSetting) => void;
   /** Records the submissions in an update, and hands the record to a server that has restarted. */
@@ -65,6 +67,7 @@ export function createRecorder({ workshop, storage, post, onWrite }: RecorderOpt
     recordRun: (opened, links, isPlaying) => update({ runs: trackRun(read().runs, opened, links, isPlaying) }),
     recordQuestion: (opened) => update({ asked: addQuestion(read().asked ?? [], opened) }),
     recordPoll: (poll) => update({ polls: addPoll(read().polls, poll) }),
+    recordBettingStatus: (ask, status) => update({ closedBets: applyBettingStatus(read(), ask, status) }),
     recordGame: (game) => update({ games: addEntry(read().games, game, ({ rounds }) => rounds[0]?.key) }),
     recordSetting: (setting) => update({ settings: addEntry(read().settings, setting, ({ key }) => key) }),
     onUpdate(message) {

@@ -16,7 +16,7 @@ export function readBrowserKey(storageKey: string): string | undefined {
 
 /** Saves a key for this tab, so that its role survives a reload. */
 export const saveTabKey = (storageKey: string, workshop: string, key: string): void =>
-  writeTabText(storageKey, `${workshop} ${key}`);
+  void writeTabText(storageKey, `${workshop} ${key}`);
 
 /** Reads this tab's key, ignoring one from an earlier session. */
 export function readTabKey(storageKey: string, workshop: string): string | undefined {

@@ -1,4 +1,4 @@
-import { type ParticipantUpdate, parseParticipantUpdate } from '../../live-protocol/messages.ts';
+import { type ParticipantUpdate, parseParticipantUpdate, type Submission } from '../../live-protocol/messages.ts';
 import { applyUpdate, EMPTY_SUBMISSION } from '../../live-protocol/submissions.ts';
 import { type DeviceStorage, readRoomValue, readTabJson, writeRoomValue } from './browserStorage.ts';
 import { type LiveConnection, postUntilAnswered } from './connection.ts';
@@ -20,16 +20,18 @@ type SubmitterOptions = {
   readonly post: LiveConnection['post'];
   /** Called with the name that the server has assigned. */
   readonly onName: (name: string) => void;
+  /** Called with what the server has accepted, and the participant's id there. */
+  readonly onDelivered?: (submission: Submission, id: string) => void;
 };
 
 type Stored = { readonly workshop?: unknown; readonly news?: unknown } | null | undefined;
 
-const STORAGE_KEY = 'lockstep.said';
+export const SUBMISSION_KEY = 'lockstep.said';
 
 /** Keeps what a participant hands in, and delivers it. All tabs of a browser are one participant. */
-export function createSubmitter({ workshop, storage, post, onName }: SubmitterOptions): Submitter {
+export function createSubmitter({ workshop, storage, post, onName, onDelivered }: SubmitterOptions): Submitter {
   const parse = (stored: Stored) => parseParticipantUpdate(JSON.stringify(stored?.news ?? {})) ?? {};
-  const initial = (storage.read(STORAGE_KEY) ?? readTabJson(STORAGE_KEY)) as Stored;
+  const initial = (storage.read(SUBMISSION_KEY) ?? readTabJson(SUBMISSION_KEY)) as Stored;
   // From an earlier live session, only the name is kept.
   let latest: ParticipantUpdate = initial?.workshop === workshop ? parse(initial) : { name: parse(initial).name };
   let isDirty = false;
@@ -37,7 +39,7 @@ export function createSubmitter({ workshop, storage, post, onName }: SubmitterOp
 
   /** Reads the storage each time, so that a forgotten tab never sends an outdated bet. */
   function read(): SavedSubmission {
-    const stored = readRoomValue(storage, STORAGE_KEY, workshop);
+    const stored = readRoomValue(storage, SUBMISSION_KEY, workshop);
     if (stored !== undefined) latest = parse(stored);
     return { ...latest, name: latest.name ?? '' };
   }
@@ -46,7 +48,7 @@ export function createSubmitter({ workshop, storage, post, onName }: SubmitterOp
     const before = read();
     const submission = applyUpdate(applyUpdate(EMPTY_SUBMISSION, before), change);
     latest = { ...before, ...change, ...submission };
-    writeRoomValue(storage, STORAGE_KEY, { workshop, news: latest });
+    writeRoomValue(storage, SUBMISSION_KEY, { workshop, news: latest });
   }
 
   async function send(): Promise<void> {
@@ -55,12 +57,15 @@ export function createSubmitter({ workshop, storage, post, onName }: SubmitterOp
     isSending = true;
     while (isDirty) {
       let sentName = '';
+      let sent = EMPTY_SUBMISSION;
       const { reply } = await postUntilAnswered(() => {
         isDirty = false;
         const saved = read();
         sentName = saved.name;
-        return post('say', { name: sentName, ...applyUpdate(EMPTY_SUBMISSION, saved) } satisfies ParticipantUpdate);
+        sent = applyUpdate(EMPTY_SUBMISSION, saved);
+        return post('say', { name: sentName, ...sent } satisfies ParticipantUpdate);
       });
+      if (reply !== undefined) onDelivered?.(sent, reply.id);
       // Keep a name that was entered while the request was in flight.
       if (reply === undefined || read().name !== sentName) continue;
       if (reply.name !== sentName) save({ name: reply.name });

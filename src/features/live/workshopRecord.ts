@@ -1,6 +1,5 @@
 import * as v from 'valibot';
 import { pollSchema, submissionsSchema } from '../../live-protocol/messages.ts';
-import { countBets } from '../../live-protocol/submissions.ts';
 import {
   type AnsweredPoll,
   listAnsweredPolls,
@@ -9,6 +8,7 @@ import {
   runSchema,
 } from '../room/recordedRuns.ts';
 import { browserStorage, type DeviceStorage } from './browserStorage.ts';
+import { closedBetsSchema, countRecordedBets } from './closedBets.ts';
 
 /* The record of a live session, as the presenter's browser stores it. It holds no participant's name. */
 
@@ -41,6 +41,8 @@ const recordSchema = v.object({
   games: v.optional(gamesSchema),
   settings: v.optional(settingsSchema),
   submissions: submissionsSchema,
+  /** The bets as they stood when each run started. Releases up to 1.11.0 have none. */
+  closedBets: v.optional(closedBetsSchema),
   areActionsAllowed: v.boolean(),
   revealedQuestion: v.optional(v.string()),
   shownSentences: v.pipe(v.array(v.string()), v.readonly()),
@@ -76,11 +78,11 @@ export function readRecord(workshop: string, storage: DeviceStorage): WorkshopRe
   return parsed.get(stored);
 }
 
-export const getRecordedRuns = ({ runs, asked = [], submissions }: WorkshopRecord): PlayedRun[] =>
-  listPlayedRuns(runs, asked, (key) => countBets(Object.values(submissions), key));
+export const getRecordedRuns = (record: WorkshopRecord): PlayedRun[] =>
+  listPlayedRuns(record.runs, record.asked ?? [], (key) => countRecordedBets(record, key));
 
-export const getRecordedPolls = ({ polls, submissions }: WorkshopRecord): AnsweredPoll[] =>
-  listAnsweredPolls(polls, (key) => countBets(Object.values(submissions), key));
+export const getRecordedPolls = (record: WorkshopRecord): AnsweredPoll[] =>
+  listAnsweredPolls(record.polls, (key) => countRecordedBets(record, key));
 
 const isEmptyRecord = (record: WorkshopRecord): boolean =>
   Object.keys(record.submissions).length === 0 && getRecordedRuns(record).length === 0;

@@ -7,7 +7,7 @@ import { countBets } from './scores.ts';
 
 /** The participants' bets, and the presenter's controls for a live session. */
 export function LiveControls({
-  liveStatus: { here, bets, areBetsShown, isOpen },
+  liveStatus: { here, bets, areBetsShown, isOpen, actionObstacle },
   run,
   offersVote = false,
   sendCommand,
@@ -48,7 +48,7 @@ export function LiveControls({
       )}
       <Switch
         label="Everyone may break it"
-        description="What people press on their phones affects the run on the screen."
+        description={actionObstacle ?? 'What people press on their phones affects the run on the screen.'}
         checked={isOpen}
         onChange={(next) => sendCommand({ do: 'room', wish: { do: 'letAct', isOpen: next } })}
       />

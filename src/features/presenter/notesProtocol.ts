@@ -41,6 +41,8 @@ export type LiveSessionStatus = {
   readonly areBetsShown: boolean;
   /** Whether participants may act on the presenter's run. */
   readonly isOpen: boolean;
+  /** Why they can't act now, although they may. */
+  readonly actionObstacle?: string | undefined;
   /** The participants' free-text answers. */
   readonly sentences: TextAnswers;
   /** The free-text answers that are projected. */

@@ -94,6 +94,110 @@ test('one key leads the projector, and the phones are touched only to answer', a
   );
 });
 
+test.for([
+  {
+    kind: 'bet',
+    lesson: '05-streams',
+    step: 'dotnet',
+    tally: /^[01] of 1 (was|were) right$/,
+    status: '1 of 2 have bet',
+  },
+  {
+    kind: 'vote',
+    lesson: '04-consensus',
+    step: 'idempotency-key',
+    tally: /^1 of 1 (was right|voted for it)$/,
+    status: '1 of 2 has voted',
+  },
+])(
+  'a $kind that arrives after the verdict doesn’t count, and its phone says so',
+  async ({ kind, lesson, step, tally, status }, { room }) => {
+    const network = await room.startProxy();
+    const projector = await room.openPresenter(PROJECTOR);
+    const [phone, latePhone] = [await room.openParticipant(), await room.open(network.url)];
+    await projector.getByRole('dialog').getByText('2 here').waitFor();
+    await projector.keyboard.press('Escape');
+    await projector.evaluate((hash) => location.assign(hash), `#/learn/${lesson}?step=${step}`);
+    if (kind === 'bet') await pressPageDown(projector, 'Place your bet');
+    await answers(phone).first().tap();
+    await projector.getByText(status).waitFor();
+    await answers(latePhone).last().waitFor();
+    await waitForIdle(latePhone);
+    network.cut();
+    await primaryButton(projector).getByText(/^Run /).click();
+    await speedUpPlayback(projector);
+    await panel(projector).getByText(tally).waitFor();
+    await answers(latePhone).last().tap();
+    network.restore();
+    await latePhone.getByText('too late to count').waitFor();
+    await waitForIdle(projector);
+    await expectInView(panel(projector).getByText(tally));
+
+    // Going back doesn't open the question, until the trainer asks again.
+    await projector.keyboard.press('PageUp');
+    if (kind === 'bet') await pressPageDown(projector, 'Place your bet');
+    await phone.getByText('This question is closed.').waitFor();
+    await projector.getByText(status).waitFor();
+    await button(projector, 'Ask again').click();
+    await projector.getByText(/^2 of 2 have/).waitFor();
+    await latePhone.getByText(`Your ${kind} is in.`).waitFor();
+  },
+);
+
+test('“Everyone may break it” says why it has no effect on a comparison', async ({ room }) => {
+  const { projector, openStep } = await openRoom(room);
+  const notes = await room.openNotes();
+  await openStep('slow-worker', '02-sharing-work');
+  await notes.getByRole('switch', { name: 'Everyone may break it' }).click();
+  await notes.getByText('can’t break a comparison').waitFor();
+  await button(projector, '2 here').click();
+  await expectInView(projector.getByRole('dialog').getByText('can’t break a comparison'));
+});
+
+test('typed texts survive a reload and a lost connection, and count as sent only once they are', async ({ room }) => {
+  const network = await room.startProxy();
+  const projector = await room.openPresenter(PROJECTOR);
+  const phone = await room.open(network.url);
+  await phone.getByRole('textbox').fill('Ada');
+  await projector.getByRole('combobox', { name: 'Length' }).selectOption('own');
+  await projector.getByRole('textbox', { name: 'Your plan’s link' }).fill('#/workshop/3/45');
+  await projector.reload();
+  await button(projector, '1 here').dispatchEvent('click');
+  expect(await projector.getByRole('textbox', { name: 'Your plan’s link' }).inputValue()).toBe('#/workshop/3/45');
+  await projector.keyboard.press('Escape');
+  await projector.evaluate(() => location.assign('#/learn/05-streams?step=your-consumer'));
+  await phone.getByText('The workshop has begun.').waitFor();
+  await phone.reload();
+  expect(await phone.getByRole('textbox', { name: /^Your name/ }).inputValue()).toBe('Ada');
+  await button(phone, 'Save').tap();
+
+  await panel(phone).getByRole('textbox').fill('A lost\npayment.');
+  await waitForIdle(phone);
+  network.cut();
+  await primaryButton(phone).tap();
+  await primaryButton(phone).getByText('Sending').waitFor();
+  network.restore();
+  await primaryButton(phone).getByText('Sent', { exact: true }).waitFor();
+  await projector.getByText('1 of 1 have written').waitFor();
+  await phone.reload();
+  await primaryButton(phone).getByText('Sent', { exact: true }).waitFor();
+  expect(await panel(phone).getByRole('textbox').inputValue()).toBe('A lost\npayment.');
+});
+
+test('a participant is told while typing that the browser can’t save their name', async ({ room }) => {
+  const phone = await room.openParticipant();
+  await phone.getByRole('textbox').waitFor();
+  await phone.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('', 'QuotaExceededError');
+    };
+  });
+  await phone.getByRole('textbox').fill('Ada');
+  await expectInView(phone.getByRole('alert'));
+  await button(phone, 'Save').tap();
+  expect(await phone.getByRole('textbox').inputValue()).toBe('Ada');
+});
+
 test('a follower sees a program’s checks and dock, and can scroll everything out from behind them', async ({
   room,
 }) => {

@@ -25,7 +25,7 @@ function join(workshop: string) {
     storage: browserStorage,
     async post(_, message) {
       sent.push(message);
-      return { status: 200, reply: { name: 'Ada', waitMs: 0 } };
+      return { status: 200, reply: { id: 'phone', name: 'Ada', waitMs: 0 } };
     },
     onName() {},
   });

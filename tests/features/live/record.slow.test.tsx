@@ -219,6 +219,45 @@ test('a changed bet replaces the old one, also across a restart', async () => {
   expect(page.match(/\d bet on it/g)).toEqual(['2 bet on it', '1 bet on it']);
 });
 
+test('a bet that arrives after its run has started never counts, whatever restarts', async () => {
+  const ask = getQuestionKey(RUNS[0]!);
+  const room = createRoom();
+  const { projector, phones } = room;
+  const bet = async (phone: number, place: number) => {
+    phones[phone]!.client.submit({ bet: { ask, place } });
+    await room.settle();
+  };
+  const getBets = () => getRecordedRuns(projector.client.read())[0]!.bets;
+  projector.client.recordRun(RUNS[0]!, { opened: '#/play?s=naive' }, true);
+  await bet(0, 0);
+  projector.client.recordBettingStatus(ask, 'closed');
+  await bet(1, 1);
+  expect(getBets()).toEqual([1]);
+
+  // The trainer goes back before the verdict.
+  projector.client.recordBettingStatus(ask, 'open');
+  expect(getBets()).toEqual([1, 1]);
+
+  for (const status of ['closed', 'answered', 'open'] as const) projector.client.recordBettingStatus(ask, status);
+  await bet(0, 1);
+  await bet(2, 1);
+  room.killServer();
+  projector.reload();
+  room.startServer();
+  await room.settle();
+  expect(getBets()).toEqual([1, 1]);
+});
+
+test('a rehearsal without bets leaves the question open', async () => {
+  const ask = getQuestionKey(RUNS[0]!);
+  const { projector, phones, settle } = createRoom();
+  projector.client.recordRun(RUNS[0]!, { opened: '#/play?s=naive' }, true);
+  for (const status of ['answered', 'open'] as const) projector.client.recordBettingStatus(ask, status);
+  phones[0]!.client.submit({ bet: { ask, place: 0 } });
+  await settle();
+  expect(getRecordedRuns(projector.client.read())[0]!.bets).toEqual([1]);
+});
+
 test('the saved page keeps goals and votes across a restart, and apart from the bets', async () => {
   const step = { kind: 'fix', id: 'retries', preset: 'at-least-once', title: '', minutes: 1 } as const;
   const [goal, choice] = [getGoalPoll(step, duplicateAJob), getChoicePoll(step, doEachJobOnce)];

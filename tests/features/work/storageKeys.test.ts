@@ -6,7 +6,7 @@ import { findEntryKind } from '../../../src/features/work/entries.ts';
 
 const LEFT_OUT = {
   'a room’s keys and records':
-    'lead lead.x notes phone joined detached nameDraft played said position.x record.x hands.x',
+    'lead lead.x notes phone joined detached nameDraft planDraft played said position.x record.x hands.x',
   'this device’s settings': 'theme singleKeys codeWidth stack author lessonOrder chosenDare.x',
   'one tab’s state':
     'tabId fileTab fileTab.program steps unload entry.x setup tab.x dare.x ownActions goal projected build.wall unsent.x',

@@ -98,14 +98,20 @@ liveTest('a plan that is pasted into the join dialog reaches the phones and the 
   expect(getQuery(phone).get('lang')).toBe('csharp');
 });
 
-test('a clicker shows each level of a step, although the screen’s code passes none', async ({ open }) => {
-  const { page } = await open(`${WORKSHOP}?steps=build,recap&theme=projector`, PROJECTOR);
-  await primaryButton(page).getByText('Next: Poison').waitFor();
-  await page.keyboard.press('PageDown');
-  await page.getByRole('navigation', { name: 'Levels' }).locator('[aria-current]', { hasText: 'Poison' }).waitFor();
+async function clickThroughLevels(page: Page): Promise<void> {
+  for (const title of ['Poison', 'Outage']) {
+    await primaryButton(page).getByText(`Next: ${title}`).waitFor();
+    await page.keyboard.press('PageDown');
+    await page.getByRole('navigation', { name: 'Levels' }).locator('[aria-current]', { hasText: title }).waitFor();
+  }
   await primaryButton(page).getByText('Next', { exact: true }).waitFor();
   await page.keyboard.press('PageDown');
   await expectPlace(page, '2 of 2');
+}
+
+test('a clicker shows each level of a step, although the screen’s code passes none', async ({ open }) => {
+  const { page } = await open(`${WORKSHOP}?steps=build,recap&theme=projector`, PROJECTOR);
+  await clickThroughLevels(page);
 });
 
 test('a clicker opens the next level once the screen’s code passes one, and then the next step', async ({ open }) => {
@@ -113,10 +119,6 @@ test('a clicker opens the next level once the screen’s code passes one, and th
   await page.getByRole('textbox', { name: 'Your program' }).press('ControlOrMeta+a');
   await page.keyboard.insertText(worker.levels[0]!.solution);
   await button(page, 'Run$').click();
-  await primaryButton(page).getByText('Next: Poison').waitFor();
-  await page.keyboard.press('PageDown');
-  await page.getByRole('navigation', { name: 'Levels' }).locator('[aria-current]', { hasText: 'Poison' }).waitFor();
-  await primaryButton(page).getByText('Next', { exact: true }).waitFor();
-  await page.keyboard.press('PageDown');
-  await expectPlace(page, '2 of 2');
+  await button(page, 'Skip$').waitFor();
+  await clickThroughLevels(page);
 });

@@ -208,7 +208,7 @@ function ActionStatus() {
     const timer = setTimeout(rerender, COUNTDOWN_INTERVAL_MS);
     return () => clearTimeout(timer);
   });
-  if (waitSeconds > 0) return `${lastAction || 'Done.'} Your next turn is in ${waitSeconds} s.`;
+  if (waitSeconds > 0) return `${lastAction} Your next turn is in ${waitSeconds} s.`.trim();
   return lastAction || `You are ${name}. ${isPlaying ? 'Break it!' : 'Break it once the run plays.'}`;
 }
 

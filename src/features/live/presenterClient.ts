@@ -275,7 +275,10 @@ export function createPresenterClient(
   function sendQuestion(state: SessionState, place: PresenterLocation | undefined): void {
     ask = getAskedKey(state.opened);
     const isUnchanged = place?.phase === 'verdict' && hasBet(state.opened, state.scenario);
-    const status = place && findBettingStatus(place, { hasBegun: hasBegun(state), isUnchanged });
+    // Another browser that takes over has no bets until the server's first update.
+    const knowsBets = serverId !== '' || store.getState().submissions.length > 0;
+    const run = { hasBegun: hasBegun(state), isUnchanged };
+    const status = knowsBets && place !== undefined ? findBettingStatus(place, run) : undefined;
     if (`${ask} ${status}` === sentAsk) return;
     sentAsk = `${ask} ${status}`;
     if (status !== undefined && !store.getState().isReplaced) recorder.recordBettingStatus(ask, status);
@@ -429,7 +432,9 @@ export function createPresenterClient(
       // A restarted server has lost its state.
       if (serverId !== '') resendAll();
     }
+    const isFirstUpdate = serverId === '';
     serverId = currentServerId;
+    if (isFirstUpdate) sync();
     applyActions(presses ?? []);
   }
 

@@ -119,6 +119,7 @@ test.for([
     await projector.keyboard.press('Escape');
     await projector.evaluate((hash) => location.assign(hash), `#/learn/${lesson}?step=${step}`);
     if (kind === 'bet') await pressPageDown(projector, 'Place your bet');
+    await phone.getByText(kind === 'bet' ? 'Place your bet.' : 'Vote for a fix.').waitFor();
     await answers(phone).first().tap();
     await projector.getByText(status).waitFor();
     await answers(latePhone).last().waitFor();

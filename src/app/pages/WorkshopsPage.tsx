@@ -52,6 +52,17 @@ function WorkshopRow({ workshop, place }: { readonly workshop: Workshop; readonl
         <p className={page.label}>{`Workshop ${number} · ${title}`}</p>
         <h2>{subtitle}</h2>
         <p className={page.muted}>{about}</p>
+        {place?.plan?.steps && (
+          <p className={page.muted}>
+            You’re following a plan with selected steps.{' '}
+            <a
+              href={to.lesson(lesson, '', '', { language: place.plan.language })}
+              aria-label={`All steps of Workshop ${number}`}
+            >
+              All steps
+            </a>
+          </p>
+        )}
       </div>
       <ProgressBar
         label={place?.isFinished ? 'Finished' : progress}
@@ -61,15 +72,6 @@ function WorkshopRow({ workshop, place }: { readonly workshop: Workshop; readonl
         <LinkButton kind="primary" href={getResumeLink(workshop, place)} aria-label={`${action} Workshop ${number}`}>
           {action}
         </LinkButton>
-        {place?.plan?.steps && (
-          <a
-            className={page.link}
-            href={to.lesson(lesson, '', '', { language: place.plan.language })}
-            aria-label={`All steps of Workshop ${number}`}
-          >
-            All steps
-          </a>
-        )}
         <a className={page.link} href={to.tour(TOUR_OF_WORLD[world].name)} aria-label={`5-minute tour: ${title}`}>
           5-minute tour
         </a>

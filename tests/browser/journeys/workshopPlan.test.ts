@@ -52,7 +52,9 @@ test('a trainer ticks steps on the run sheet, and the times, the link and the QR
   await page.getByRole('img', { name: '#/workshop/1/45/csharp' }).waitFor();
 });
 
-test('a plan opens at its first step, survives moving on and a reload, and shares its progress', async ({ open }) => {
+test('a plan opens at its first step, survives moving on and a reload, and continues in the same plan', async ({
+  open,
+}) => {
   const { page } = await open(`${WORKSHOP}?steps=recap,typo,poison`);
   await expectPlace(page, '1 of 2');
   await page.locator('[data-notice]').getByText('typo').waitFor();
@@ -66,7 +68,7 @@ test('a plan opens at its first step, survives moving on and a reload, and share
   expect(getQuery(page).get('steps')).toBe('poison,recap');
   await goTo(page, '#/workshops');
   await page.getByRole('link', { name: 'Continue Workshop 1' }).click();
-  await expectPlace(page, '17 of 18');
+  await expectPlace(page, '2 of 2');
 });
 
 test('the notes of a projected plan have its steps', async ({ open }) => {

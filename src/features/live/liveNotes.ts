@@ -1,4 +1,5 @@
 import type { StoreApi } from 'zustand';
+import { stageIds } from '../../curriculum/lesson.ts';
 import type { Plan } from '../../curriculum/plan.ts';
 import { findSubmittedProgram } from '../../live-protocol/submissions.ts';
 import type { Session } from '../../playback/session.ts';
@@ -59,7 +60,8 @@ export function createLiveNotes(
 
   function openLesson(id: string, plan: Plan | undefined): void {
     const customLesson = readLessons().find(({ key }) => toCustomLessonId(key) === id);
-    if (customLesson === undefined) location.hash = to.lesson(id, '', '', plan);
+    // Without a stage, a plan would continue where the trainer has rehearsed it.
+    if (customLesson === undefined) location.hash = to.lesson(id, plan?.steps && stageIds[0], '', plan);
     else
       openCard(customLesson.lesson, { key: customLesson.key, card: 0 }).then(
         (notice) => notice && getSession()?.setState({ notice }),

@@ -4,7 +4,12 @@ import { expect, test } from 'vitest';
 import { failurePages } from '../src/app/failurePages.prepared.ts';
 import { LIVE_LIMITS } from '../src/live-protocol/limits.ts';
 import { RESTART_AFTER_VIEWING_MS, RESTART_AT_SHARE } from '../src/playback/restart.ts';
-import { MAX_ANALYSED_EVENTS, MAX_EVENTS, MAX_CAPTIONED_EVENTS, MAX_PLAYED_EVENTS } from '../src/simulation/scenarios/eventLimit.ts';
+import {
+  MAX_ANALYSED_EVENTS,
+  MAX_CAPTIONED_EVENTS,
+  MAX_EVENTS,
+  MAX_PLAYED_EVENTS,
+} from '../src/simulation/scenarios/eventLimit.ts';
 import { library } from '../src/worlds/registry/library.ts';
 import { PLAYGROUNDS } from '../src/worlds/registry/playgrounds.ts';
 import { programs } from '../src/worlds/registry/programs.ts';

@@ -123,7 +123,9 @@ test.each(HOSTILE_RULES)('contains hostile code: %s', async (_, body, outcome) =
 
 test('a rule that logs too much in a finite loop is told the limit, and that logging counts', async () => {
   const body = 'for (let line = 0; line < 1000; line++) console.log(Array(500).fill(failed.job)); return giveUp();';
-  expect(await evaluateRuleBody(engine, body)).toMatchObject({ sentence: expect.stringMatching(/1,000,000 steps\. Logging/) });
+  expect(await evaluateRuleBody(engine, body)).toMatchObject({
+    sentence: expect.stringMatching(/1,000,000 steps\. Logging/),
+  });
 });
 
 test('a rule may log 1,000 ordinary lines', async () => {

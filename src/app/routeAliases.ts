@@ -1,4 +1,5 @@
 import { splitFragment, to } from '../state/route.ts';
+import { findPlaceInPlan } from '../state/workshopProgress.ts';
 import { PLAYGROUNDS } from '../worlds/registry/playgrounds.ts';
 import { workshops } from '../worlds/registry/workshops/workshops.prepared.ts';
 
@@ -18,7 +19,7 @@ function findSectionHref(section: string | undefined, subPath: string, query: UR
       return to.failures(subPath);
     case 'workshop':
       // `WorkshopAddressPage` has the rest, so that it stays out of the first load.
-      return subPath === '' ? to.workshops : findLessonHref(subPath);
+      return subPath === '' ? to.workshops : findLessonHref(subPath, query);
     case 'play':
       // Any other key belongs to a link that has lost its scenario, which the player explains.
       return subPath === '' && [...query.keys()].every((key) => key === 'theme') ? to.playground : undefined;
@@ -34,9 +35,11 @@ function findSectionHref(section: string | undefined, subPath: string, query: UR
 
 const toSlug = (name: string): string => name.toLowerCase().replaceAll(' ', '-');
 
-function findLessonHref(slug: string): string | undefined {
+function findLessonHref(slug: string, query: URLSearchParams): string | undefined {
   const found = workshops.find(({ number, title, lesson }) => [String(number), toSlug(title), lesson].includes(slug));
-  return found && to.lesson(found.lesson);
+  if (found === undefined) return undefined;
+  const place = findPlaceInPlan(found.lesson, {}, query);
+  return to.lesson(found.lesson, place?.stage, place?.step);
 }
 
 function findSetup(slug: string): string | undefined {

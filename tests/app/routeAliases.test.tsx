@@ -25,3 +25,11 @@ it.each([
   expect(result.current.page).not.toBe('unknown');
   expect(history.length).toBe(entryCount);
 });
+
+it('a workshop’s short address continues where the learner left it', () => {
+  const place = { stage: 'implement', step: 'build', isFinished: false, savedAtMs: 1 };
+  localStorage.setItem('lockstep.place.01-work-queues', JSON.stringify(place));
+  history.replaceState(null, '', '#/workshop/1');
+  renderHook(useRoute);
+  expect(location.hash).toBe('#/learn/01-work-queues?stage=implement&step=build');
+});

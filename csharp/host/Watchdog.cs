@@ -19,6 +19,8 @@ internal sealed class Watchdog(LearnerCode code)
     /// <summary>CPU time, so that a busy machine can't fail a right program.</summary>
     private static readonly TimeSpan MaxCpuTime = TimeSpan.FromSeconds(2);
 
+    private static string CpuLimit => $"the limit of {MaxCpuTime.TotalSeconds} s of CPU time";
+
     private volatile Step? _step;
 
     public void BeginStep() => _step = new Step(Thread.CurrentThread);
@@ -87,10 +89,10 @@ internal sealed class Watchdog(LearnerCode code)
         Thread.Sleep(PollInterval);
         if (BusyLoops.ListLines(code) is [var line])
         {
-            Protocol.Refuse("A loop never lets time pass. It may be this one, because it has no `await`.", line);
+            Protocol.Refuse($"A loop never lets time pass within {CpuLimit}. It may be this one, because it has no `await`.", line);
         }
 
-        Protocol.Refuse("A loop never lets time pass. Every iteration must `await` a call or a delay.", 0);
+        Protocol.Refuse($"A loop never lets time pass within {CpuLimit}. Every iteration must `await` a call or a delay.", 0);
     }
 
     /// <summary>A thread can read only its own stack, and runs this handler when it throws.</summary>

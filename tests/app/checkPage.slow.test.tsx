@@ -196,3 +196,25 @@ it.each(['Clear', 'Reset my values'])('undoes “%s”', async (button) => {
   expect(screen.getByLabelText(FILE)).toHaveValue(toDeployment('worker', 41));
   expect(screen.getByLabelText(GRACE)).toHaveValue('77');
 });
+
+it('undoes several removals in turn', async () => {
+  await pasteAndType();
+  press('Clear');
+  fill(GRACE, '88');
+  press('Reset my values');
+  press('Undo');
+  expect(screen.getByLabelText(GRACE)).toHaveValue('88');
+  press('Undo');
+  expect(screen.getByLabelText(FILE)).toHaveValue(toDeployment('worker', 41));
+});
+
+it('doesn’t apply a value that was typed for one file to another', async () => {
+  await openPage('kubernetes');
+  choose(new File([toDeployment('orders', 41)], 'orders.yaml'));
+  await screen.findByDisplayValue('41');
+  fill(GRACE, '77');
+  choose(new File([toDeployment('billing', 42)], 'billing.yaml'));
+  await screen.findByDisplayValue('42');
+  press('Undo');
+  expect(screen.getByLabelText(GRACE)).toHaveValue('77');
+});

@@ -3,7 +3,7 @@ import { undoRemoval, useFormStore } from './formStore.ts';
 
 /** Offers to undo the form's last removal, beside the part that it emptied. */
 export function UndoRemoval({ of }: { readonly of: 'sources' | 'values' }) {
-  const removal = useFormStore((state) => state.removal);
+  const removal = useFormStore((state) => state.removals.at(-1));
   const part = removal?.removed.files === undefined ? 'values' : 'sources';
   return <UndoNotice removal={part === of ? removal : undefined} onUndo={undoRemoval} />;
 }

@@ -20,11 +20,14 @@ type Form = {
   readonly edits: readonly (SubjectRef & { readonly fields: Edits })[];
 };
 
+/** What a change has taken out of the form. */
+type Removal = { readonly message: string; readonly removed: Partial<Form> };
+
 type FormState = Form & {
   /** Why the last files were not taken. */
   readonly fileError: string | undefined;
-  /** What the last removal took out of the form. */
-  readonly removal: { readonly message: string; readonly removed: Partial<Form> } | undefined;
+  /** The last one is the first to be undone. */
+  readonly removals: readonly Removal[];
 };
 
 const NO_SOURCES = { pastedText: '', files: [], linkedSubject: undefined, selection: undefined, edits: [] } as const;
@@ -35,7 +38,7 @@ export const useFormStore = create<FormState>(() => ({
   jobTime: '',
   longestJobTime: '',
   fileError: undefined,
-  removal: undefined,
+  removals: [],
 }));
 
 const { getState, setState } = useFormStore;
@@ -51,11 +54,16 @@ export function setSources(sources: Partial<Pick<Form, 'pastedText' | 'files'>>)
   });
 }
 
-/** Overwrites a part of the form, and offers to undo that. Undoing is such a change too, so it loses nothing either. */
+/** The parts of the form that these changes would overwrite. Empty if the user has entered nothing there. */
+function listRemovals(changes: Partial<Form>, message: string): readonly Removal[] {
+  const removed = Object.fromEntries(Object.keys(changes).map((key) => [key, getState()[key as keyof Form]]));
+  return hasInput(removed) ? [{ message, removed }] : [];
+}
+
+/** Overwrites a part of the form, and offers to undo that. */
 function replaceInForm(changes: Partial<Form>, message: string): void {
-  const state = getState();
-  const removed = Object.fromEntries(Object.keys(changes).map((key) => [key, state[key as keyof Form]]));
-  setState({ ...changes, fileError: undefined, removal: hasInput(removed) ? { message, removed } : undefined });
+  const removals = [...getState().removals, ...listRemovals(changes, message)];
+  setState({ ...changes, fileError: undefined, removals });
 }
 
 const hasInput = ({ pastedText, files = [], edits = [], jobTime, longestJobTime }: Partial<Form>): boolean =>
@@ -80,8 +88,13 @@ export const resetEdits = (subject: Subject, subjects: readonly Subject[]): void
 export const showLinkedSettings = (linked: Pick<Form, 'linkedSubject' | 'jobTime' | 'longestJobTime'>): void =>
   replaceInForm({ ...NO_SOURCES, ...linked }, 'The link’s settings have replaced yours.');
 
-export const undoRemoval = (): void =>
-  replaceInForm(getState().removal!.removed, 'Your earlier input has replaced the newer one.');
+/** Whatever this overwrites comes back after the earlier removals. */
+export function undoRemoval(): void {
+  const { removals } = getState();
+  const { removed } = removals.at(-1)!;
+  const overwritten = listRemovals(removed, 'Your earlier input has replaced the newer one.');
+  setState({ ...removed, fileError: undefined, removals: [...overwritten, ...removals.slice(0, -1)] });
+}
 
 export const getEdits = (edits: Form['edits'], subject: Subject, subjects: readonly Subject[]): Edits | undefined =>
   findRecord(edits, subject, subjects)?.fields;

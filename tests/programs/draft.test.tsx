@@ -1,6 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { openProgramDraft as openDraft } from '../../src/features/programs/draft.ts';
-import { deleteVersions, MAX_MINOR_VERSIONS, MAX_VERSIONS } from '../../src/state/texts/draft.ts';
+import {
+  deleteVersions,
+  MAX_MINOR_VERSIONS,
+  MAX_VERSION_CHARACTERS,
+  MAX_VERSIONS,
+} from '../../src/state/texts/draft.ts';
 import { isTextUnsaved, readSavedText, retrySavingText } from '../../src/state/texts/savedText.ts';
 import { workerProgram as program } from '../../src/worlds/work-queue/teaching/program/program.ts';
 
@@ -141,4 +146,30 @@ test('a deleted version can be brought back', () => {
   expect(listVersions()).toEqual(['second']);
   undo();
   expect(listVersions().sort()).toEqual(['first', 'second']);
+});
+
+test('deleting a version frees its space, although newer ones still don’t fit', () => {
+  const draft = openDraft(program);
+  for (const code of ['first', 'second']) draft.replace(code);
+  refuseWrites((key) => key.endsWith('.versions'));
+  draft.replace('third');
+  deleteVersions(KEY, ({ code }) => code === 'first');
+  expect(listVersions()).toEqual(['second']);
+  expect(localStorage.getItem(`${KEY}.versions`)).toBeNull();
+});
+
+test('a long text’s versions leave room for other work', () => {
+  const draft = openDraft(program);
+  for (const letter of 'abcdefghij') draft.replace(letter.repeat(MAX_VERSION_CHARACTERS * 0.4));
+  expect(listVersions().map(([letter]) => letter)).toEqual(['i', 'h', 'g']);
+});
+
+test('code that passes again at each pause in typing doesn’t push out earlier versions', () => {
+  const draft = openDraft(program);
+  for (const code of ['earlier', CODE]) draft.replace(code);
+  for (let length = 1; length <= 2 * MAX_VERSIONS; length++) {
+    draft.edit(CODE + '/'.repeat(length));
+    draft.markRun(draft.read(), { isMinor: true });
+  }
+  expect(listVersions()).toContain('earlier');
 });

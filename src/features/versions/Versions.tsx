@@ -37,7 +37,7 @@ function listOtherVersions({ draft, hidden = [] }: Props): readonly Version[] {
   const seen = new Set([draft.read()]);
   const newestFirst = readSavedText(draft.key).versions.toSorted((a, b) => b.savedAtMs - a.savedAtMs);
   return newestFirst
-    .filter(({ code, keptFrom }) => keptFrom !== undefined || !hidden.includes(code))
+    .filter(({ code, keptFrom }) => keptFrom === 'file' || !hidden.includes(code))
     .filter(({ code }) => !seen.has(code) && seen.add(code));
 }
 

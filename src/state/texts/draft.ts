@@ -1,20 +1,29 @@
 import { requestPersistentStorage } from '../persistentStorage.ts';
-import { isTextUnsaved, readSavedText, writeSavedText } from './savedText.ts';
+import { deleteStoredVersions, isTextUnsaved, readSavedText, writeSavedText } from './savedText.ts';
 import type { Version } from './types.ts';
 
 export const MAX_VERSIONS = 50;
 export const MAX_MINOR_VERSIONS = 20;
+/** A tenth of a browser's storage, so that one long text's versions leave room for other work. */
+export const MAX_VERSION_CHARACTERS = 500_000;
 /** A keystroke that removes this many characters has removed a passage, and not a typo. */
 const MIN_PASSAGE_LENGTH = 10;
 
-/** Drops the oldest versions beyond the limits. Kept versions don't count. */
+/** Drops the oldest versions beyond the limits, and for lack of room the minor ones first. Kept versions don't count. */
 function evictOldest(versions: readonly Version[]): readonly Version[] {
   const counted = versions.filter(({ keptFrom }) => keptFrom === undefined);
-  const evicted = [
-    ...counted.filter(({ isMinor }) => !isMinor).slice(MAX_VERSIONS),
-    ...counted.filter(({ isMinor }) => isMinor).slice(MAX_MINOR_VERSIONS),
+  const candidates = [
+    ...counted.filter(({ isMinor }) => !isMinor).slice(0, MAX_VERSIONS),
+    ...counted.filter(({ isMinor }) => isMinor).slice(0, MAX_MINOR_VERSIONS),
   ];
-  return versions.filter((version) => !evicted.includes(version));
+  const fitting = new Set<Version>();
+  let characters = 0;
+  for (const version of candidates) {
+    if (characters > MAX_VERSION_CHARACTERS) break;
+    fitting.add(version);
+    characters += version.code.length;
+  }
+  return versions.filter((version) => version.keptFrom !== undefined || fitting.has(version));
 }
 
 const findVersion = (versions: readonly Version[], wanted: string): Version | undefined =>
@@ -55,7 +64,7 @@ export function openDraft({ key, provided = [], link }: DraftOptions) {
   const isOfThisLink = ({ linkEntry }: Version) => link !== undefined && linkEntry === link.entry;
   const isOwn = (code: string | undefined): code is string =>
     code !== undefined && code.trim() !== '' && !provided.includes(code);
-  /** What the user has last typed here, unless it has run since. */
+  /** What the user has last typed here. */
   let lastTyped: string | undefined;
   let lastReplacement: { readonly before: string | undefined; readonly after: string | undefined } | undefined;
 
@@ -115,11 +124,14 @@ export function openDraft({ key, provided = [], link }: DraftOptions) {
   }
 
   /** Keeps a text that has run as a version, because any tab's next keystroke would overwrite it. */
-  function markRun(code: string): void {
-    lastTyped = undefined;
+  function markRun(code: string, { isMinor }: Pick<Version, 'isMinor'> = {}): void {
     const saved = readSavedText(key);
-    if (!isOwn(code) || code === link?.code || findVersion(saved.versions, code)?.wasRun) return;
-    writeSavedText(key, { ...saved, versions: evictOldest(addVersion(saved.versions, { code, wasRun: true })) });
+    const listed = findVersion(saved.versions, code);
+    if (!isOwn(code) || code === link?.code || (listed?.wasRun && !listed.isMinor)) return;
+    writeSavedText(key, {
+      ...saved,
+      versions: evictOldest(addVersion(saved.versions, { code, wasRun: true, isMinor })),
+    });
   }
 
   /** Makes a link's text the user's draft. It evicts no version. */
@@ -149,6 +161,7 @@ export function getDraft(key: string): Draft {
 export function deleteVersions(key: string, matches: (version: Version) => boolean): () => void {
   const { code, versions } = readSavedText(key);
   const deleted = versions.filter(matches);
+  deleteStoredVersions(key, matches);
   writeSavedText(key, { code, versions: versions.filter((version) => !deleted.includes(version)) });
   return () => {
     const saved = readSavedText(key);

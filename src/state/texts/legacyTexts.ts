@@ -22,7 +22,7 @@ function findOwnLesson(item: unknown): KeyedText | undefined {
 }
 
 function findRule(key: string, { code, before }: { readonly [field: string]: unknown }): KeyedText | undefined {
-  const versions = isString(before) ? [{ code: before, savedAtMs: 0 }] : [];
+  const versions = isString(before) ? [{ code: before, savedAtMs: 0, keptFrom: 'backup' as const }] : [];
   return isString(code) || versions.length > 0
     ? [key, { code: isString(code) ? code : undefined, versions }]
     : undefined;

@@ -61,6 +61,12 @@ export function writeSavedText(key: string, text: SavedText): void {
   });
 }
 
+/** It frees space even if the tab's other changes still don't fit. */
+export function deleteStoredVersions(key: string, matches: (version: Version) => boolean): void {
+  const others = readStoredText(key).versions.filter((version) => !matches(version));
+  tryWriteStored(`${key}.versions`, others.length > 0 ? others : undefined);
+}
+
 /** If the storage still refuses, this renews the backup, which a new history entry lacks. */
 export function retrySavingText(key: string): void {
   if (isTextUnsaved(key)) writeSavedText(key, readSavedText(key));

@@ -4,12 +4,12 @@ export type Version = {
   /** 0 if it isn't known. */
   readonly savedAtMs: number;
   readonly wasRun?: true;
-  /** Saved because a keystroke removed a passage. These have their own limit, so that they never push out the others. */
+  /** Saved in the middle of typing. These have their own limit, so that they never push out the others. */
   readonly isMinor?: true | undefined;
   /** Set for the edits to a link's code: the history entry in which they were made. */
   readonly linkEntry?: string;
-  /** Set if it stays until the user deletes it: it came in a work file, or made way for a link's code. */
-  readonly keptFrom?: 'file' | 'adoption';
+  /** Set if it stays until the user deletes it: it came in a work file, made way for a link's code, or was a rule's one backup. */
+  readonly keptFrom?: 'file' | 'adoption' | 'backup';
 };
 
 /** The newest version is first, except that a work file's come last. `code` is undefined until the first edit, and after a removal. */

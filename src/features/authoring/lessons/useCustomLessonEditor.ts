@@ -11,6 +11,7 @@ import {
   saveLesson,
 } from '../../../state/savedLessons.ts';
 import { useStored } from '../../../state/storage.ts';
+import { isTextUnsaved } from '../../../state/texts/savedText.ts';
 import { useSessionStore } from '../../session/useSession.ts';
 import { getAttribution } from '../authorName.ts';
 import { openCard } from './customCards.ts';
@@ -78,10 +79,12 @@ export function useCustomLessonEditor(): CustomLessonEditor {
     lesson: { ...getAttribution(), ...(lesson ?? { title: 'My lesson', cards: [] }), ...changes, format: 1 },
   });
   const deleteCurrent = () => {
-    getLessonDraft(current!.key).replace(undefined);
+    const draft = getLessonDraft(current!.key);
+    draft.replace(undefined);
     // Don't switch to another lesson.
     select(current!.key);
-    setStatus(`“${lesson!.title}” is deleted.`);
+    const scope = isTextUnsaved(draft.key) ? ' in this tab only, because the browser’s storage is full or blocked' : '';
+    setStatus(`“${lesson!.title}” is deleted${scope}.`);
   };
   const changeCards: CustomLessonEditor['changeCards'] = (cards, cardIndex, statusMessage) => {
     if (cards.length > MAX_CARDS) {

@@ -3,6 +3,7 @@ import { createDecisionReader, type Decision } from '../../playback/lastDecision
 import { MICROS_PER_MS } from '../../simulation/kernel/time.ts';
 import type { Address, Micros } from '../../simulation/kernel/types.ts';
 import { formatDuration } from '../../ui/index.ts';
+import { beginWork } from '../../utils/pendingWork.ts';
 import { getStepRules } from '../session/steps/stepActions.ts';
 import { useStepOnCard, useStepStore } from '../session/steps/stepStore.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
@@ -26,7 +27,10 @@ export function LastDecision({ address, nowMicros }: { readonly address: Address
   const [, searchOn] = useReducer((count: number) => count + 1, 0);
   const result = read();
   const isSearching = result === 'searching';
-  const gapMs = useSession(({ playing }) => (playing ? PLAYING_SEARCH_GAP_MS : SEARCH_GAP_MS));
+  const isPlaying = useSession(({ playing }) => playing);
+  const gapMs = isPlaying ? PLAYING_SEARCH_GAP_MS : SEARCH_GAP_MS;
+  // During playback, the search may never end.
+  useEffect(() => (isSearching && !isPlaying ? beginWork('replay') : undefined), [isSearching, isPlaying]);
   useEffect(() => {
     if (!isSearching) return;
     const timer = setInterval(searchOn, gapMs);

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import LogImportDialog from '../features/log-import/LogImportDialog.tsx';
 import { openFile, readLogFile } from '../features/share/openFile.ts';
 import { asSentence } from '../simulation/scenarios/validation.ts';
+import { useLastLogFile } from '../state/importedLogStore.ts';
 import type { LogFile } from '../state/logFile.ts';
 import { Dialog } from '../ui/index.ts';
 
@@ -16,7 +17,10 @@ export default function FileImport({ file, onClose }: { readonly file: File; rea
     const read = async () => {
       const log = await readLogFile(file);
       if (isCancelled) return;
-      if (log) return setImportedLog(log);
+      if (log) {
+        useLastLogFile.setState({ file });
+        return setImportedLog(log);
+      }
       const message = await openFile(file);
       if (!isCancelled) setError(message && asSentence(message));
     };

@@ -98,6 +98,8 @@ export function NumberField({
               // A refused text stays, so that it can be corrected.
               if (!isInvalid) commit();
             } else if (event.key === 'Escape' && draft !== undefined) {
+              // It drops only the draft, and doesn't close a dialog around the field too.
+              event.preventDefault();
               event.stopPropagation();
               setDraft(undefined);
             } else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {

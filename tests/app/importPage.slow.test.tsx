@@ -40,6 +40,13 @@ describe('a file that is dropped on a log’s report', () => {
     expect(getNamesSwitch()).toBeChecked();
   }
 
+  it('comes back with its corrections after the report was closed', async () => {
+    await openAndCorrect(createLog('closed', 3));
+    fireEvent.click(screen.getByRole('button', { name: 'Close' }));
+    fireEvent.click(screen.getByRole('button', { name: 'Back to your log' }));
+    expect(await findWorkers()).toHaveDisplayValue('7');
+  });
+
   it('starts afresh if it is another log', async () => {
     await openAndCorrect(createLog('first', 3));
     fireEvent.change(screen.getByLabelText('What finished_at means'), { target: { value: '' } });

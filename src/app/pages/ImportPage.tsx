@@ -1,5 +1,6 @@
 import { useRef } from 'react';
 import { ExportQueries } from '../../features/log-import/ExportQueries.tsx';
+import { useLastLogFile } from '../../state/importedLogStore.ts';
 import { to } from '../../state/route.ts';
 import { Button, LinkButton } from '../../ui/index.ts';
 import { IMPORTED_LOG_PRESET } from '../../worlds/registry/worldIndex.ts';
@@ -9,6 +10,7 @@ import page from './page.module.css';
 /** Opens the log of a real queue, or a scenario file, and shows the commands that export such a log. */
 export function ImportPage() {
   const { dialog, openFile } = useDroppedFile();
+  const lastLog = useLastLogFile((state) => state.file);
   const input = useRef<HTMLInputElement>(null);
   return (
     <article className={page.page}>
@@ -25,6 +27,11 @@ export function ImportPage() {
         <LinkButton size="large" href={to.play(IMPORTED_LOG_PRESET)}>
           See an example
         </LinkButton>
+        {lastLog && (
+          <Button size="large" onClick={() => openFile(lastLog)} title={lastLog.name}>
+            Back to your log
+          </Button>
+        )}
         <p className={page.muted}>Or drop the file on this page.</p>
         <input
           ref={input}

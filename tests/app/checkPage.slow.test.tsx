@@ -154,6 +154,7 @@ it.each([
   new File([new Uint8Array([0x25, 0x50, 0x44, 0x46, 0, 1])], 'manual.pdf'),
   new File(['#'.repeat(1_100_000)], 'large.yaml'),
   new File(['{ "a": [1, '], 'cut-off.json'),
+  new File(['hello world'], 'notes.txt'),
 ])('says why it refuses $name, and changes nothing else', async (file) => {
   await pasteAndType();
   choose(new File([toDeployment('web', 5)], 'web.yaml'));

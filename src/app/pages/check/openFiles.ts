@@ -4,8 +4,9 @@ import {
   MAX_CONFIG_BYTES,
   MAX_CONFIG_FILES,
   refuseFile,
+  refuseNothing,
 } from '../../../config-check/reader/decode.ts';
-import { findStackCheck } from '../../../config-check/stacks.ts';
+import { findStackCheck, STACK_CHECKS } from '../../../config-check/stacks.ts';
 import { holdsWork, openWorkFile } from '../../../features/work/lazyWork.ts';
 import { splitFragment } from '../../../state/route.ts';
 import { type OpenedFile, replaceFiles, setSources, useFormStore } from './formStore.ts';
@@ -54,8 +55,16 @@ export async function openFiles(files: readonly File[], kept: readonly OpenedFil
   if (refusals.length === opened.length) return reject(refusals.join(' '));
   const all = opened.reduce(addFile, kept);
   if (all.length > MAX_CONFIG_FILES) return rejectCount(all.length);
-  if (kept.length === 0) replaceFiles(all);
-  else setSources({ files: all });
+  if (kept.length > 0) return setSources({ files: all });
+  // Files without anything to check may still help later ones, but they don't replace any.
+  const reading = reader.readSubjects(
+    all.map(({ content }) => content),
+    STACK_CHECKS,
+    stack,
+  );
+  if (reading.subjects.length > 0 || useFormStore.getState().files.length === 0) return replaceFiles(all);
+  const names = all.map(({ name }) => name);
+  reject((reading.refusals[0] ?? refuseNothing(names, stack, 'use “Add …”, or press “Clear” first.')).sentence);
 }
 
 export function openDroppedFiles({ files, items }: DataTransfer): void {

@@ -25,11 +25,16 @@ export function subscribeToWorkshopWork(listener: () => void): () => void {
 /** Tells the open workshop, if there is one, that the learner is working in it. */
 export const reportWork = (): void => onWorkshopWork?.();
 
-/** Like `writeStored`, for a rule, a slider or a written answer. */
-export function saveWork(key: string, value: unknown): void {
+/** Call it before saving a rule's results, a slider or a written answer under this key. */
+export function noteWork(key: string): void {
   const beginsOutside = onWorkshopWork === undefined && readStored(key, isPresent) === undefined;
   if (beginsOutside) writeStored(OUTSIDE_KEYS_KEY, [...new Set([...readOutsideKeys(), key])]);
   reportWork();
+}
+
+/** Like `writeStored`, for a rule's results or a slider. */
+export function saveWork(key: string, value: unknown): void {
+  noteWork(key);
   writeStored(key, value);
 }
 

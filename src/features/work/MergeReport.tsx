@@ -24,6 +24,7 @@ const NOUNS: { readonly [Kind in EntryKind]: Noun | undefined } = {
   outsideWorkshops: undefined,
   bet: ['bet'],
   choice: ['chosen fix', 'chosen fixes'],
+  guessVersions: ['version of a written answer', 'versions of written answers'],
   guess: ['written answer'],
   chosen: ['set of sliders', 'sets of sliders'],
   dares: ['solved dare'],

@@ -3,6 +3,7 @@ import { stageIds } from '../../curriculum/lesson.ts';
 import { checkLesson } from '../../simulation/scenarios/customLesson.ts';
 import { plainCopy } from '../../simulation/scenarios/plainCopy.ts';
 import { MAX_OWN_TESTS, MAX_TEST_SENTENCE_LENGTH } from '../../state/ownTests.ts';
+import { getCodeKey } from '../../state/texts/textKeys.ts';
 import type { SavedText } from '../../state/texts/types.ts';
 import { isObject, tryParseJson } from '../../utils/values.ts';
 import { programList } from '../../worlds/registry/workshops/programList.prepared.ts';
@@ -108,6 +109,7 @@ export const ENTRY_KINDS = {
   outsideWorkshops: define('outsideWorkshops', 'a list of keys', v.array(id)),
   bet: define(`bet\\.${ID}`, 'an answer’s number', index),
   choice: define(`choice\\.${ID}`, 'a list of answers’ numbers', v.array(index)),
+  guessVersions: define(`guess\\.${ID}\\.versions`, VERSIONS, versionList(text)),
   guess: define(`guess\\.${ID}`, 'a written answer', text),
   chosen: define(
     `chosen\\.${ID}`,
@@ -151,7 +153,7 @@ export function parseEntry(key: string, value: unknown): Entry | undefined {
 
 /** A text's storage keys, with their values. */
 export const toTextValues = (key: string, { code, versions }: SavedText): readonly (readonly [string, unknown])[] => [
-  ...(code === undefined ? [] : [[`${key}.code`, code] as const]),
+  ...(code === undefined ? [] : [[getCodeKey(key), code] as const]),
   ...(versions.length === 0 ? [] : [[`${key}.versions`, versions] as const]),
 ];
 

@@ -82,6 +82,7 @@ class Merge {
         return this.addCode(kind, key, value);
       case 'versions':
       case 'ruleVersions':
+      case 'guessVersions':
         return this.addVersions(kind, findTextKey(key)!, value);
       case 'lessonCode':
         return this.addOwnLesson(findTextKey(key)!, value);

@@ -17,6 +17,7 @@ const FIRST_VERSIONS: { readonly [Kind in EntryKind]?: number } = {
   tours: 3,
   ruleCode: 4,
   ruleVersions: 4,
+  guessVersions: 4,
   lessonCode: 4,
   lessonVersions: 4,
 };

@@ -57,13 +57,13 @@ export type DraftOptions = {
 export type Draft = ReturnType<typeof openDraft>;
 
 /**
- * The one way to change a text that the user writes: a program, a rule or a lesson. Whatever it overwrites becomes a
+ * The one way to change a text that the user writes: a program, a rule, a lesson or an answer. Whatever it overwrites becomes a
  * version, unless the user has only typed on from there.
  */
 export function openDraft({ key, provided = [], link }: DraftOptions) {
   const isOfThisLink = ({ linkEntry }: Version) => link !== undefined && linkEntry === link.entry;
   const isOwn = (code: string | undefined): code is string =>
-    code !== undefined && code.trim() !== '' && !provided.includes(code);
+    code !== undefined && code.trim().length > 1 && !provided.includes(code);
   /** What the user has last typed here. */
   let lastTyped: string | undefined;
   let lastReplacement: { readonly before: string | undefined; readonly after: string | undefined } | undefined;

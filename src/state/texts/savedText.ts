@@ -2,7 +2,7 @@ import { isObject, isSameList } from '../../utils/values.ts';
 import { batchStorageChanges, isString, listStoredKeys, readStored, tryWriteStored } from '../storage.ts';
 import { listLegacyTextKeys, readLegacyText, removeLegacyText } from './legacyTexts.ts';
 import { listBackupKeys, readBackup, writeBackup } from './tabBackup.ts';
-import { findTextKey } from './textKeys.ts';
+import { findTextKey, getCodeKey } from './textKeys.ts';
 import type { SavedText, Version } from './types.ts';
 
 /* A text and its versions in `localStorage`, with a backup in the tab if that is full or blocked. */
@@ -17,7 +17,7 @@ const isSavedText = (value: unknown): value is SavedText =>
   value.versions.every(isVersion);
 
 const readStoredText = (key: string): SavedText => ({
-  code: readStored(`${key}.code`, isString),
+  code: readStored(getCodeKey(key), isString),
   versions: readStored(`${key}.versions`, Array.isArray)?.filter(isVersion) ?? [],
 });
 
@@ -55,7 +55,7 @@ export function writeSavedText(key: string, text: SavedText): void {
       isSameList(versions, readStoredText(key).versions) ||
       tryWriteStored(`${key}.versions`, versions.length > 0 ? versions : undefined);
     // The text is overwritten only once the versions, which may have its last copy, are safe.
-    const isSaved = areVersionsSaved && tryWriteStored(`${key}.code`, code);
+    const isSaved = areVersionsSaved && tryWriteStored(getCodeKey(key), code);
     if (isSaved) removeLegacyText(key);
     writeBackup(`${key}.unsaved`, isSaved ? undefined : text);
   });

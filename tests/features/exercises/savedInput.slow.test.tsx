@@ -56,7 +56,15 @@ it('warns when a lesson answer can’t be saved', () => {
     throw new DOMException('full', 'QuotaExceededError');
   });
   write(screen.getByRole('textbox'), 'In the queue');
-  screen.getByText(/^Your answer could not be saved in this browser/);
+  expect(screen.getByRole('alert')).toHaveTextContent('storage is full');
+  expect(screen.getByRole('textbox')).toHaveValue('In the queue');
+});
+
+it('keeps an answer that was typed over', async () => {
+  render(<Guess id="typed-over">Where is it?</Guess>);
+  for (const text of ['In the queue', 'x']) write(screen.getByRole('textbox'), text);
+  expect(localStorage.getItem('lockstep.guess.typed-over')).toBe('"x"');
+  for (const name of ['Versions', 'Restore']) await userEvent.click(screen.getByRole('button', { name }));
   expect(screen.getByRole('textbox')).toHaveValue('In the queue');
 });
 

@@ -1,7 +1,12 @@
 import { useId } from 'react';
 import { useLiveSession, usePresenter } from '../../../state/liveSession.ts';
-import { saveWork } from '../../../state/savedWork.ts';
-import { isString, readStored, useStored } from '../../../state/storage.ts';
+import { noteWork } from '../../../state/savedWork.ts';
+import { saveFile } from '../../../state/saveFile.ts';
+import { useStored } from '../../../state/storage.ts';
+import { getDraft } from '../../../state/texts/draft.ts';
+import { getGuessKey } from '../../../state/texts/textKeys.ts';
+import { UnsavedText } from '../../versions/UnsavedText.tsx';
+import { Versions } from '../../versions/Versions.tsx';
 import type { TextFieldProps } from '../lessonContext.ts';
 import { useRoom } from '../roomStore.ts';
 import styles from './parts.module.css';
@@ -9,9 +14,16 @@ import { UnsavedWarning } from './UnsavedWarning.tsx';
 
 const MAX_LENGTH = 500;
 
-const getStorageKey = (id: string) => `lockstep.guess.${id}`;
+const getGuessDraft = (id: string) => getDraft(getGuessKey(id));
 /** The user's saved answer for a text field. */
-export const readGuess = (id: string): string | undefined => readStored(getStorageKey(id), isString);
+export const readGuess = (id: string): string | undefined => getGuessDraft(id).read();
+
+function saveGuess(id: string, text: string): void {
+  const draft = getGuessDraft(id);
+  noteWork(draft.key);
+  if (text === '') draft.replace(undefined);
+  else draft.edit(text);
+}
 
 /** On a projector without a live server, the text is the room's, so it goes into the workshop's record. */
 function useGuess(id: string) {
@@ -20,17 +32,17 @@ function useGuess(id: string) {
   if (byHand)
     return {
       text: byHand.texts?.[id] ?? '',
-      storageKey: byHand.storageKey,
+      recordKey: byHand.storageKey,
       save: (text: string) => byHand.setText(id, text),
     };
-  const storageKey = getStorageKey(id);
-  return { text: own ?? '', storageKey, save: (text: string) => saveWork(storageKey, text === '' ? undefined : text) };
+  return { text: own ?? '', recordKey: undefined, save: (text: string) => saveGuess(id, text) };
 }
 
 /** A text field for the user's guess, which is saved locally and shown again by `RecalledGuess`. */
 export function Guess({ id, children }: TextFieldProps) {
   const field = useId();
-  const { text, storageKey, save } = useGuess(id);
+  const { text, recordKey, save } = useGuess(id);
+  const draft = getGuessDraft(id);
   const live = useLiveSession();
   if (live?.role === 'presenter')
     return (
@@ -44,6 +56,13 @@ export function Guess({ id, children }: TextFieldProps) {
   return (
     <div className={styles.guess}>
       <label htmlFor={field}>{children}</label>
+      {recordKey ? (
+        <UnsavedWarning storageKey={recordKey}>Your answer</UnsavedWarning>
+      ) : (
+        <UnsavedText textKey={draft.key} onDownload={() => saveFile('answer.txt', text, 'text/plain')}>
+          your answer
+        </UnsavedText>
+      )}
       <textarea
         id={field}
         data-autosaves
@@ -52,13 +71,17 @@ export function Guess({ id, children }: TextFieldProps) {
         value={text}
         onChange={({ target }) => save(target.value)}
       />
-      <UnsavedWarning storageKey={storageKey}>Your answer</UnsavedWarning>
       <p className={styles.muted}>
         {text.length >= MAX_LENGTH && (
           <span role="status">{`You’ve reached the limit of ${MAX_LENGTH} characters. `}</span>
         )}
         {live ? 'If you send it, the trainer sees it without your name.' : 'It stays on this device.'}
       </p>
+      {recordKey === undefined && (
+        <Versions draft={draft} size="small" onRestore={draft.replace}>
+          When you restore a version, your current answer is saved here too.
+        </Versions>
+      )}
       {live && <live.SendTask field={id} text={text} />}
     </div>
   );

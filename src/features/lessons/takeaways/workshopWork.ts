@@ -3,7 +3,7 @@ import { getLessonPath } from '../../../curriculum/lessonPath.ts';
 import { getReplacedRuns, getTextFields, isPlayed, type Step } from '../../../curriculum/step.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { getAnswerKey } from '../../../state/answerKeys.ts';
-import { findTextKey, getRuleKey } from '../../../state/texts/textKeys.ts';
+import { findTextKey, getGuessKey, getRuleKey } from '../../../state/texts/textKeys.ts';
 import { getForWorld } from '../../../worlds/registry/ids.ts';
 import { PLAYGROUNDS } from '../../../worlds/registry/playgrounds.ts';
 import type { Entry } from '../../work/entries.ts';
@@ -22,7 +22,7 @@ export function selectWorkshopWork(
   const steps = [...getLessonPath(content).all.values()].flatMap(({ step }) => [...getReplacedRuns(step), step]);
   const keys = new Set([
     ...steps.flatMap(listStepKeys),
-    ...steps.flatMap((step) => Object.keys(getTextFields(step)).map((field) => `lockstep.guess.${field}`)),
+    ...steps.flatMap((step) => Object.keys(getTextFields(step)).map(getGuessKey)),
     ...(workshop ? ['place', 'progress', 'chosen'].map((kind) => `lockstep.${kind}.${workshop.id}`) : []),
   ]);
   const programPrefixes = steps.flatMap((step) => (step.kind === 'program' ? `lockstep.build.${step.program}.` : []));

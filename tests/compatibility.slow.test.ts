@@ -30,8 +30,8 @@ const GUARDED_USES: { readonly [file: string]: readonly string[] } = {
   'src/app/SearchField.tsx': ['<input autocapitalize>'],
   'src/features/views/Messages/useGestures.ts': ['wheel event'],
   'src/features/stage/useStagePointer.ts': ['Navigator.vibrate'],
-  // Without it, the page still warns that only this tab has the code.
-  'src/state/savedCode.ts': ['beforeunload event'],
+  // Without it, the page still warns that only this tab has the text.
+  'src/state/texts/tabBackup.ts': ['beforeunload event'],
   'src/features/share/clip/formats.ts': ['VideoEncoder', 'VideoEncoder.isConfigSupported'],
   'src/features/share/ShareDialog.tsx': ['Navigator.share'],
   'src/features/tour/ShareTourDialog.tsx': ['Navigator.share'],

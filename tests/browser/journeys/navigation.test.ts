@@ -26,7 +26,11 @@ async function ready(page: Page): Promise<void> {
   await waitForPlayer(page);
 }
 
-const seekTo = (page: Page, ms: number) => scrubBar(page).fill(String(ms * 1_000));
+/** The timeline seeks in the next frame. Unlike `scrubTo`, this doesn't wait for the position to be saved. */
+async function seekTo(page: Page, ms: number): Promise<void> {
+  await scrubBar(page).fill(String(ms * 1_000));
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+}
 
 /** The time at which worker 2 crashed, found by clicking its row in the log. */
 async function getCrashMicros(page: Page): Promise<number> {

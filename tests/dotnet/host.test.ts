@@ -115,7 +115,7 @@ describe('during a run', () => {
     ['new AutoResetEvent(false).WaitOne();', 'blocks the thread'],
     ['await Task.Run(() => { while (time.GetTimestamp() < 1) { } });', 'never lets time pass'],
     ['while (true) await Task.Yield();', 'never lets time pass'],
-    ['for (var line = 0; line < 1000; line++) WriteLine(line);', 'limit of 200. Each logged line'],
+    ['Array.ForEach(new int[1000], number => WriteLine(number));', 'limit of 200. Each logged line'],
     ['await Task.Delay(Math.Max(0, 1));', 'Task.Delay('],
     ['Lease? lease = null; try { WriteLine(lease!.Token); } catch { }', 'is null'],
     ['await locks.TryAcquireAsync(TimeSpan.FromSeconds(5));', 'this client'],

@@ -1,0 +1,32 @@
+import { getEntryMicros } from '../playback/editableScenario.ts';
+import { getExtendedUntilMs, viewingToMicros } from '../playback/playground.ts';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
+import { DAY_MS } from '../simulation/scenarios/commands.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
+import { maxOf } from '../utils/math.ts';
+
+/** The run that a story tells. Its script has nothing after `endMicros`. */
+export type StoryRequest = {
+  readonly scenario: Scenario;
+  readonly endMicros: Micros;
+  /** The meter that *Why?* asks about. Without it, the story is about the run's worst outcome. */
+  readonly outcomeId?: string | undefined;
+};
+
+/** In viewing time. */
+const AFTERMATH_MS = 20_000;
+
+/** A story ends at the link's moment. If that isn't after the last action, it ends a while after that action. */
+export function toStoryRequest(scenario: Scenario, viewMs = 0): StoryRequest {
+  const lastMicros = maxOf([msToMicros(scenario.opensAtMs ?? 0), ...scenario.script.map(getEntryMicros)]);
+  const viewMicros = msToMicros(viewMs);
+  const endMicros = viewMicros > lastMicros ? viewMicros : lastMicros + viewingToMicros(scenario, AFTERMATH_MS);
+  return cutRun(scenario, Math.min(endMicros, msToMicros(DAY_MS)));
+}
+
+/** The run up to a moment. */
+export function cutRun(scenario: Scenario, endMicros: Micros): StoryRequest {
+  const script = scenario.script.filter((entry) => getEntryMicros(entry) <= endMicros);
+  return { scenario: { ...scenario, script, untilMs: getExtendedUntilMs(scenario, endMicros) }, endMicros };
+}

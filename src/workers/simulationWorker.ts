@@ -7,6 +7,7 @@ import { WORKER_LOAD_FAILURE } from '../ui/workerClient.ts';
 
 const HANDLERS = {
   analysis: () => import('../analysis/browserWorker.ts'),
+  story: () => import('../stories/browserWorker.ts'),
   versions: () => import('../grader/browserWorker.ts'),
   code: () => import('../grader/codeWorker.ts'),
 };

@@ -1,6 +1,7 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { ShrunkRun } from '../../analysis/worker.ts';
 import { toPlaygroundRun } from '../../forks/playgroundRun.ts';
+import { listCaseSteps } from '../../narration/caseSteps.ts';
 import type { Answer } from '../../narration/why.ts';
 import { plainText, timeLink } from '../../narration/wording.ts';
 import { findMentions } from '../../scene/mentions.ts';
@@ -23,7 +24,7 @@ import { useSession, useSessionStore } from '../session/useSession.ts';
 import type { SceneController } from '../stage/index.ts';
 import { findCaseQuestion } from './caseQuestion.ts';
 import { positionOverlay } from './positionOverlay.ts';
-import { describeActions, describeLead, listCaseSteps, listSteps } from './scoreSteps.ts';
+import { describeActions, describeLead, listSteps } from './scoreSteps.ts';
 import { TimedText } from './TimedText.tsx';
 import { TraceButton } from './TraceButton.tsx';
 import { useWhatHelps } from './useWhatHelps.ts';

@@ -1,16 +1,11 @@
 import { type Gesture, listGestures } from '../../forks/gestures.ts';
 import { listMoves } from '../../forks/help/moves.ts';
 import type { PlaygroundRun } from '../../forks/playgroundRun.ts';
+import { listCaseSteps } from '../../narration/caseSteps.ts';
 import type { Answer, WhyStep } from '../../narration/why.ts';
 import { splitTimeLinks, timeLink } from '../../narration/wording.ts';
 import type { Micros, Parameters } from '../../simulation/kernel/types.ts';
-import {
-  describeChoice,
-  type FixRow,
-  getRowParameters,
-  isSwitch,
-  readOption,
-} from '../../simulation/scenarios/fixRows.ts';
+import { describeChoice, type FixRow } from '../../simulation/scenarios/fixRows.ts';
 import { sortedJson } from '../../simulation/scenarios/json.ts';
 import { applyTerms } from '../../simulation/scenarios/terms.ts';
 import type { ScenarioEntry } from '../../simulation/scenarios/types.ts';
@@ -73,22 +68,6 @@ export function describeLead({ fixNote }: AskedScore, actions: string, steps: re
 }
 
 const listTimes = (text: string): readonly Micros[] => splitTimeLinks(text).flatMap(({ atMicros }) => atMicros ?? []);
-
-/** The steps with their background. Each control that decided something is named once, with its value at that time. */
-export function listCaseSteps(answer: Answer | undefined, rows: readonly FixRow[]): readonly WhyStep[] {
-  const named = new Set<FixRow>();
-  return (answer?.steps ?? []).map(({ background = [], settings = [], ...step }) => {
-    const clauses = settings.flatMap(({ parameter, parameters }) => {
-      const row = rows.find((candidate) => getRowParameters(candidate).includes(parameter));
-      const option = row && !named.has(row) ? readOption(row, parameters) : undefined;
-      if (row === undefined || option === undefined) return [];
-      named.add(row);
-      return `“${row.label}” was ${isSwitch(row) && !option.isUnlisted ? option.id : `set to “${option.label}”`}`;
-    });
-    const decision = clauses.length > 0 ? [`${formatList(clauses)}.`] : [];
-    return { ...step, text: [step.text, ...decision, ...background].join(' ') };
-  });
-}
 
 export function listSteps(
   { flow }: AskedScore,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { listCaseSteps } from '../../../src/features/why/scoreSteps.ts';
+import { listCaseSteps } from '../../../src/narration/caseSteps.ts';
 import { playSetup, type Step } from '../../dares/playSetup.ts';
 import { PlaygroundDriver } from '../../support/playground/driver.ts';
 import { readSteps } from './support.ts';

@@ -1,0 +1,179 @@
+import { formatMoment } from '../format/clock.ts';
+import { formatMs } from '../format/duration.ts';
+import { formatProcesses, timeLink } from '../narration/wording.ts';
+import { getCutOffSides, isClientAddress } from '../simulation/kernel/partitionSides.ts';
+import type { Json, WorldView } from '../simulation/kernel/types.ts';
+import { getSettingName, isSwitch } from '../simulation/scenarios/fixRows.ts';
+import { formatCommand, formatTarget } from '../simulation/scenarios/formatCommand.ts';
+import { formatParameterValue } from '../simulation/scenarios/formatParameter.ts';
+import { getJobNoun } from '../simulation/scenarios/names.ts';
+import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
+import { capitalize, formatList, uncapitalize } from '../utils/text.ts';
+import type { Action } from './actions.ts';
+import type { Replays } from './replays.ts';
+
+/* A story says what happened to the system, and not who did it. */
+
+/** An action as the subject of a sentence, "killing the leader", and as an event, "the leader crashed". */
+type Phrases = readonly [subject: string, event: string];
+
+const COMMANDS: { readonly [verb: string]: Phrases } = {
+  crash: ['killing {target}', '{process} crashed'],
+  restart: ['restarting {target}', '{process} restarted'],
+  stop: ['shutting down {target}', '{process} shut down'],
+  terminate: ['stopping {target}', '{process} was told to stop'],
+  pause: ['freezing {target}', '{process} froze{duration}'],
+  resume: ['waking {target}', '{process} woke up'],
+  slow: ['slowing down {target}', '{process} became {factor} times slower{duration}'],
+  unslow: ['restoring the speed of {target}', '{process} returned to normal speed'],
+  skew: ['changing the clock of {target}', 'the clock of {target} changed'],
+  wipeDisk: ['wiping the disk of {target}', 'the disk of {target} was wiped'],
+  hangDisk: ['hanging the disk of {target}', 'the disk of {target} hung{duration}'],
+  freeDisk: ['repairing the disk of {target}', 'the disk of {target} recovered'],
+  partition: ['cutting off {side}', 'a network partition cut off {side}'],
+  heal: ['repairing the network', 'the network recovered'],
+  cut: ['cutting the link between {from} and {to}', 'the link between {from} and {to} broke'],
+  cuts: ['cutting several links', 'several links broke'],
+  slowLink: ['slowing down the link between {from} and {to}', 'the link between {from} and {to} slowed down'],
+  mend: ['repairing the link between {from} and {to}', 'the link between {from} and {to} recovered'],
+  drop: ['losing {message}', 'the network lost {message}'],
+  awaitedDrop: ['losing {message}', 'the network was set to lose {message}'],
+  delay: ['delaying {message}', '{message} was delayed'],
+  outage: ['the outage', 'an outage began'],
+  recover: ['ending the outage', 'the outage ended'],
+  redrive: ['the redrive', 'the dead letters went back to the queue'],
+  submit: ['an extra job', 'an extra job arrived'],
+  bulkImport: ['importing {count} jobs', 'an import of {count} jobs began'],
+  deploy: ['the deploy', 'a deploy began'],
+  failover: ['the failover', 'the database failed over'],
+};
+
+const listAdded = (value: Json | undefined, before: Json | undefined): readonly number[] =>
+  (value as readonly number[]).filter((id) => !(before as readonly number[]).includes(id));
+
+/** The settings behind the playgrounds' buttons. */
+function findSettingPhrases(
+  { parameter, value }: ScenarioEntry,
+  { before }: Action,
+  noun: string,
+): Phrases | undefined {
+  if (parameter === 'poisonMended' && value === true) return ['fixing the bug', 'the bug was fixed'];
+  if (parameter !== 'brokenWorkers' && parameter !== 'poisonItems') return undefined;
+  const name = (kind: string, ids: readonly number[]) => `${kind}${ids.length > 1 ? 's' : ''} ${formatList(ids)}`;
+  const added = listAdded(value, before[parameter]);
+  const removed = listAdded(before[parameter], value);
+  if (parameter === 'poisonItems')
+    return added.length > 0
+      ? [`poisoning ${name(noun, added)}`, `${name(noun, added)} became a poison message`]
+      : undefined;
+  if (added.length > 0) return [`breaking ${name('worker', added)}`, `${name('worker', added)} broke`];
+  if (removed.length === 0) return undefined;
+  return [`repairing ${name('worker', removed)}`, `${name('worker', removed)} recovered`];
+}
+
+function getSettingPhrases(replays: Replays, action: Action, entry: ScenarioEntry): Phrases {
+  const { world } = replays.run;
+  const { row, option, slider, value, before, isBrief } = action;
+  if (row && option && isSwitch(row) && !option.isUnlisted)
+    return [`switching ${option.id} “${row.label}”`, `“${row.label}” was switched ${option.id}`];
+  if (row && option)
+    return [`choosing “${getSettingName({ row, option })}”`, `“${row.label}” was set to “${option.label}”`];
+  if (slider) {
+    const view = replays.viewBefore(action.atMicros);
+    const [from, to] = [slider.readSetting!(before), value!];
+    const name = `the ${slider.isCapacity ? 'number of ' : ''}${uncapitalize(slider.label)}`;
+    const range = `from ${slider.format(from, view)} to ${slider.format(to, view)}`;
+    return [
+      `${to > from ? 'raising' : 'lowering'} ${name} to ${slider.format(to, view)}`,
+      `${name} ${to > from ? 'rose' : 'fell'} ${range}`,
+    ];
+  }
+  const parameter = world.parameters.find(({ name }) => name === entry.parameter)!;
+  const label = `“${row?.label ?? parameter.label}”`;
+  if (isBrief) return [`briefly changing ${label}`, `${label} changed briefly`];
+  const to = row ? '' : ` to ${formatParameterValue(parameter, entry.value!)}`;
+  return findSettingPhrases(entry, action, getJobNoun(world)) ?? [`changing ${label}${to}`, `${label} changed${to}`];
+}
+
+function getVerb(entry: ScenarioEntry, { entries }: Action): string {
+  if (entry.do === 'slow' && entry.factor === 1) return 'unslow';
+  if (entry.do === 'drop' && entry.message === undefined) return 'awaitedDrop';
+  if (entry.do === 'mend' && entries.length > 1) return 'heal';
+  return entry.do === 'cut' && entries.length > 1 ? 'cuts' : entry.do;
+}
+
+/** The process that an action hits, if it is one. A role that chance resolves has none. */
+export function findTarget(replays: Replays, action: Action): string | undefined {
+  const { target } = action.entries.at(-1)!;
+  if (typeof target !== 'string' || target.startsWith('any-')) return undefined;
+  const view = replays.viewBefore(action.atMicros);
+  return view.process(target) ? target : replays.run.world.kernel.resolveRole(target, view, () => 0);
+}
+
+export const findLeader = ({ run }: Replays, view: WorldView): string | undefined =>
+  run.world.kernel.resolveRole('leader', view, () => 0);
+
+function getPhrases(replays: Replays, action: Action): Phrases {
+  const { world } = replays.run;
+  const entry = action.entries.at(-1)!;
+  if (entry.do === 'set') return getSettingPhrases(replays, action, entry);
+  const templates = COMMANDS[getVerb(entry, action)];
+  if (templates === undefined)
+    return [`“${formatCommand(entry, world)}”`, `“${formatCommand(entry, world)}” took place`];
+  const address = findTarget(replays, action);
+  const view = replays.viewBefore(action.atMicros);
+  const isLeader = address !== undefined && address === findLeader(replays, view);
+  const name = (target: unknown) => formatTarget(String(target), world);
+  function fill(field: string): string {
+    if (field === 'target') return isLeader ? 'the leader' : name(address ?? entry.target);
+    if (field === 'process') return isLeader ? `${name(address)}, the leader,` : name(address ?? entry.target);
+    if (field === 'duration') return entry.forMs === undefined ? '' : ` for ${formatMs(Number(entry.forMs))}`;
+    if (field === 'message')
+      return entry.kind === 'reply' || entry.kind === 'request' ? `a ${entry.kind}` : 'a message';
+    if (field !== 'side') return field === 'from' || field === 'to' ? name(entry[field]) : String(entry[field]);
+    const cutOff = getCutOffSides(entry.sides as string[][]).flat();
+    const members = cutOff.every(isClientAddress) ? cutOff : cutOff.filter((member) => !isClientAddress(member));
+    if (members.length === 1 && members[0] === findLeader(replays, view)) return 'the leader';
+    return members.length > 0 ? formatProcesses(members, name) : 'part of the network';
+  }
+  const [subject, event] = templates.map((template) => template.replace(/\{(\w+)\}/g, (_, field) => fill(field)));
+  return [subject!, event!];
+}
+
+/** "At 9 s, worker 2 broke." */
+export const describeAction = (replays: Replays, action: Action): string =>
+  `${capitalize(timeLink(action))}, ${getPhrases(replays, action)[1]}.`;
+
+/** "breaking worker 2", with its time if the run has another action of that name. */
+export function nameAction(replays: Replays, action: Action): string {
+  const [name] = getPhrases(replays, action);
+  const isAmbiguous = replays.actions.some((other) => other !== action && getPhrases(replays, other)[0] === name);
+  return isAmbiguous ? `${name} at ${formatMoment(action.atMicros)}` : name;
+}
+
+/** A fix goes by its control: "“Health checks”". */
+export const nameFix = (replays: Replays, action: Action): string =>
+  action.row && action.option
+    ? `“${getSettingName({ row: action.row, option: action.option })}”`
+    : nameAction(replays, action);
+
+const MAX_NAMES_LENGTH = 70;
+
+/** "killing the leader twice", "killing worker 1 and worker 2". Undefined if that would fill a headline. */
+export function findNames(replays: Replays, actions: readonly Action[]): string | undefined {
+  if (actions.length === 1) return nameAction(replays, actions[0]!);
+  const all = actions.map((action) => getPhrases(replays, action)[0]);
+  const phrases = [...new Set(all)].map((phrase) => {
+    const count = all.filter((other) => other === phrase).length;
+    return count === 1 ? phrase : `${phrase} ${count === 2 ? 'twice' : `${count} times`}`;
+  });
+  const verb = /^(killing|freezing|slowing down|losing) /.exec(phrases[0]!)?.[0];
+  const isShared = verb !== undefined && phrases.every((phrase) => phrase.startsWith(verb));
+  const names = isShared ? verb + formatList(phrases.map((phrase) => phrase.slice(verb.length))) : formatList(phrases);
+  return names.length <= MAX_NAMES_LENGTH || phrases.length === 1 ? names : undefined;
+}
+
+/** Their names, or else their number. */
+export const nameActions = (replays: Replays, actions: readonly Action[]): string =>
+  findNames(replays, actions) ??
+  `${actions.length} ${actions.every(({ kind }) => kind === 'fault') ? 'faults' : 'changes'}`;

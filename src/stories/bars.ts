@@ -1,0 +1,109 @@
+import { findKnownCost } from '../forks/help/describeHelp.ts';
+import { viewingToMicros } from '../playback/playground.ts';
+import { formatOutcome } from '../playback/scoreboard.ts';
+import { formatList, joinLabel, uncapitalize } from '../utils/text.ts';
+import { nameAction, nameActions, nameFix } from './actionPhrases.ts';
+import type { Action } from './actions.ts';
+import type { CauseFindings } from './causes.ts';
+import { describeAmount, describeContrast, getFigureTitle } from './figurePhrases.ts';
+import type { Findings } from './findings.ts';
+import type { Attempt, Cure } from './fixes.ts';
+import type { Replay, Replays } from './replays.ts';
+import type { Bar, Comparison } from './story.ts';
+import { joinSentences } from './summary.ts';
+
+/** In viewing time. *Try it* starts this long before the trouble. */
+const LEAD_IN_MS = 3_000;
+
+/** A bar, with the replay that it measures. */
+export type ReplayBar = Omit<Bar, 'amount' | 'figure'> & { readonly replay: Replay };
+
+/** One bar for each replay that the findings rest on. */
+export function listBars(replays: Replays, findings: Findings): readonly ReplayBar[] {
+  const actual: ReplayBar = { kind: 'actual', label: 'As it happened', replay: replays.actual };
+  if (findings.kind === 'survival') {
+    const { faults, replay } = findings;
+    return replay ? [actual, { kind: 'withoutFault', label: labelWithout(replays, faults), replay }] : [actual];
+  }
+  if (findings.kind === 'prevention') {
+    const { fixes, replay, cost, cause } = findings;
+    const names = formatList([...new Set(fixes.map((fix) => nameFix(replays, fix)))]);
+    const neither = cause.actions.length > 0 && `Without ${names}, and without ${nameActions(replays, cause.actions)}`;
+    return [
+      { ...actual, note: cost && `The cost: ${describeContrast(cost)}.` },
+      { kind: 'withoutFix', label: `Without ${names}`, replay },
+      ...(neither ? [{ kind: 'withoutFault' as const, label: neither, replay: cause.replay! }] : []),
+    ];
+  }
+  const troubleMicros = findings.cause.actions[0]?.atMicros ?? 0;
+  return [
+    actual,
+    ...listFaultBars(replays, findings),
+    ...findings.attempts.map((attempt) => toAttemptBar(replays, attempt)),
+    ...findings.cures.map((cure) => toCureBar(replays, cure, troubleMicros)),
+  ];
+}
+
+const labelWithout = (replays: Replays, actions: readonly Action[]): string =>
+  `Without ${nameActions(replays, actions).replace(/^\d/, 'all $&')}`;
+
+function listFaultBars(replays: Replays, { cause, shares }: CauseFindings): readonly ReplayBar[] {
+  const singles = shares.map(({ action, replay }) => ({ label: `Without ${nameAction(replays, action)}`, replay }));
+  const hasOwnBar =
+    cause.replay === undefined ||
+    cause.replay === replays.actual ||
+    shares.some(({ replay }) => replay === cause.replay);
+  const isPair = cause.actions.length === 2 && shares.length === 2;
+  const label =
+    cause.kind === 'setup' ? 'Without any fault' : isPair ? 'Without both' : labelWithout(replays, cause.actions);
+  return [...singles, ...(hasOwnBar ? [] : [{ label, replay: cause.replay! }])].map((bar) => ({
+    kind: 'withoutFault',
+    ...bar,
+  }));
+}
+
+function toAttemptBar(replays: Replays, attempt: Attempt): ReplayBar {
+  const contrast = 'evidence' in attempt ? attempt.evidence : attempt.cost;
+  const note = contrast && `With it, the run has ${describeContrast(contrast)}.`;
+  return { kind: 'withoutFix', label: `Without ${nameFix(replays, attempt.action)}`, replay: attempt.replay, note };
+}
+
+function toCureBar(replays: Replays, cure: Cure, troubleMicros: number): ReplayBar {
+  const { move, commands, replay, cost } = cure;
+  const { run, openingMicros } = replays;
+  const known = move.slider ? `more ${uncapitalize(move.slider.label)} to pay for.` : findKnownCost(move, run.world.id);
+  const price = cost ? `${describeContrast(cost)}.` : known;
+  const ending =
+    cure.verdict === 'cleared' && `The run ends with ${describeAmount(cure.evidence.outcome, cure.evidence.amount)}.`;
+  return {
+    kind: 'cure',
+    label: `With “${move.name}” from the start`,
+    replay,
+    note: joinSentences(ending, price && joinLabel('The cost', price)),
+    trial: {
+      script: replay.script,
+      commands,
+      atMicros: openingMicros + 1,
+      watchMicros: Math.max(openingMicros + 1, troubleMicros - viewingToMicros(run.scenario, LEAD_IN_MS)),
+      fixIds: move.setting?.option.fixIds ?? [],
+    },
+  };
+}
+
+export function compareReplays(replays: Replays, findings: Findings): Comparison {
+  const { outcome } = findings;
+  const measured = listBars(replays, findings).map(({ replay, ...bar }) => ({
+    bar,
+    ...replays.measure(outcome, replay),
+  }));
+  const hasNoCure = findings.kind === 'harm' && findings.cures.length === 0;
+  const note =
+    findings.kind === 'harm' && findings.isComplete
+      ? 'No other single fix in this playground clearly lowers it.'
+      : 'This run is too long for us to try every fix.';
+  return {
+    title: getFigureTitle(outcome, outcome.limit !== undefined || measured.some(({ amount, end }) => amount !== end)),
+    bars: measured.map(({ bar, amount }) => ({ ...bar, amount, figure: formatOutcome(outcome, amount) })),
+    note: hasNoCure ? note : undefined,
+  };
+}

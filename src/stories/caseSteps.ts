@@ -1,0 +1,94 @@
+import { explain } from '../analysis/explain.ts';
+import { recordRunCached } from '../analysis/recordRunCached.ts';
+import { listCaseSteps } from '../narration/caseSteps.ts';
+import { plainText, splitTimeLinks } from '../narration/wording.ts';
+import { viewingToMicros } from '../playback/playground.ts';
+import { microsToMs } from '../simulation/kernel/time.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
+import { maxOf } from '../utils/math.ts';
+import type { Outcome } from '../worlds/shared/picture/outcome.ts';
+import type { Action } from './actions.ts';
+import type { HarmFindings } from './findings.ts';
+import { hasHelped } from './fixes.ts';
+import type { Replays } from './replays.ts';
+import type { StoryStep } from './story.ts';
+import { isLevel } from './thresholds.ts';
+
+/** One example of a harm, as *Why?* traces it. */
+export type Case = {
+  readonly question: string | undefined;
+  readonly steps: readonly StoryStep[];
+  readonly askedMicros: Micros;
+  /** The actions that its steps already tell. */
+  readonly told: readonly Action[];
+};
+
+/** How many cases are traced, to find one that the cause explains. */
+const MAX_CASES = 4;
+/** Each trace records the run up to its case, so a long run gets fewer. */
+const TRACE_EVENT_BUDGET = 60_000;
+/** In viewing time. It's the period that *Why?* counts arrivals in. */
+const RECENT_MS = 10_000;
+
+/** What *Why?* says if an outcome's meter is pressed at a moment. */
+function askWhy(replays: Replays, outcome: Outcome, askedMicros: Micros): Case {
+  const { run, actions, openingMicros } = replays;
+  const { world, playground } = run;
+  const scenario = { ...run.scenario, untilMs: microsToMs(askedMicros) };
+  const recorded = recordRunCached(scenario, world);
+  const { entries } = recorded;
+  const kind = !isLevel(outcome) ? 'case' : outcome.unit === 'ms' ? 'age' : 'backlog';
+  const findSubject = kind === 'case' ? (outcome.findSubject ?? playground.caseFinders[outcome.id]) : undefined;
+  const recent = entries.filter(({ atMicros }) => atMicros >= openingMicros);
+  const about = findSubject?.(recent, { view: recorded.end, fold: recorded.fold }) ?? { kind: 'run' };
+  const sinceMicros = Math.max(0, askedMicros - viewingToMicros(scenario, RECENT_MS));
+  const meter = { kind, metricId: outcome.id, hasFlow: false, sinceMicros } as const;
+  const question = { about, meter, atMicros: askedMicros, knownMicros: askedMicros, prefersLatest: true };
+  const [answer] = explain(scenario, world, question);
+
+  const traced = listCaseSteps(answer, playground.fixes);
+  const linked = traced.flatMap(({ text }) => splitTimeLinks(text).flatMap(({ atMicros }) => atMicros ?? []));
+  const isTold = ({ entries: own }: Action) =>
+    own.some(({ atMs }) => linked.some((micros) => microsToMs(micros) === atMs));
+  let latestMicros = 0;
+  const steps = traced.map(({ text, atMicros = askedMicros }): StoryStep => {
+    // A step may look back, but the picture never does.
+    latestMicros = Math.max(latestMicros, atMicros);
+    return { kind: 'case', text, subject: plainText(text), atMicros: latestMicros };
+  });
+  return { question: kind === 'case' ? answer?.question : undefined, steps, askedMicros, told: actions.filter(isTold) };
+}
+
+/** A level's peak, the end of a duration's stretches, or some cases that the run without the cause doesn't have. */
+function listMoments(replays: Replays, { outcome, cause, attempts }: HarmFindings): readonly Micros[] {
+  const { actual, times } = replays;
+  const { series, amount, peakMicros } = replays.measure(outcome, actual);
+  if (isLevel(outcome)) {
+    // A level can peak just after a fix has removed its cause.
+    const fix = attempts.find((attempt) => hasHelped(attempt) && attempt.action.atMicros <= peakMicros)?.action;
+    const index = fix ? times.indexOf(fix.atMicros - 1) : -1;
+    return [index >= 0 && series[index]! >= Math.max(outcome.limit!, amount / 2) ? times[index]! : peakMicros];
+  }
+  const others = cause.actions.length > 0 ? replays.measure(outcome, cause.replay!).series : [];
+  const rises = (index: number) => series[index]! > (series[index - 1] ?? 0);
+  const isCase = (index: number) => rises(index) && (outcome.unit === undefined || !rises(index + 1));
+  const cases = times.filter((_, index) => isCase(index) && series[index]! > (others[index] ?? 0));
+  const stride = Math.ceil(cases.length / MAX_CASES);
+  return cases.length > 0 ? cases.filter((_, index) => index % stride === 0) : [peakMicros];
+}
+
+/** The example that tells the most causes and blames nothing else. Among equals, it's the earliest. */
+export function traceCase(replays: Replays, findings: HarmFindings): Case {
+  const { outcome, cause } = findings;
+  const causes: readonly Action[] = cause.actions;
+  const count = maxOf([1, Math.floor(TRACE_EVENT_BUDGET / replays.cost)]);
+  const rate = ({ told, steps, askedMicros }: Case) =>
+    4 * told.filter((action) => causes.includes(action)).length -
+    5 * told.filter((action) => action.kind === 'fault' && !causes.includes(action)).length +
+    2 * Number(causes.every(({ atMicros }) => atMicros < askedMicros)) +
+    Math.min(2, steps.length);
+  return listMoments(replays, findings)
+    .slice(0, count)
+    .map((micros) => askWhy(replays, outcome, micros))
+    .sort((a, b) => rate(b) - rate(a))[0]!;
+}

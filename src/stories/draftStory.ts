@@ -1,0 +1,73 @@
+import { selectPlayground } from '../playback/selectPlayground.ts';
+import { applyTerms, withTerms } from '../simulation/scenarios/terms.ts';
+import { getPlaygrounds } from '../worlds/registry/setups.ts';
+import { getWorld } from '../worlds/registry/worlds.ts';
+import { describeAction } from './actionPhrases.ts';
+import { listActions } from './actions.ts';
+import { compareReplays } from './bars.ts';
+import { type Case, traceCase } from './caseSteps.ts';
+import { type Findings, investigate } from './findings.ts';
+import { Replays } from './replays.ts';
+import { listSteps } from './steps.ts';
+import type { Still, Story, StoryStep } from './story.ts';
+import type { StoryRequest } from './storyRequest.ts';
+import { summarize } from './summary.ts';
+import { isLevel } from './thresholds.ts';
+
+/** Plays the run once. It throws an `EventLimitError` if that takes too many events. */
+export function openReplays({ scenario, endMicros }: StoryRequest): Replays {
+  const world = withTerms(getWorld(scenario.world)!, scenario);
+  const run = { scenario, world, playground: selectPlayground(getPlaygrounds(scenario.world), scenario) };
+  return new Replays(run, listActions(run), endMicros);
+}
+
+/** Finds the facts of a playground's run, and words them. The same request always gives the same story. */
+export function draftStory(request: StoryRequest): Story {
+  const replays = openReplays(request);
+  return tellStory(replays, investigate(replays, request.outcomeId));
+}
+
+export function tellStory(replays: Replays, findings: Findings): Story {
+  const { world, playground, scenario } = replays.run;
+  const example = findings.kind === 'harm' ? traceCase(replays, findings) : undefined;
+  const steps = listSteps(replays, findings, example);
+  const { headline, emphasis, detail, fix } = summarize(replays, findings);
+  const { title, bars, note } = compareReplays(replays, findings);
+  const reword = <Text extends string | undefined>(text: Text) => (text && applyTerms(world, text)) as Text;
+  return {
+    kind: findings.kind === 'survival' && findings.faults.length === 0 ? 'calm' : findings.kind,
+    outcomeId: findings.outcome.id,
+    headline: reword(headline),
+    emphasis: reword(emphasis),
+    detail: reword(detail),
+    fix: reword(fix),
+    system: playground.matchesSummary(scenario.parameters) ? reword(playground.summary) : '',
+    still: findStill(replays, findings, steps, example),
+    question: example?.question,
+    steps: steps.map((step) => ({ ...step, text: reword(step.text) })),
+    comparison: {
+      title: reword(title),
+      bars: bars.map((bar) => ({ ...bar, label: reword(bar.label), note: reword(bar.note) })),
+      note,
+    },
+    actions: replays.actions.map((action) => reword(describeAction(replays, action))),
+  };
+}
+
+/** The moment at which the figure is reached, so that the picture's own counters agree with the headline. */
+function findStill(
+  replays: Replays,
+  findings: Findings,
+  steps: readonly StoryStep[],
+  example: Case | undefined,
+): Still {
+  const subject = steps.find(({ kind }) => kind === 'action')?.subject ?? '';
+  if (findings.kind === 'survival') return { atMicros: replays.endMicros, subject };
+  const { outcome } = findings;
+  const { peakMicros, series } = replays.measure(outcome, findings.kind === 'harm' ? replays.actual : findings.replay);
+  if (example === undefined || outcome.unit === undefined || isLevel(outcome)) return { atMicros: peakMicros, subject };
+  // Downtime shows only while it lasts.
+  const end = replays.times.indexOf(example.askedMicros);
+  const start = series.findLastIndex((figure, index) => index < end && figure === (series[index - 1] ?? 0));
+  return { atMicros: replays.times[Math.floor((Math.max(0, start) + end + 1) / 2)]!, subject };
+}

@@ -1,0 +1,37 @@
+import { describeFigure, formatOutcome, getOutcomeName } from '../playback/scoreboard.ts';
+import { capitalize, formatList } from '../utils/text.ts';
+import type { Outcome } from '../worlds/shared/picture/outcome.ts';
+import type { Harm } from './findings.ts';
+import type { Contrast } from './fixes.ts';
+import { isLevel } from './thresholds.ts';
+
+/** A figure at one moment: "3 duplicates", "no duplicates", "a wait of 3 s". */
+export const describeAmount = (outcome: Outcome, amount: number): string =>
+  amount === 0 ? `no ${getOutcomeName(outcome)}` : describeFigure(outcome, amount);
+
+/** A total, or the peak of a level: "3 duplicates", "up to 39 unfinished jobs", "a wait of up to 3 s". */
+export function describeHarm(outcome: Outcome, amount: number): string {
+  if (!isLevel(outcome) || amount === 0) return describeAmount(outcome, amount);
+  if (outcome.unit === undefined) return `a backlog of up to ${describeFigure(outcome, amount)}`;
+  return `${outcome.noun}s of up to ${formatOutcome(outcome, amount)}`;
+}
+
+export const describeHarms = (harms: readonly Harm[]): string =>
+  formatList(harms.map(({ outcome, amount }) => describeHarm(outcome, amount)));
+
+/** A bare figure after one that has named the outcome. */
+export const formatOther = (outcome: Outcome, amount: number): string =>
+  amount === 0 ? 'none' : formatOutcome(outcome, amount);
+
+/** "30 rejected jobs", "8 workers at the end instead of 2". */
+export function describeContrast({ outcome, amount, other, atEnd }: Contrast): string {
+  const isAtEnd = atEnd && (isLevel(outcome) || outcome.describeRemaining !== undefined);
+  const figure = isAtEnd ? `${describeAmount(outcome, amount)} at the end` : describeHarm(outcome, amount);
+  return other === 0 ? figure : `${figure} instead of ${formatOutcome(outcome, other)}`;
+}
+
+/** What the bars measure: "Timeouts", "The longest wait". */
+export function getFigureTitle(outcome: Outcome, isPeak: boolean): string {
+  if (isLevel(outcome) && outcome.unit) return `The longest ${outcome.noun}`;
+  return `${capitalize(getOutcomeName(outcome))}${isPeak ? ' at the peak' : ''}`;
+}

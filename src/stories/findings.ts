@@ -1,0 +1,155 @@
+import { WEIGHTS } from '../playback/scoreboard.ts';
+import type { Outcome } from '../worlds/shared/picture/outcome.ts';
+import type { Action } from './actions.ts';
+import { type CauseFindings, findCause } from './causes.ts';
+import { type Attempt, type Cures, type Effect, findCures, isAimedAt, judgeFix, listAttempts } from './fixes.ts';
+import type { Replay, Replays } from './replays.ts';
+import { getSeverity, isClearlySmaller, isHarm, isLevel, isTrouble } from './thresholds.ts';
+
+/** A harm of the actual run, with its total or peak. */
+export type Harm = { readonly outcome: Outcome; readonly amount: number };
+
+type Common = {
+  /** The meter that the story is about. */
+  readonly outcome: Outcome;
+  /** The other harms that a reader must hear of, the worst first. */
+  readonly otherHarms: readonly Harm[];
+};
+
+export type HarmFindings = Common &
+  CauseFindings &
+  Cures & {
+    readonly kind: 'harm';
+    readonly attempts: readonly Attempt[];
+    /** Whether a look ahead has more of the harm. Undefined if it couldn't be played. */
+    readonly continues: boolean | undefined;
+  };
+
+/** The harm exists only in `replay`, the run without these fixes. Its cause is the one in that replay. */
+export type PreventionFindings = Common &
+  CauseFindings & {
+    readonly kind: 'prevention';
+    readonly fixes: readonly Action[];
+    readonly replay: Replay;
+    readonly cost: Effect['cost'];
+  };
+
+/** No meter shows a harm. `outcome` counts the work done, and `replay` is the run without the faults. */
+export type SurvivalFindings = Common & {
+  readonly kind: 'survival';
+  readonly faults: readonly Action[];
+  readonly replay: Replay | undefined;
+  /** Clearly less work got done than without the faults. */
+  readonly isSlowed: boolean;
+  /** The worst harm of the look ahead. */
+  readonly harmAhead: Outcome | undefined;
+};
+
+/** Everything that a story may claim, as typed facts. Each rests on a replay that it holds. */
+export type Findings = HarmFindings | PreventionFindings | SurvivalFindings;
+
+/** A fix in the run shows which harm its author cares about. */
+const AIM_FACTOR = 3;
+
+/** `outcomeId` is the meter that *Why?* asks about. It's the story's subject if it has or would have had trouble. */
+export function investigate(replays: Replays, outcomeId?: string): Findings {
+  const { actions, run } = replays;
+  const isAim = (outcome: Outcome) => actions.some(({ option }) => option?.improves?.includes(outcome.id));
+  const weigh = ({ outcome, amount }: Harm) =>
+    outcome.id === outcomeId ? Number.MAX_VALUE : getSeverity(outcome, amount) * (isAim(outcome) ? AIM_FACTOR : 1);
+  const measured = run.playground.outcomes
+    .filter(isHarm)
+    .map((outcome) => ({ outcome, amount: replays.measure(outcome, replays.actual).amount }));
+  const harms = measured
+    .filter(({ outcome, amount }) => isTrouble(outcome, amount))
+    .sort((a, b) => weigh(b) - weigh(a));
+  const [worst] = harms;
+
+  // A fix that has worked must not hide a grave harm that it has nothing to do with.
+  const isGrave =
+    worst !== undefined && (WEIGHTS[worst.outcome.kind] >= WEIGHTS.failed || worst.outcome.id === outcomeId);
+  const absent = isGrave ? [] : measured.filter((harm) => !harms.includes(harm));
+  const [prevention] = absent
+    .flatMap(({ outcome }) => findPrevention(replays, outcome) ?? [])
+    .sort((a, b) => weigh(b) - weigh(a));
+  const listOthers = (told: Outcome) => selectOtherHarms(replays, harms, told);
+
+  if (
+    prevention &&
+    (worst === undefined || weigh(prevention) > weigh(worst) || prevention.cost?.outcome === worst.outcome)
+  ) {
+    const { amount: _, ...found } = prevention;
+    const otherHarms = listOthers(found.outcome).filter(({ outcome }) => outcome !== found.cost?.outcome);
+    return { kind: 'prevention', ...found, ...findCause(replays, found.outcome, found.fixes), otherHarms };
+  }
+  if (worst === undefined) return investigateSurvival(replays);
+
+  const { outcome } = worst;
+  const causes = findCause(replays, outcome);
+  const attempts = listAttempts(replays, outcome, causes.cause.actions);
+  const cures = findCures(replays, outcome);
+  const ahead = replays.lookAhead(replays.actual);
+  const continues = ahead && listHarmsAhead(replays, ahead).includes(outcome);
+  return { kind: 'harm', outcome, otherHarms: listOthers(outcome), ...causes, attempts, ...cures, continues };
+}
+
+/** The worst other count, and a backlog that is still there at the end. A wait says nothing new beside a backlog. */
+function selectOtherHarms(replays: Replays, harms: readonly Harm[], told: Outcome): readonly Harm[] {
+  const others = harms
+    .filter(({ outcome }) => outcome !== told)
+    .sort((a, b) => getSeverity(b.outcome, b.amount) - getSeverity(a.outcome, a.amount));
+  const counts = others.filter(({ outcome }) => !isLevel(outcome));
+  const grave = counts.filter(({ outcome }, index) => index === 0 || WEIGHTS[outcome.kind] >= WEIGHTS.failed);
+  const isLasting = ({ outcome }: Harm) => isTrouble(outcome, replays.measure(outcome, replays.actual).end);
+  const levels =
+    isLevel(told) || told.isOverload ? [] : others.filter((harm) => isLevel(harm.outcome) && isLasting(harm));
+  const backlog = levels.find(({ outcome }) => outcome.unit === undefined) ?? levels[0];
+  return backlog ? [...grave, backlog] : grave;
+}
+
+function findPrevention(replays: Replays, outcome: Outcome) {
+  const aimed = replays.actions.filter(
+    ({ kind, option }) =>
+      kind === 'fix' && (option ? isAimedAt(option, outcome) : isLevel(outcome) || outcome.isOverload),
+  );
+  if (aimed.length === 0) return undefined;
+  function tryWithout(fixes: readonly Action[]) {
+    const replay = replays.without(fixes);
+    const effect = replay && judgeFix(replays, outcome, replays.actual, replay, fixes.at(-1)!.option);
+    if (replay === undefined || effect?.verdict !== 'prevented') return undefined;
+    return { outcome, amount: replays.measure(outcome, replay).amount, fixes, replay, cost: effect.cost };
+  }
+  const all = tryWithout(aimed);
+  if (all === undefined) return undefined;
+  // One of the fixes may have done it alone.
+  for (const fix of aimed.length > 1 ? aimed.slice(-2) : []) {
+    const single = tryWithout([fix]);
+    if (single) return single;
+  }
+  return all;
+}
+
+/** The harms that would grow or last after the story's end, the worst first. */
+function listHarmsAhead(replays: Replays, ahead: Pick<Replay, 'samples'>): readonly Outcome[] {
+  const hasMore = (outcome: Outcome) => {
+    const { amount } = replays.measure(outcome, ahead);
+    return isLevel(outcome) ? isTrouble(outcome, amount) : amount > replays.measure(outcome, replays.actual).end;
+  };
+  return replays.run.playground.outcomes
+    .filter((outcome) => isHarm(outcome) && hasMore(outcome))
+    .sort((a, b) => WEIGHTS[b.kind] - WEIGHTS[a.kind]);
+}
+
+function investigateSurvival(replays: Replays): SurvivalFindings {
+  const { run, actions, actual } = replays;
+  const faults = actions.filter(({ kind }) => kind === 'fault');
+  const replay = faults.length > 0 ? replays.without(faults) : undefined;
+  const done = run.playground.outcomes.filter(({ kind }) => kind === 'done');
+  const getAmount = (outcome: Outcome, of: Replay) => replays.measure(outcome, of).amount;
+  const slowed =
+    replay && done.find((work) => isClearlySmaller(work, getAmount(work, actual), getAmount(work, replay)));
+  const ahead = replays.lookAhead(actual);
+  const harmAhead = ahead && listHarmsAhead(replays, ahead)[0];
+  const outcome = slowed ?? done[0]!;
+  return { kind: 'survival', outcome, otherHarms: [], faults, replay, isSlowed: slowed !== undefined, harmAhead };
+}

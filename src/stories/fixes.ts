@@ -1,0 +1,187 @@
+import { listMoves, type Move } from '../forks/help/moves.ts';
+import { weakensSafeguard } from '../forks/help/offers.ts';
+import { withLogReplayEnded } from '../playback/logReplay.ts';
+import { isFelt, WEIGHTS } from '../playback/scoreboard.ts';
+import type { Command } from '../simulation/kernel/types.ts';
+import { type FixOption, getStrength } from '../simulation/scenarios/fixRows.ts';
+import { sumBy } from '../utils/math.ts';
+import type { Outcome } from '../worlds/shared/picture/outcome.ts';
+import type { Action } from './actions.ts';
+import type { Replay, Replays } from './replays.ts';
+import { isClearlySmaller, isHarm, isLevel, isTrouble } from './thresholds.ts';
+
+/** One meter in the run with a fix, and in the run without it. `atEnd` compares their last figures instead of their highest. */
+export type Contrast = {
+  readonly outcome: Outcome;
+  readonly amount: number;
+  readonly other: number;
+  readonly atEnd: boolean;
+};
+
+/** What a fix does about a harm, judged by the total, the peak and the state at the end. */
+export type Effect = { readonly cost: Contrast | undefined } & (
+  | { readonly verdict: 'prevented' | 'reduced' | 'late' | 'unclear' | 'worsened' }
+  /** The total is about the same, but trouble that would have lasted is gone at the end. */
+  | { readonly verdict: 'cleared'; readonly evidence: Contrast }
+  /** The total is smaller only because the jobs are still unfinished, or met a harm that is as bad. */
+  | { readonly verdict: 'postponed' | 'moved'; readonly evidence: Contrast }
+);
+
+/** A fix that the run has. `replay` is the run without it. */
+export type Attempt = Effect & { readonly action: Action; readonly replay: Replay };
+
+/** A fix from the start. `replay` is the run with it. */
+export type Cure = Effect & { readonly move: Move; readonly commands: readonly Command[]; readonly replay: Replay };
+
+const MAX_ATTEMPTS = 2;
+const MAX_JUDGED_ATTEMPTS = 6;
+const MAX_CURES = 2;
+/** A gain is only apparent if this share of it turns up elsewhere. */
+const MIN_DISPLACED_SHARE = 0.5;
+/** As a share of the harm. More instances teach less than a fix does. */
+const CAPACITY_PENALTY = 0.4;
+/** As a share of the harm, for each unit of a cost's weight. */
+const COST_PENALTY = 0.05;
+
+export const hasHelped = ({ verdict }: Effect): boolean => ['prevented', 'reduced', 'cleared'].includes(verdict);
+
+/** A fix for a harm's cause is also meant for the harm. */
+export const isAimedAt = (option: FixOption | undefined, { id, causeId }: Outcome): boolean =>
+  option?.improves?.some((aim) => aim === id || aim === causeId) === true;
+
+function contrast(replays: Replays, outcome: Outcome, fixed: Replay, unfixed: Replay, atEnd: boolean): Contrast {
+  const [own, other] = [fixed, unfixed].map((replay) => replays.measure(outcome, replay)[atEnd ? 'end' : 'amount']);
+  return { outcome, amount: own!, other: other!, atEnd };
+}
+
+/** The worst thing that is clearly worse with the fix. */
+function findCost(replays: Replays, told: Outcome, fixed: Replay, unfixed: Replay, option: FixOption | undefined) {
+  const isKnown = ({ id }: Outcome) => option?.worsens?.includes(id) === true;
+  return replays.run.playground.outcomes
+    .filter((outcome) => outcome !== told && outcome.kind !== 'done' && (isHarm(outcome) || isKnown(outcome)))
+    .map((outcome) => contrast(replays, outcome, fixed, unfixed, isLevel(outcome) && !isFelt(outcome)))
+    .filter(({ outcome, amount, other }) => isClearlySmaller(outcome, other, amount, isKnown(outcome) ? 1 : 2))
+    .sort((a, b) => WEIGHTS[b.outcome.kind] - WEIGHTS[a.outcome.kind])[0];
+}
+
+/** Where a smaller count has gone, if not to finished work or a milder harm. */
+function findDisplacement(replays: Replays, told: Outcome, fixed: Replay, unfixed: Replay) {
+  const all = replays.run.playground.outcomes.map((outcome) => contrast(replays, outcome, fixed, unfixed, true));
+  const getRise = ({ amount, other }: Contrast) => amount - other;
+  const largest = (contrasts: readonly Contrast[]) => contrasts.toSorted((a, b) => getRise(b) - getRise(a))[0]!;
+  const harms = all.filter(({ outcome }) => isHarm(outcome) && outcome !== told && outcome.unit === undefined);
+  const counts = harms.filter(({ outcome }) => !isLevel(outcome));
+  const worse = counts.filter(({ outcome }) => WEIGHTS[outcome.kind] >= WEIGHTS[told.kind]);
+  const done = all.filter(({ outcome }) => outcome.kind === 'done');
+  const moreDone = sumBy(done, getRise);
+  const own = contrast(replays, told, fixed, unfixed, false);
+  // A shorter wait is no gain if jobs were lost for it.
+  if (told.unit !== undefined || isLevel(told)) {
+    const lost = worse.filter((harm) => WEIGHTS[harm.outcome.kind] >= WEIGHTS.failed && getRise(harm) > 0);
+    return sumBy(lost, getRise) > Math.max(0, moreDone)
+      ? ({ verdict: 'moved', evidence: largest(lost) } as const)
+      : undefined;
+  }
+  const displaced = MIN_DISPLACED_SHARE * -getRise(own);
+  if (sumBy(worse, getRise) >= displaced) return { verdict: 'moved', evidence: largest(worse) } as const;
+  // Avoiding a wrong result finishes no more jobs.
+  if (told.kind === 'wrong' || moreDone + sumBy(counts, getRise) >= displaced) return undefined;
+  const backlog = harms.find((harm) => isLevel(harm.outcome) && getRise(harm) >= displaced);
+  const evidence =
+    backlog ?? (moreDone < 0 ? largest(done.toSorted((a, b) => getRise(a) - getRise(b)).slice(0, 1)) : undefined);
+  return evidence && ({ verdict: 'postponed', evidence } as const);
+}
+
+/** `fixed` is the run with the fix, and `unfixed` the one without. */
+export function judgeFix(
+  replays: Replays,
+  outcome: Outcome,
+  fixed: Replay,
+  unfixed: Replay,
+  option: FixOption | undefined,
+): Effect {
+  const { amount, other } = contrast(replays, outcome, fixed, unfixed, false);
+  const cost = findCost(replays, outcome, fixed, unfixed, option);
+  const deviations = option === undefined || isAimedAt(option, outcome) ? 1 : 2;
+  if (isClearlySmaller(outcome, amount, other, deviations)) {
+    const displacement = findDisplacement(replays, outcome, fixed, unfixed);
+    return { cost, ...(displacement ?? { verdict: isTrouble(outcome, amount) ? 'reduced' : 'prevented' }) };
+  }
+  if (isClearlySmaller(outcome, other, amount, option?.worsens?.includes(outcome.id) ? 1 : 2))
+    return { verdict: 'worsened', cost };
+  const evidence = [outcome, ...replays.run.playground.outcomes]
+    .filter((harm) => isHarm(harm) && (isLevel(harm) || harm.describeRemaining))
+    .filter((harm) => option === undefined || isAimedAt(option, harm))
+    .map((harm) => contrast(replays, harm, fixed, unfixed, true))
+    .find((end) => !isTrouble(end.outcome, end.amount) && isClearlySmaller(end.outcome, end.amount, end.other));
+  return evidence ? { verdict: 'cleared', evidence, cost } : { verdict: 'unclear', cost };
+}
+
+/** The fixes of the run that say most about a harm, the most telling first. */
+export function listAttempts(replays: Replays, outcome: Outcome, causes: readonly Action[]): readonly Attempt[] {
+  const { amount, peakMicros } = replays.measure(outcome, replays.actual);
+  const isAimed = ({ option }: Action) => Number(option === undefined || isAimedAt(option, outcome));
+  const affordable = Math.min(MAX_JUDGED_ATTEMPTS, Math.ceil(replays.spareCount / 3));
+  const attempts = replays.actions
+    .filter((action) => action.kind === 'fix' && !causes.includes(action))
+    .sort((a, b) => isAimed(b) - isAimed(a) || b.atMicros - a.atMicros)
+    .slice(0, affordable)
+    .flatMap((action): Attempt[] => {
+      const replay = replays.without([action]);
+      if (replay === undefined) return [];
+      const effect = judgeFix(replays, outcome, replays.actual, replay, action.option);
+      const isLate = action.atMicros > peakMicros && replays.measure(outcome, replay).amount === amount;
+      return [{ ...effect, ...(effect.verdict === 'unclear' && isLate && { verdict: 'late' }), action, replay }];
+    });
+  const rank = (attempt: Attempt) =>
+    4 * Number(hasHelped(attempt)) + 2 * Number(attempt.verdict !== 'unclear') + isAimed(attempt.action);
+  return attempts.sort((a, b) => rank(b) - rank(a)).slice(0, MAX_ATTEMPTS);
+}
+
+/** `isComplete` is false if some fixes weren't tried. */
+export type Cures = { readonly cures: readonly Cure[]; readonly isComplete: boolean };
+
+/** The best fixes from the start, of different controls if possible. Undoing a fault is none. */
+export function findCures(replays: Replays, outcome: Outcome): Cures {
+  const { run, actions, actual, openingMicros } = replays;
+  const view = replays.viewBefore(openingMicros + 1);
+  const { parameters } = view;
+  const moves = listMoves(run, view, parameters);
+  const getControl = (move: Move) => move.setting?.row ?? move.slider;
+  const isMostCapacity = (move: Move) =>
+    move === moves.findLast(({ slider }) => slider === move.slider) &&
+    (isLevel(outcome) || outcome.isOverload === true) &&
+    !actions.some(({ slider, kind }) => slider === move.slider && kind !== 'fix');
+  const isAimed = (move: Move) => Number(isAimedAt(move.setting?.option, outcome));
+  const candidates = moves
+    .filter(
+      (move) => (move.kind === 'fix' && !weakensSafeguard(move)) || (move.kind === 'capacity' && isMostCapacity(move)),
+    )
+    .sort((a, b) => isAimed(b) - isAimed(a));
+
+  const cures: Cure[] = [];
+  let isComplete = true;
+  for (const move of candidates) {
+    if (!isAimed(move) && cures.length >= MAX_CURES) break;
+    const commands = withLogReplayEnded(move.commands, run.world, parameters);
+    const ownUses = actions.filter(({ row, slider }) => (row ?? slider) === getControl(move));
+    const replay = replays.withFix(commands, ownUses);
+    if (replay === undefined) isComplete = false;
+    const effect = replay && judgeFix(replays, outcome, replay, actual, move.setting?.option);
+    if (effect && hasHelped(effect) && !(effect.verdict === 'cleared' && effect.evidence.outcome !== outcome))
+      cures.push({ ...effect, move, commands, replay });
+  }
+
+  const { amount } = replays.measure(outcome, actual);
+  const getScore = ({ move, replay, cost }: Cure) =>
+    replays.measure(outcome, replay).amount / amount +
+    COST_PENALTY * (cost ? WEIGHTS[cost.outcome.kind] : 0) +
+    (move.slider ? CAPACITY_PENALTY : 0) -
+    COST_PENALTY * isAimed(move);
+  const getProtection = ({ move }: Cure) => (move.setting ? getStrength(move.setting.option) : 0);
+  const ranked = cures.sort((a, b) => getScore(a) - getScore(b) || getProtection(b) - getProtection(a));
+  const firsts = ranked.filter(
+    (cure) => cure === ranked.find(({ move }) => getControl(move) === getControl(cure.move)),
+  );
+  return { cures: [...new Set([...firsts, ...ranked])].slice(0, MAX_CURES), isComplete };
+}

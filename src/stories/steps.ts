@@ -1,0 +1,132 @@
+import { listRepairs } from '../failures/repairs.ts';
+import { formatMoment } from '../format/clock.ts';
+import { plainText, timeLink } from '../narration/wording.ts';
+import { viewingToMicros } from '../playback/playground.ts';
+import { getOutcomeName } from '../playback/scoreboard.ts';
+import { withDisplayNames } from '../simulation/scenarios/names.ts';
+import { capitalize, formatList, getFirstSentence } from '../utils/text.ts';
+import { describeAction, findLeader } from './actionPhrases.ts';
+import type { Action } from './actions.ts';
+import type { Case } from './caseSteps.ts';
+import { describeAmount } from './figurePhrases.ts';
+import type { Findings, HarmFindings } from './findings.ts';
+import { LOOK_AHEAD_MS, type Replays } from './replays.ts';
+import type { StoryStep } from './story.ts';
+import { describeHarmAhead, joinSentences } from './summary.ts';
+import { explainSurvival } from './survival.ts';
+import { isLevel, isTrouble } from './thresholds.ts';
+
+const MAX_STEPS = 5;
+/** More would make a list that nobody reads. The comparison has them all. */
+const MAX_TOLD_FAULTS = 3;
+const MAX_REMAINING_FAULTS = 2;
+
+/** What caused it, an example, the fixes and the ending, in time order. */
+export function listSteps(replays: Replays, findings: Findings, example: Case | undefined): readonly StoryStep[] {
+  const faults = selectFaults(findings).filter((action) => !example?.told.includes(action));
+  const fixes = listFixes(replays, findings).filter((action) => !faults.includes(action));
+  const isUnharmed =
+    findings.kind === 'survival' && findings.faults.length > 0 && !findings.isSlowed && !findings.harmAhead;
+  const survival = isUnharmed ? explainSurvival(replays, findings.faults) : undefined;
+  const steps: StoryStep[] = [
+    ...faults.map((action) => toStep('action', action, describeAction(replays, action))),
+    ...fixes.map((action) => toStep('fix', action, describeFix(replays, action))),
+    ...(example?.steps ?? []),
+    ...(survival ? [{ kind: 'survival' as const, ...survival }] : []),
+  ].sort((a, b) => a.atMicros - b.atMicros);
+  if (steps.length === 0) steps.push(getOpeningStep(replays));
+  while (steps.length >= MAX_STEPS) mergeShortestPair(steps);
+  return [...steps, getEnding(replays, findings)];
+}
+
+function selectFaults(findings: Findings): readonly Action[] {
+  if (findings.kind === 'survival') return findings.faults.slice(-MAX_TOLD_FAULTS);
+  const { cause, shares } = findings;
+  const causes: readonly Action[] = cause.actions;
+  if (causes.length <= MAX_TOLD_FAULTS) return causes;
+  const largest = shares.map(({ action }) => action).filter((action) => causes.includes(action));
+  return [...new Set([...largest, ...causes.filter(({ kind }) => kind === 'fault')])].slice(0, MAX_TOLD_FAULTS);
+}
+
+function listFixes({ actions }: Replays, findings: Findings): readonly Action[] {
+  if (findings.kind === 'harm') return findings.attempts.map(({ action }) => action);
+  return (findings.kind === 'prevention' ? findings.fixes : actions.filter(({ kind }) => kind === 'fix')).slice(-2);
+}
+
+const toStep = (kind: StoryStep['kind'], { atMicros, entries }: Action, text: string): StoryStep => ({
+  kind,
+  text,
+  subject: plainText(text),
+  // The picture shows a drag's last value.
+  atMicros: Math.max(atMicros, Math.round(entries.at(-1)!.atMs * 1_000)),
+});
+
+function describeFix(replays: Replays, action: Action): string {
+  const purpose = action.option?.purpose ?? action.slider?.purpose;
+  return joinSentences(describeAction(replays, action), purpose && getFirstSentence(purpose))!;
+}
+
+const getOpeningStep = ({ openingMicros, actions }: Replays): StoryStep => ({
+  kind: 'action',
+  text: actions.length === 0 ? 'The system ran without any change.' : 'The system ran without a fault that mattered.',
+  subject: '',
+  atMicros: openingMicros,
+});
+
+function mergeShortestPair(steps: StoryStep[]): void {
+  const lengths = steps.slice(1).map((step, index) => step.text.length + steps[index]!.text.length);
+  const index = lengths.indexOf(Math.min(...lengths));
+  const [first, second] = [steps[index]!, steps[index + 1]!];
+  const kind = first.kind === 'case' ? first.kind : second.kind;
+  steps.splice(index, 2, { ...second, kind, text: `${first.text} ${second.text}` });
+}
+
+function getEnding(replays: Replays, findings: Findings): StoryStep {
+  const { run, actual, endMicros } = replays;
+  const { world, playground } = run;
+  const { outcome, otherHarms } = findings;
+  const leaderBefore = findLeader(replays, replays.viewBefore(replays.openingMicros + 1));
+  const { view } = replays.read(actual.last);
+  const leader = findLeader(replays, view);
+  const faults = listRepairs(view, world, playground.harmRules).map(({ fault }) =>
+    fault.replace(/ (is|are) /, ' $1 still '),
+  );
+  const figures = [outcome, ...otherHarms.map((harm) => harm.outcome)].map((meter) =>
+    describeAmount(meter, replays.measure(meter, actual).end),
+  );
+  const state = [
+    ...(faults.length <= MAX_REMAINING_FAULTS ? faults : [`${faults.length} faults remain`]),
+    ...(leader && leaderBefore && leader !== leaderBefore ? [`${withDisplayNames(world, leader)} now leads`] : []),
+  ];
+  const text = joinSentences(
+    `The run ends ${timeLink({ atMicros: endMicros })} with ${formatList(figures)}.`,
+    state.length > 0 && `${capitalize(formatList(state))}.`,
+    describeOutlook(replays, findings),
+  )!;
+  return { kind: 'ending', text, subject: state.join(', '), atMicros: endMicros };
+}
+
+/** The forecast, which names its period. */
+export function describeOutlook(replays: Replays, findings: Findings): string | undefined {
+  const period = `the next ${formatMoment(viewingToMicros(replays.run.scenario, LOOK_AHEAD_MS))}`;
+  if (findings.kind === 'harm') return describeHarmOutlook(replays, findings, period);
+  const harm = findings.kind === 'survival' ? findings.harmAhead : undefined;
+  return harm && `If nothing changes, ${period} would bring ${describeHarmAhead(harm)}.`;
+}
+
+function describeHarmOutlook(
+  replays: Replays,
+  { outcome, continues }: HarmFindings,
+  period: string,
+): string | undefined {
+  if (continues === undefined) return undefined;
+  const name = getOutcomeName(outcome);
+  if (!isLevel(outcome))
+    return continues
+      ? `If nothing changes, ${period} would bring more ${name}.`
+      : `No more ${name} would follow in ${period}.`;
+  const isOver = !isTrouble(outcome, replays.measure(outcome, replays.actual).end);
+  if (continues)
+    return isOver ? `If nothing changes, ${period} would bring ${describeHarmAhead(outcome)} again.` : undefined;
+  return isOver ? `That is normal, and it would stay so for ${period}.` : undefined;
+}

@@ -1,0 +1,66 @@
+import type { Command, Micros } from '../simulation/kernel/types.ts';
+import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
+
+/** A moment of the run, and a text that names what the picture highlights there. */
+export type Still = { readonly atMicros: Micros; readonly subject: string };
+
+/** Its text has time links (`timeLink`). A `case` step is one of those with which *Why?* traces an example. */
+export type StoryStep = Still & {
+  readonly kind: 'action' | 'case' | 'fix' | 'survival' | 'ending';
+  readonly text: string;
+};
+
+/** What *Try it* makes of the run. */
+export type FixTrial = {
+  /** The whole script of the replay. */
+  readonly script: readonly ScenarioEntry[];
+  /** The fix itself, which the script has at `atMicros`. */
+  readonly commands: readonly Command[];
+  readonly atMicros: Micros;
+  /** Shortly before the trouble. */
+  readonly watchMicros: Micros;
+  /** The fixes of the world's catalogue that it is a form of. */
+  readonly fixIds: readonly string[];
+};
+
+/** One replay. Only a `cure` is green. */
+export type Bar = {
+  readonly kind: 'actual' | 'withoutFault' | 'withoutFix' | 'cure';
+  readonly label: string;
+  readonly amount: number;
+  readonly figure: string;
+  readonly note?: string | undefined;
+  readonly trial?: FixTrial;
+};
+
+export type Comparison = {
+  /** The figure that the bars show: "Timeouts". */
+  readonly title: string;
+  readonly bars: readonly Bar[];
+  readonly note: string | undefined;
+};
+
+/** A story as plain data, so that a worker can draft it. */
+export type Story = {
+  readonly kind: 'harm' | 'prevention' | 'survival' | 'calm';
+  /** The meter that the story is about. */
+  readonly outcomeId: string;
+  readonly headline: string;
+  /** The part of the headline that names the harm, or its absence. */
+  readonly emphasis: string;
+  /** A second harm, or why the system survived. */
+  readonly detail: string | undefined;
+  /** What the tried fix did, and what the best one would do. */
+  readonly fix: string | undefined;
+  /** What the system is. */
+  readonly system: string;
+  /** The summary's picture. */
+  readonly still: Still;
+  /** The question that the `case` steps answer. */
+  readonly question: string | undefined;
+  /** In time order. */
+  readonly steps: readonly StoryStep[];
+  readonly comparison: Comparison;
+  /** Every action, as a sentence with its time. */
+  readonly actions: readonly string[];
+};

@@ -1,0 +1,31 @@
+import { draw } from '../../src/simulation/kernel/random.ts';
+import { microsToMs } from '../../src/simulation/kernel/time.ts';
+import { readLink } from '../../src/simulation/scenarios/link.ts';
+import { type StoryRequest, toStoryRequest } from '../../src/stories/storyRequest.ts';
+import { catalogue } from '../../src/worlds/registry/library.ts';
+import { getPlaygroundPreset, PlaygroundDriver } from '../support/playground/driver.ts';
+import { actAtRandom } from '../support/playground/randomAction.ts';
+
+export function requestLink(link: string): StoryRequest {
+  const opened = readLink(link, catalogue);
+  if (!opened.ok) throw new Error(opened.problem.sentence);
+  return toStoryRequest(opened.value.scenario, opened.value.view.viewMs);
+}
+
+/** The run of a user who acts at random, with some seconds of viewing between the actions. */
+export function requestRandomRun(setupId: string, seed: number, actionCount: number, gapSeconds = 6): StoryRequest {
+  let count = 0;
+  const random = () => draw(seed, setupId, count++);
+  const player = new PlaygroundDriver({ ...getPlaygroundPreset(setupId), seed }).wait(2);
+  for (let tries = 0, made = 0; made < actionCount && tries < 10 * actionCount; tries++) {
+    const { script } = player.state.scenario;
+    actAtRandom(player, random);
+    if (player.state.scenario.script.length <= script.length) continue;
+    made++;
+    player.state.play();
+    player.wait(2 * gapSeconds * random());
+  }
+  player.state.play();
+  player.wait(5 + 10 * random());
+  return toStoryRequest(player.state.scenario, microsToMs(player.state.viewMicros));
+}

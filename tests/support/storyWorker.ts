@@ -1,0 +1,28 @@
+import { setStoryWorkerFactory } from '../../src/features/session/analysis/useStory.ts';
+import { draftStory } from '../../src/stories/draftStory.ts';
+import type { Story } from '../../src/stories/story.ts';
+
+/** Drafts stories on the main thread. Like a Web Worker, it answers later, with a copy, and not after `stop`. */
+export function useInlineStoryWorker(): void {
+  setStoryWorkerFactory(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    let listeners: { onMessage(story: Story): void; onError(because: string): void };
+    return {
+      listen(onMessage, onError) {
+        listeners = { onMessage, onError };
+      },
+      post(request) {
+        timer = setTimeout(() => {
+          let story: Story;
+          try {
+            story = structuredClone(draftStory(structuredClone(request)));
+          } catch (error) {
+            return listeners.onError(String(error));
+          }
+          listeners.onMessage(story);
+        });
+      },
+      stop: () => clearTimeout(timer),
+    };
+  });
+}

@@ -14,6 +14,7 @@ export const decidedBy = (
   period: readonly (TraceEntry | undefined)[] = sentence.evidence,
 ): ExplanationSentence => ({
   ...sentence,
+  parts: undefined,
   decisions: parameters.flatMap((parameter) =>
     parameter ? [{ parameter, entryIds: period.flatMap((entry) => entry?.id ?? []) }] : [],
   ),

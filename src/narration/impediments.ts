@@ -67,7 +67,8 @@ export function findSlowDisk(
       for (const next of slowdowns) if (next.id === end?.id) end = findRecovery(run.timeline, next);
       return isSignificant(slowdown, end, period);
     })
-    .map((slowdown) => {
+    .map((entry) => {
+      const slowdown = run.drags.skipPassingValue(entry);
       const write = `a disk write took ${formatMs(writeMs * slowdown.data.factor)} instead of ${formatMs(writeMs)}`;
       return cite(`${run.capitalisedName(address)} became slow ${timeLink(slowdown)}: ${write}.`, slowdown);
     });

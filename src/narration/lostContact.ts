@@ -42,6 +42,7 @@ export function joinSentences(...parts: readonly (ExplanationSentence | undefine
   const decisions = sentences.flatMap((sentence) => sentence.decisions ?? []);
   return {
     ...cite(text, ...sentences.flatMap(({ evidence }) => evidence)),
+    parts: sentences,
     ...(silence && { silence }),
     ...(decisions.length > 0 && { decisions }),
   };

@@ -1,12 +1,21 @@
 import { formatMs } from '../format/duration.ts';
 import { getCutOffSides, isClientAddress } from '../simulation/kernel/partitionSides.ts';
 import { isKernelEntry, isKind } from '../simulation/kernel/trace.ts';
-import type { Address, Micros, ParamName, TraceEntry, WorldTypes, WorldView } from '../simulation/kernel/types.ts';
+import type {
+  Address,
+  KernelEntry,
+  Micros,
+  ParamName,
+  TraceEntry,
+  WorldTypes,
+  WorldView,
+} from '../simulation/kernel/types.ts';
 import type { FaultTimeline } from '../simulation/metrics/faultTimeline.ts';
 import type { Band } from '../simulation/metrics/metric.ts';
 import type { ScenarioOf, World } from '../simulation/scenarios/types.ts';
 import { capitalize } from '../utils/text.ts';
 import { CausalIndex } from './causalIndex.ts';
+import { Drags, SLIDER_CHANGE_KINDS } from './drags.ts';
 import { EntryIndex } from './entryIndex.ts';
 import { findSignal, formatSignal, formatStop, hasPreStopHook } from './plannedStops.ts';
 import { getEntryMs, RunEvents } from './runEvents.ts';
@@ -50,6 +59,8 @@ export type ExplanationSentence = {
   readonly evidence: readonly TraceEntry[];
   /** The period in which a process waited in vain for a message. */
   readonly silence?: Silence;
+  /** Set by `joinSentences`. */
+  readonly parts?: readonly ExplanationSentence[] | undefined;
   /** Set by `decidedBy`. */
   readonly decisions?: readonly { readonly parameter: string; readonly entryIds: readonly number[] }[];
 };
@@ -68,6 +79,8 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
   /** State shared with captions: partitions, parameters and names. */
   readonly events: RunEvents<W>;
   readonly timeline: FaultTimeline;
+  /** Only a playground has any. */
+  readonly drags: Drags;
   private readonly causes: CausalIndex<TraceEntry<W>>;
 
   constructor(
@@ -77,6 +90,8 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
     private readonly userActionMicros: readonly Micros[] = [],
     /** The page states the arrivals and completions itself, so no step may count them again. */
     readonly isFlowStated = false,
+    /** Its answers are in time order, and tell a drag as one change. */
+    readonly isPlayground = false,
   ) {
     super();
     this.events = new RunEvents<W>(recorded.scenario, recorded.world);
@@ -90,6 +105,9 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
     }
     this.causes = new CausalIndex(entries, count);
     this.timeline = this.events.timeline;
+    const changes = isPlayground ? SLIDER_CHANGE_KINDS.flatMap((kind) => (this as RunHistory).all(kind)) : [];
+    const commanded = changes.filter((change) => this.isCommanded(change));
+    this.drags = new Drags(commanded, recorded.scenario);
   }
 
   readonly name = (address: unknown): string => this.events.name(address);
@@ -105,6 +123,12 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
     const changed = this.last('parameterChanged', ({ id, data }) => id <= untilId && data.name === name);
     const { parameters } = this.recorded.scenario;
     return (changed === undefined ? parameters : { ...parameters, [name]: changed.data.value })[name];
+  }
+
+  /** A parameter's last change up to an entry id, for a sentence to name. */
+  findChange(name: string, untilId: number): KernelEntry<'parameterChanged'> | undefined {
+    const change = this.last('parameterChanged', ({ id, data }) => id <= untilId && data.name === name);
+    return change && this.drags.skipPassingValue(change);
   }
 
   /** The causal chain from an entry back to its root. */
@@ -126,6 +150,12 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
     return root.kind === 'commandGiven' && this.userActionMicros.includes(root.atMicros);
   }
 
+  /** Whether an entry is the immediate effect of a command, unlike the work of an autoscaler or the end of a timed fault. */
+  isCommanded(entry: TraceEntry): boolean {
+    const root = this.rootCause(entry);
+    return root.kind === 'commandGiven' && root.atMicros === entry.atMicros;
+  }
+
   private rootCause(entry: TraceEntry): TraceEntry {
     let root = entry;
     for (let cause = this.get(root.causeId); cause !== undefined; cause = this.get(cause.causeId)) root = cause;
@@ -137,7 +167,8 @@ export class RunHistory<W extends WorldTypes = WorldTypes> extends EntryIndex<W>
    * time.
    */
   explainFault(entry: TraceEntry, role?: string): ExplanationSentence {
-    return cite(this.formatFault(entry, role), entry);
+    const fault = this.drags.skipPassingValue(entry);
+    return cite(this.formatFault(fault, role), fault);
   }
 
   private formatFault(entry: TraceEntry, role?: string): string {

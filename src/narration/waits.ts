@@ -32,7 +32,7 @@ export type Wait = {
   readonly explain?: Mechanism | undefined;
 };
 
-export type Mechanism = () => readonly (string | Pick<ExplanationSentence, 'text' | 'decisions'> | undefined)[];
+export type Mechanism = () => readonly (string | ExplanationSentence | undefined)[];
 
 export type Backlog = {
   /** "unfinished job". */

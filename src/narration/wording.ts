@@ -57,6 +57,9 @@ export const splitTimeLinks = (sentence: string): readonly TextPart[] =>
     return [{ text: formatMoment(Number(part)), atMicros: Number(part) }];
   });
 
+export const listLinkedTimes = (sentence: string): readonly Micros[] =>
+  splitTimeLinks(sentence).flatMap(({ atMicros }) => atMicros ?? []);
+
 export const plainText = (sentence: string): string =>
   splitTimeLinks(sentence)
     .map(({ text }) => text)

@@ -3,7 +3,7 @@ import { listMoves } from '../../forks/help/moves.ts';
 import type { PlaygroundRun } from '../../forks/playgroundRun.ts';
 import { listCaseSteps } from '../../narration/caseSteps.ts';
 import type { Answer, WhyStep } from '../../narration/why.ts';
-import { splitTimeLinks, timeLink } from '../../narration/wording.ts';
+import { listLinkedTimes, timeLink } from '../../narration/wording.ts';
 import type { Micros, Parameters } from '../../simulation/kernel/types.ts';
 import { describeChoice, type FixRow } from '../../simulation/scenarios/fixRows.ts';
 import { sortedJson } from '../../simulation/scenarios/json.ts';
@@ -61,13 +61,11 @@ function describeGesture({ row, option, slider, value, entries, atMicros }: Gest
 
 /** What comes before the steps, so that the cause is read first. It leaves the actions out if the steps tell them all. */
 export function describeLead({ fixNote }: AskedScore, actions: string, steps: readonly WhyStep[]): string {
-  const times = listTimes(actions);
-  const toldTimes = steps.flatMap(({ text }) => listTimes(text));
+  const times = listLinkedTimes(actions);
+  const toldTimes = steps.flatMap(({ text }) => listLinkedTimes(text));
   const isTold = times.length > 0 && times.every((micros) => toldTimes.includes(micros));
   return [isTold ? undefined : actions, fixNote?.text].filter(Boolean).join(' ');
 }
-
-const listTimes = (text: string): readonly Micros[] => splitTimeLinks(text).flatMap(({ atMicros }) => atMicros ?? []);
 
 export function listSteps(
   { flow }: AskedScore,

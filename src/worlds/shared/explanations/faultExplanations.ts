@@ -48,24 +48,27 @@ export function findSlowdown(address: Address, run: RunHistory, fromId: number, 
   return end === undefined || end.id > fromId ? { start, end, factor: start.data.factor } : undefined;
 }
 
+/** "has needed 4 times as long for everything since 9 s", for the latest slowdown in the period. */
+export function describeSlowdown(address: Address, run: RunHistory, fromId: number, toId = fromId) {
+  const slowdown = findSlowdown(address, run, fromId, toId);
+  if (slowdown === undefined) return undefined;
+  const start = run.drags.skipPassingValue(slowdown.start);
+  const end = findRecovery(run.timeline, start);
+  const [verb, period] =
+    end === undefined
+      ? ['has needed', `since {${start.atMicros}}`]
+      : ['needed', `from {${start.atMicros}} until {${end.atMicros}}`];
+  return { clause: `${verb} ${formatFactor(start.data.factor)} as long for everything ${period}`, start, end };
+}
+
 export function explainSlowdown(
   address: Address,
   run: RunHistory,
   fromId: number,
   toId = fromId,
 ): ExplanationSentence | undefined {
-  const slowdown = findSlowdown(address, run, fromId, toId);
-  if (slowdown === undefined) return undefined;
-  const { start, end, factor } = slowdown;
-  const [verb, period] =
-    end === undefined
-      ? ['has needed', `since {${start.atMicros}}`]
-      : ['needed', `from {${start.atMicros}} until {${end.atMicros}}`];
-  return cite(
-    `${run.capitalisedName(address)} ${verb} ${formatFactor(factor)} as long for everything ${period}.`,
-    start,
-    end,
-  );
+  const slowdown = describeSlowdown(address, run, fromId, toId);
+  return slowdown && cite(`${run.capitalisedName(address)} ${slowdown.clause}.`, slowdown.start, slowdown.end);
 }
 
 /** Why a message was dropped, from the reason that the kernel recorded. */

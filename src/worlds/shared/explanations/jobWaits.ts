@@ -6,6 +6,7 @@ import {
   findUnreachableWait,
   groupWaits,
   inState,
+  type Mechanism,
   type Wait,
   waitsFor,
 } from '../../../narration/waits.ts';
@@ -63,13 +64,12 @@ export function explainTroubles<P extends { readonly address: Address }>(
   pool: readonly P[],
   findTrouble: (process: P) => Wait | undefined,
   run: RunHistory,
-): readonly string[] {
+): ReturnType<Mechanism> {
   const troubles = pool.map(findTrouble);
-  const sentences = groupWaits(troubles.filter((trouble) => trouble !== undefined))
+  return groupWaits(troubles.filter((trouble) => trouble !== undefined))
     .slice(0, 2)
     .flatMap(({ singular, plural, count, explain }) => {
       const addresses = pool.flatMap(({ address }, index) => (troubles[index]?.plural === plural ? address : []));
       return explain?.() ?? `${capitalize(formatProcesses(addresses, run.name))} ${count === 1 ? singular : plural}.`;
     });
-  return [...new Set(sentences.flatMap((one) => (typeof one === 'string' ? one : (one?.text ?? []))))];
 }

@@ -1,5 +1,4 @@
 import { formatMs } from '../../../../format/duration.ts';
-import { formatFactor } from '../../../../format/inWords.ts';
 import { joinSentences } from '../../../../narration/lostContact.ts';
 import { findProcessObstacle } from '../../../../narration/obstacles.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
@@ -7,7 +6,12 @@ import { cite, type ExplanationSentence } from '../../../../narration/runHistory
 import type { Reason } from '../../../../narration/why.ts';
 import { formatJobs, timeLink } from '../../../../narration/wording.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
-import { explainDowntime, findSlowdown, NOW, type Sentences } from '../../../shared/explanations/faultExplanations.ts';
+import {
+  describeSlowdown,
+  explainDowntime,
+  NOW,
+  type Sentences,
+} from '../../../shared/explanations/faultExplanations.ts';
 import { describeFaults, withFaults } from '../../../shared/explanations/jobImpediments.ts';
 import { DISPATCHER, getCopyId } from '../../model/protocol/index.ts';
 import type { Distribution, Entry } from '../../model/types.ts';
@@ -134,14 +138,8 @@ export function explainJobsAhead(
     ({ address, id, data }) => address === worker && id < toId && itemIds.includes(data.itemId),
   );
   const backlog = `${run.capitalisedName(worker)} ${toId === NOW ? 'has' : 'had'} to do ${formatJobs(itemIds)} first`;
-  const slowdown = findSlowdown(worker, run, fromId, toId);
-  if (slowdown !== undefined) {
-    const { start, end, factor } = slowdown;
-    const [verb, period] = end
-      ? ['needed', `from {${start.atMicros}} until {${end.atMicros}}`]
-      : ['has needed', `since {${start.atMicros}}`];
-    return cite(`${backlog}, and ${verb} ${formatFactor(factor)} as long for everything ${period}.`, start, ...starts);
-  }
+  const slowdown = describeSlowdown(worker, run, fromId, toId);
+  if (slowdown !== undefined) return cite(`${backlog}, and ${slowdown.clause}.`, slowdown.start, ...starts);
   const video = starts.find((start) => isVideo(start, run));
   if (video === undefined) return cite(`${backlog}.`, ...starts);
   return cite(

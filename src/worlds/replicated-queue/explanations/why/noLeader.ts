@@ -207,7 +207,7 @@ function explainGapEnd(
     return said.some((sentence) => sentence?.text.includes(forced.text)) ? victory : joinSentences(forced, victory);
   if (failed.length > 0 || start === undefined || start.atMicros < fromMicros) return victory;
   const timeout = citeSilence(`After an election timeout, ${text}`, start, run);
-  const elected = { ...timeout, evidence: [...timeout.evidence, ...victory.evidence] };
+  const elected = { ...timeout, parts: undefined, evidence: [...timeout.evidence, ...victory.evidence] };
   return decidedBy(elected, ['electionTimeoutMinMs'], [run.get(getEntryIdAt(run, fromMicros)), start]);
 }
 

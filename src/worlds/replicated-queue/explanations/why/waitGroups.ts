@@ -1,5 +1,7 @@
 import { formatMs } from '../../../../format/duration.ts';
 import { findArrival } from '../../../../narration/impediments.ts';
+import { joinSentences } from '../../../../narration/lostContact.ts';
+import { cite } from '../../../../narration/runHistory.ts';
 import {
   type Backlog,
   findStoppedWait,
@@ -107,9 +109,9 @@ function explainRequest(request: ClientOperation, run: RaftHistory): ReturnType<
 }
 
 /** A time without a leader that made up only part of a wait, and what began it. */
-function describeShortGap({ fromMicros }: Band, run: RaftHistory): string {
+function describeShortGap({ fromMicros }: Band, run: RaftHistory) {
   const cause = explainNoLeader(run, fromMicros)?.sentences.find((sentence) => sentence !== undefined);
-  return ['For part of the wait, no leader had a quorum.', cause?.text].join(' ').trim();
+  return joinSentences(cause, cite('For part of the wait, no leader had a quorum.'));
 }
 
 function describeFate(sent: Sent, number: number, untilMicros: number, run: RaftHistory): string {

@@ -85,7 +85,7 @@ export function findOverloads(partition: Partition, since: Moment, run: StreamsH
 
 /** The latest change of a setting, if it left the value above that at the start. */
 function findRaise(name: 'arrivalRatePerSecond' | 'processingMs', untilId: number, run: StreamsHistory) {
-  const change = run.last('parameterChanged', ({ id, data }) => id <= untilId && data.name === name);
+  const change = run.findChange(name, untilId);
   return run.setting(name, untilId) > run.setting(name, 0) ? change : undefined;
 }
 

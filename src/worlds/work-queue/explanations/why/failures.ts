@@ -77,7 +77,11 @@ export function explainFailureRoot(failure: Failure, run: WorkQueueHistory): Exp
     case TRANSIENT_REASON: {
       const probability = run.setting('failureProbability', startId);
       if (probability === 0) return undefined;
-      return cite(`Each attempt had ${withArticle(formatPercent(probability))} chance of failing.`, failure);
+      const change = run.isPlayground ? run.findChange('failureProbability', startId) : undefined;
+      const chance = `${withArticle(formatPercent(Number(change?.data.value ?? probability)))} chance of failing`;
+      return change
+        ? cite(`From {${change.atMicros}}, each attempt had ${chance}.`, change, failure)
+        : cite(`Each attempt had ${chance}.`, failure);
     }
     default:
       return undefined;

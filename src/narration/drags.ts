@@ -49,6 +49,11 @@ export class Drags {
     return getShare(end) > 0.5 ? (end as TraceEntry as Entry) : entry;
   }
 
+  /** The first entry of the drag that an entry is part of, or else that entry. */
+  getFirst(entry: TraceEntry): TraceEntry {
+    return this.drags.find(({ changes }) => changes.some(({ id }) => id === entry.id))?.changes[0] ?? entry;
+  }
+
   /** Links each moment of a drag to its start, unless the sentence tells two of them apart. */
   dateByStart(sentence: string): string {
     const getStart = (micros: Micros) =>

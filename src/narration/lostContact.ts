@@ -33,6 +33,10 @@ const MAX_CAUSES = 3;
 const getLossRate = (run: RunHistory, untilId: number): number =>
   Number(getParametersAt(run, untilId).messageLossProbability ?? 0);
 
+/** The loss rate as a sentence states it. */
+export const getStatedLossRate = (run: RunHistory, untilId: number): number =>
+  Number(run.findChange('messageLossProbability', untilId)?.data.value ?? getLossRate(run, untilId));
+
 /** Makes one step of several sentences. */
 export function joinSentences(...parts: readonly (ExplanationSentence | undefined)[]): ExplanationSentence | undefined {
   const sentences = [...new Map(parts.flatMap((part) => (part ? [[part.text, part] as const] : []))).values()];
@@ -109,7 +113,7 @@ export function explainDrops(
   const fault = findDropFault(last, run);
   if (fault !== undefined) return run.explainFault(fault);
   const link = `from ${run.name(last.data.from)} to ${run.name(last.address)}`;
-  if (last.data.reason === 'byHand') return cite(`A message ${link} was dropped on purpose ${timeLink(last)}.`, last);
+  if (last.data.reason === 'byHand') return cite(`A message ${link} was dropped ${timeLink(last)}.`, last);
   if (last.data.reason !== 'lost') return cite(`${run.capitalisedName(last.address)} had left.`, last);
   const lost = drops.filter(({ data }) => data.reason === 'lost');
   const isOneLink = lost.every(({ address, data }) => address === last.address && data.from === last.data.from);
@@ -117,11 +121,10 @@ export function explainDrops(
   const between = ends.length === 2 ? ` between ${ends.join(' and ')}` : '';
   const messages = `${lost.length} messages${isOneLink ? ` ${link}` : between}`;
   const what = lost.length === 1 ? `A message ${link} got lost` : `${messages} got lost, the last`;
-  const rate = getLossRate(run, last.data.messageId);
-  return (
-    explainTotalLoss(run, last.data.messageId) ??
-    cite(`${what} ${timeLink(last)}, at a loss rate of ${formatShare(rate)}.`, ...lost)
-  );
+  const rates = new Set(lost.map(({ data }) => getStatedLossRate(run, data.messageId)));
+  const [rate] = rates;
+  const condition = rates.size === 1 ? `, at a loss rate of ${formatShare(rate!)}` : '';
+  return explainTotalLoss(run, last.data.messageId) ?? cite(`${what} ${timeLink(last)}${condition}.`, ...lost);
 }
 
 /** What kept one process's messages from another during a period. `others` are impediments that only the world knows. */

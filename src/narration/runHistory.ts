@@ -59,6 +59,8 @@ export type ExplanationSentence = {
   readonly evidence: readonly TraceEntry[];
   /** The period in which a process waited in vain for a message. */
   readonly silence?: Silence;
+  /** What it tells lasts until the time of the question, however old its evidence is. */
+  readonly isOngoing?: true;
   /** Set by `joinSentences`. */
   readonly parts?: readonly ExplanationSentence[] | undefined;
   /** Set by `decidedBy`. */

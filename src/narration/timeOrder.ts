@@ -7,7 +7,8 @@ import { listLinkedTimes } from './wording.ts';
 /* Puts a playground's steps in time order and dates them, so that they can be watched one after another. */
 
 /** Such a sentence makes sense only after the one before it. */
-const CONTINUATION = /^(So|But|That|This|It|Its|They|Their|Then|Later|Before that)\b/;
+const isContinuation = ({ text }: ExplanationSentence): boolean =>
+  /^(So|But|That|It|Its|They|The others|Then|Later|Before that)\b/.test(text);
 
 /** A step that was reworded after it was joined has one part. */
 function listParts(step: ExplanationSentence): readonly ExplanationSentence[] {
@@ -15,40 +16,40 @@ function listParts(step: ExplanationSentence): readonly ExplanationSentence[] {
   return parts.map(({ text }) => text).join(' ') === step.text ? parts.flatMap(listParts) : [step];
 }
 
-const listTimes = ({ text, evidence }: ExplanationSentence): readonly Micros[] => [
-  ...listLinkedTimes(text),
-  ...evidence.map(({ atMicros }) => atMicros),
-];
+const listTimes = ({ text, evidence, isOngoing }: ExplanationSentence, run: RunHistory): readonly Micros[] =>
+  isOngoing ? [run.untilMicros] : [...listLinkedTimes(text), ...evidence.map(({ atMicros }) => atMicros)];
 
-/** Sentences that stay together, each with the index of its step. */
-type Passage = { readonly sentence: ExplanationSentence; readonly stepIndex: number }[];
+/** Sentences that stay together, each with the index of its step. `times` are those of the first. */
+type Passage = {
+  readonly times: readonly Micros[];
+  readonly sentences: { readonly sentence: ExplanationSentence; readonly stepIndex: number }[];
+};
 
 function listPassages(steps: readonly ExplanationSentence[], run: RunHistory): readonly Passage[] {
   const passages: Passage[] = [];
   for (const [stepIndex, step] of steps.entries())
-    for (const part of listParts(step)) {
+    for (const [partIndex, part] of listParts(step).entries()) {
       const sentence = { ...part, text: run.drags.dateByStart(part.text) };
-      const continues = CONTINUATION.test(sentence.text) || listTimes(sentence).length === 0;
-      if (continues && passages.length > 0) passages.at(-1)!.push({ sentence, stepIndex });
-      else passages.push([{ sentence, stepIndex }]);
+      const times = listTimes(sentence, run);
+      const previous = isContinuation(sentence) || (times.length === 0 && partIndex > 0) ? passages.at(-1) : undefined;
+      if (previous) previous.sentences.push({ sentence, stepIndex });
+      else passages.push({ times, sentences: [{ sentence, stepIndex }] });
     }
   return passages;
 }
 
-/** A passage is dated by its first sentence. It moves ahead only of those that began after it had ended. */
+/** A sentence moves only ahead of one that began after it had ended. Otherwise the world's order stands. */
 export function sortByTime(steps: readonly ExplanationSentence[], run: RunHistory): readonly ExplanationSentence[] {
   const sorted: Passage[] = [];
   for (const passage of listPassages(steps, run)) {
-    const endMicros = maxOf(listTimes(passage[0]!.sentence));
-    const index = sorted.findIndex(([first]) => {
-      const times = listTimes(first!.sentence);
-      return times.length > 0 && Math.min(...times) > endMicros;
-    });
+    const isLater = ({ times }: Passage) => times.length > 0 && Math.min(...times) > maxOf(passage.times);
+    const index = passage.times.length > 0 ? sorted.findIndex(isLater) : -1;
     sorted.splice(index < 0 ? sorted.length : index, 0, passage);
   }
+  const sentences = sorted.flatMap((passage) => passage.sentences);
   const groups: ExplanationSentence[][] = [];
-  for (const [index, { sentence, stepIndex }] of sorted.flat().entries()) {
-    if (stepIndex === sorted.flat()[index - 1]?.stepIndex) groups.at(-1)!.push(sentence);
+  for (const [index, { sentence, stepIndex }] of sentences.entries()) {
+    if (stepIndex === sentences[index - 1]?.stepIndex) groups.at(-1)!.push(sentence);
     else groups.push([sentence]);
   }
   // A step that was split doesn't add to their number.
@@ -57,31 +58,27 @@ export function sortByTime(steps: readonly ExplanationSentence[], run: RunHistor
 }
 
 /** Puts a sentence about the present after the steps about the past, and before the rules that explain it. */
-export function withPresent(steps: readonly ExplanationSentence[], present: ExplanationSentence) {
+export function withPresent(steps: readonly ExplanationSentence[], present: ExplanationSentence, run: RunHistory) {
   const isPast = (step: ExplanationSentence, index: number): boolean =>
-    listTimes(step).length > 0 || (index > 0 && CONTINUATION.test(step.text) && isPast(steps[index - 1]!, index - 1));
+    listTimes(step, run).length > 0 || (index > 0 && isContinuation(step) && isPast(steps[index - 1]!, index - 1));
   return [...steps.filter(isPast), present, ...steps.filter((step, index) => !isPast(step, index))];
 }
 
 /**
- * When to show each step: at the latest time that it names or else cites, but never after the next step. `endMicros` is
- * for a last step about the present.
+ * When to show each step: at the time of its latest sentence, but never after the next step. A step without any time is
+ * shown with the one that it continues, or else with the next.
  */
-export function dateSteps(steps: readonly ExplanationSentence[], run: RunHistory, endMicros?: Micros): Micros[] {
-  const periods = steps.map(listTimes).filter((times) => times.length > 0);
+export function dateSteps(steps: readonly ExplanationSentence[], run: RunHistory): readonly Micros[] {
+  const periods = steps.map((step) => listTimes(step, run));
+  const lastIndex = periods.findLastIndex((times) => times.length > 0);
   // The last step may look back, and an earlier one may cite the end of a fault that outlasted the case.
-  const reached = [...periods.map((times) => Math.min(...times)), ...(periods.at(-1) ?? [run.untilMicros])];
-  let nextMicros = endMicros ?? maxOf(reached);
-  const getMoments = (part: ExplanationSentence) => {
-    const named = listLinkedTimes(part.text);
-    return named.length > 0 ? named : listTimes(part);
-  };
-  const moments = steps.toReversed().map((step, index) => {
-    const earlier = listParts(step)
-      .flatMap(getMoments)
-      .filter((micros) => micros <= nextMicros);
-    if (index > 0 && earlier.length > 0) nextMicros = maxOf(earlier);
-    return nextMicros;
-  });
-  return moments.reverse();
+  const starts = periods.flatMap((times) => (times.length > 0 ? Math.min(...times) : []));
+  const endMicros = maxOf([...starts, ...(periods[lastIndex] ?? [run.untilMicros])]);
+  const getMoment = (part: ExplanationSentence) => listLinkedTimes(part.text)[0] ?? maxOf(listTimes(part, run));
+  const own = steps.map((step, index) =>
+    index < lastIndex && periods[index]!.length > 0 ? maxOf(listParts(step).map(getMoment)) : endMicros,
+  );
+  for (const [index, step] of steps.entries())
+    if (index > 0 && periods[index]!.length === 0 && isContinuation(step)) own[index] = own[index - 1]!;
+  return own.map((_, index) => Math.min(...own.slice(index)));
 }

@@ -125,6 +125,9 @@ export function findLostMessageWait(a: Address, b: Address, run: RunHistory): Wa
   return sent && findArrival(sent, run)?.kind === 'messageDropped' ? LOST_MESSAGE : undefined;
 }
 
+/** Work that awaits only its commit is normal, so it must outnumber a group this many times to come before it. */
+const MIN_UNCOMMITTED_LEAD = 3;
+
 /** The largest first, but the work in progress last. */
 export function groupWaits(waits: readonly Wait[]): readonly (Wait & WaitGroup)[] {
   const groups = new Map<string, Wait & WaitGroup>();
@@ -133,5 +136,6 @@ export function groupWaits(waits: readonly Wait[]): readonly (Wait & WaitGroup)[
     groups.set(wait.plural, { ...group, count: group.count + 1 });
   }
   const rank = ({ reason }: Wait) => Number(reason === 'inProgress');
-  return [...groups.values()].sort((a, b) => rank(a) - rank(b) || b.count - a.count);
+  const weigh = ({ reason, count }: WaitGroup) => (reason === 'commit' ? count / MIN_UNCOMMITTED_LEAD : count);
+  return [...groups.values()].sort((a, b) => rank(a) - rank(b) || weigh(b) - weigh(a));
 }

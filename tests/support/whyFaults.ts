@@ -100,7 +100,7 @@ export const faultVerifiers: Vocabulary['readings'] = [
   templateVerifier('The number of workers was lowered {at}', (context, { at }) =>
     findMatchingEntries('parameterChanged', context, { at }).some(({ data }) => data.name === 'workers'),
   ),
-  templateVerifier('That message was dropped on purpose', (context) => wasDropped('byHand', context)),
+  templateVerifier('That message was dropped', (context) => wasDropped('byHand', context)),
   templateVerifier('{who} had left {at}', 'left'),
   templateVerifier('The run doesn’t show the cause', () => true),
 ];

@@ -239,7 +239,7 @@ const readings: Vocabulary['readings'] = [
   templateVerifier(`The rule of this run picked {who}, which had ${UNFINISHED}`, (context, groups) =>
     wasDispatched(context, groups, () => true),
   ),
-  templateVerifier('You gave {job} to {who} {at}', 'jobDispatched'),
+  templateVerifier('(?:You gave )?{job} (?:was given )?to {who} (?:by hand )?{at}', 'jobDispatched'),
   templateVerifier(
     '{who} had nothing to do, but (?:the load balancer picked|it was) {other}',
     (context, { who, other }) =>
@@ -425,7 +425,11 @@ const readings: Vocabulary['readings'] = [
     findMatchingEntries(['jobRefused', 'jobHeldBack'], context, { job }).some(({ data }) => data.limit === Number(n)),
   ),
   templateVerifier('The rule of this run didn’t admit {job}', ['jobRefused', 'jobHeldBack']),
-  templateVerifier('{who} (?:had started on it only {at}|was still working on it)', 'workStarted'),
+  templateVerifier('{who} (?:started on {job} (?:only )?{at}|was still working on it)', 'workStarted'),
+  templateVerifier(
+    'It lay un(?:read|finished) at {who}, which was still frozen',
+    (context, { who }) => findMatchingEntries('paused', context, { who }).length > 0,
+  ),
   templateVerifier(
     '{job} was still waiting for {who}[.]',
     (context, groups) => findMatchingEntries(['jobDispatched', 'jobStolen'], context, groups).length > 0,

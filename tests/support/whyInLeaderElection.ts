@@ -151,7 +151,7 @@ const readings: Vocabulary['readings'] = [
     ),
   ),
   templateVerifier(
-    '{who} stored its result again, because no confirmation came',
+    '{who} stored the result of {job} again, because no confirmation came',
     (context) => findMatchingEntries('effectApplied', context).length > 1,
   ),
   templateVerifier('{who} stops running [(]{at}[)]', 'crashed'),

@@ -451,7 +451,7 @@ const readings: Vocabulary['readings'] = [
     return findMatchingEntries('operationInvoked', context, { who }).some(({ id }) => id > confirmation!.id);
   }),
   templateVerifier(
-    'Meanwhile {who} was elected, and [a-z] = {n} was written there',
+    '{who} was elected, and [a-z] = {n} was written there',
     (context, { who, n }) =>
       findMatchingEntries('leaderElected', context, { who }).length > 0 &&
       context.entries.some((one) => one.kind === 'operationInvoked' && matchesOperation(n, one)),

@@ -145,16 +145,19 @@ const jobs = [
     find('jobSkipped', context, groups).some(({ data }) => data.reason === 'rowMissing'),
   ),
   templateVerifier(
-    '{who} had (?:committed|saved) the row of {job}, but the job never reached the queue',
+    '{who} lost {job} in the gap between saving the row and sending the job, so the job never reached the queue',
     (context, groups) => has('rowCommitted', context, groups) && !has('jobQueued', context, { job: groups.job }),
   ),
+  templateVerifier('The database (?:committed|saved) the row of {job} {at}', 'rowCommitted'),
+  templateVerifier('The web app is still down', ({ view }) => view.process('web-app')!.status === 'crashed'),
+  templateVerifier('The claim timeout freed {job} {at}', 'claimExpired'),
   templateVerifier('{job} has no (?:committed|saved) row', (context, groups) => !has('rowCommitted', context, groups)),
-  templateVerifier('{who} had claimed {job}', 'rowCommitted'),
-  templateVerifier('the claim had no timeout until [{]{n}[}]', ({ entries }, { n }) =>
+  templateVerifier('{who} claimed {job} {at}', 'rowCommitted'),
+  templateVerifier('{job} was stuck, because the claim had no timeout until [{]{n}[}]', ({ entries }, { n }) =>
     entries.some(({ data, atMicros }) => data.name === 'claimTimeoutMs' && atMicros === Number(n)),
   ),
   templateVerifier(
-    'the claim never expires',
+    '{job} is stuck, because the claim never expires',
     (context) => !has('effectApplied', context) && !has('claimExpired', context),
   ),
   templateVerifier(

@@ -548,7 +548,7 @@ export const submissionVerifiers: Vocabulary['readings'] = [
     '{who} did not have the job yet',
     (context) => findMatchingEntries(['itemEnqueued', 'jobAdded'], context).length === 0,
   ),
-  templateVerifier('{who} gave up submitting it {at}: {words}[.]', 'submissionFailed'),
+  templateVerifier('{who} gave up submitting {job} {at}: {words}[.]', 'submissionFailed'),
 ];
 
 export const workQueue: Vocabulary = {

@@ -48,7 +48,7 @@ export const lostContactVerifiers: readonly SentenceVerifier[] = [
     const last = getChanges('messageLossProbability', context).at(-1);
     return last?.atMicros === Number(at) && Math.round(100 * Number(last.data.value)) === Number(n);
   }),
-  templateVerifier('A message from {who} to {other} was dropped on purpose {at}', 'messageDropped'),
+  templateVerifier('A message from {who} to {other} was dropped {at}', 'messageDropped'),
   templateVerifier('A message from {who} to {other} was still on its way after {span}', (context, { who, other }) =>
     findMatchingEntries('messageSent', context, { who, other }).some(
       ({ address }) => address === parseAddresses(who!, context)[0],

@@ -68,7 +68,7 @@ describe('the largest group of waiting work', () => {
 
 it.each([
   ['deadLockService', /still acts as leader, although its lease has run out/, /unfinished/],
-  ['longLease', /stored its result again.*got lost/, /lease/],
+  ['longLease', /got lost.*stored the result of job \d+ again/, /lease/],
   ['lostRedirect', /reply of server \d never arrived/, /refused/],
   ['slowNetwork', /round trip to server \d took/, /arrived|timeout/],
   ['autoscaler', /Worker 1 has needed 4 times as long/, /lowered|could not take|got done/],
@@ -96,7 +96,7 @@ it('counts arrivals and completions only for the meter of the work done', () => 
 });
 
 it.each([
-  ['be-the-dispatcher', 10_000, 'oldestWaitMs', /you to pick a worker/],
+  ['be-the-dispatcher', 10_000, 'oldestWaitMs', /a worker to be picked by hand/],
   ['rebalance-loop', 40_000, 'lag', /repeat their work/],
 ])('explains a meter of %s after *Keep playing*', (preset, ms, outcomeId, wanted) => {
   expect(readSteps(openLink(`#/play?s=${preset}&t=${ms}`), outcomeId).text).toMatch(wanted);

@@ -1,6 +1,7 @@
 import { formatFactor } from '../../../format/inWords.ts';
 import { findDropFault, findProcessFault } from '../../../narration/activeFaults.ts';
 import { findArrival } from '../../../narration/impediments.ts';
+import { getStatedLossRate } from '../../../narration/lostContact.ts';
 import { findPendingSignal, findSignal } from '../../../narration/plannedStops.ts';
 import { cite, type ExplanationSentence, type RunHistory } from '../../../narration/runHistory.ts';
 import { findRecovery } from '../../../narration/timelineQueries.ts';
@@ -82,10 +83,10 @@ export function explainDrop(dropped: KernelEntry<'messageDropped'>, run: RunHist
       return left && cite(`${run.capitalisedName(address)} had left ${timeLink(left)}.`, left);
     }
     case 'byHand':
-      return cite('That message was dropped on purpose.', dropped);
+      return cite('That message was dropped.', dropped);
     case 'lost': {
-      const probability = run.setting('messageLossProbability', id);
-      if (typeof probability !== 'number' || probability === 0) return undefined;
+      const probability = getStatedLossRate(run, id);
+      if (probability === 0) return undefined;
       return cite(`The network was losing ${formatPercent(probability)} of the messages.`, dropped);
     }
     default: {

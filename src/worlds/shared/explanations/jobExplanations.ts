@@ -85,7 +85,7 @@ export function explainFailedSubmission(
   run: RunHistory<JobsWorld>,
 ): JobReason {
   const { itemId, reason } = failed.data;
-  const text = `${run.capitalisedName(failed.address)} gave up submitting it ${timeLink(failed)}: ${reason}.`;
+  const text = `${run.capitalisedName(failed.address)} gave up submitting job ${itemId} ${timeLink(failed)}: ${reason}.`;
   return {
     kind: 'trouble',
     question: `Why did ${run.name(failed.address)} give up on job ${itemId}?`,

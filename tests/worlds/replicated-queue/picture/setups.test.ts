@@ -7,7 +7,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 it('names and explains stale reads in a set-up that is not about reads', () => {
   const player = openLink('#/play?s=sandbox-raft&set=workload:readsAndWrites,readMode:stale&t=1500&e=5');
   expect(player.status).toMatch(/stale read/);
-  expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/which was stale.*had been confirmed/);
+  expect(JSON.stringify(player.askWhy()!.steps)).toMatch(/had been confirmed.*which was stale/);
 });
 
 it('names refused requests, and traces them to the partition', () => {

@@ -5,6 +5,7 @@ import type { PolicyId } from '../../model/protocol/index.ts';
 import { CHOOSE_WORKER } from '../../model/protocol/rules.ts';
 import type { AnyEntry } from '../../model/types.ts';
 import { describeCapacity } from './load.ts';
+import { findQueuedUpload } from './outcomes.ts';
 import { type DistributionHistory, getLoadsBefore, hasRule, isAboutJob } from './queries.ts';
 
 /* What a playground adds to the steps about a meter: the capacity or the policy behind a harm, and the work that it wastes. */
@@ -20,9 +21,17 @@ const POLICY_CLAUSES: { readonly [id in PolicyId]?: string } = {
 };
 
 export function getBackground(run: DistributionHistory, entry: AnyEntry | undefined): Background {
+  if (entry === undefined) return { cause: describeCapacity(run, NOW), effect: describeWastedWork(run) };
+  const arrival = findCrowdedArrival(entry, run);
   // In an overload, no choice of worker would have saved the job.
-  const cause = describeCapacity(run, entry?.id ?? NOW) ?? (entry && describePolicy(entry, run));
-  return { cause, effect: describeWastedWork(run) };
+  const cause = (arrival && describeCapacity(run, arrival.id)) ?? describePolicy(entry, run);
+  return { cause, effect: arrival && describeWastedWork(run) };
+}
+
+/** When the job met too much other work. Undefined if its end had another cause, such as a crash. */
+function findCrowdedArrival(entry: AnyEntry, run: DistributionHistory): AnyEntry | undefined {
+  if (entry.kind === 'clientGaveUp') return findQueuedUpload(entry, run);
+  return entry.kind === 'jobRefused' || entry.kind === 'jobHeldBack' ? entry : undefined;
 }
 
 /** Undefined unless the entry is the bad end of a job for which the policy chose a worker. */

@@ -1,12 +1,12 @@
 import { joinSentences } from '../../../../narration/lostContact.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import { msToMicros } from '../../../../simulation/kernel/time.ts';
-import type { Address } from '../../../../simulation/kernel/types.ts';
+import type { Address, TraceEntry } from '../../../../simulation/kernel/types.ts';
 import { NOW, type Sentences } from '../../../shared/explanations/faultExplanations.ts';
 import { findOverload, getLoad, type Overload, type Pool } from '../../../shared/explanations/overload.ts';
 import { describeCauses, describePoolCapacity } from '../../../shared/explanations/overloadSentences.ts';
 import type { AnyEntry, Distribution } from '../../model/types.ts';
-import { isAvailable } from './availability.ts';
+import { explainExclusion, isAvailable } from './availability.ts';
 import { afterFaults, type DistributionHistory, getNowMs } from './queries.ts';
 
 const RETRY_WINDOW_MS = 4_000;
@@ -65,13 +65,24 @@ type Wait = {
   readonly otherwise: Sentences;
   /** The last step. */
   readonly outcome?: ExplanationSentence | undefined;
-  /** It follows the outcome, unless the load explains that. */
-  readonly detail?: ExplanationSentence | undefined;
+  /** The outcome with more detail. It stands in unless the load explains the outcome. */
+  readonly detailed?: ExplanationSentence | undefined;
 };
+
+/** Under a policy that ignores the load, another worker's fault adds nothing to a queue until that worker is out of rotation. */
+function narrowToHolder(overload: Overload, holder: Address | undefined, run: DistributionHistory): Overload {
+  const { toId, faults } = overload;
+  if (holder === undefined || !['roundRobin', 'random'].includes(run.setting('dispatchPolicy', toId))) return overload;
+  const matters = (fault: TraceEntry) =>
+    fault.address === holder ||
+    fault.data.stop !== undefined ||
+    explainExclusion(fault.address, run, toId) !== undefined;
+  return { ...overload, faults: faults.filter(matters) };
+}
 
 /** The steps about a wait: the faults and settings behind it, the mechanism, and the outcome. */
 export function explainWait(
-  { entry, holder, faults = [], causes = [], otherwise, outcome, detail }: Wait,
+  { entry, holder, faults = [], causes = [], otherwise, outcome, detailed = outcome }: Wait,
   run: DistributionHistory,
 ): Sentences {
   // A node's capacity depends on how its pods fit, which the answer about a Pending pod explains.
@@ -81,8 +92,8 @@ export function explainWait(
   // A storm can outlast the overload that began it, whose cause must not seem to go on.
   const isDescribed = overload !== undefined && (storm === undefined || overload.end !== undefined);
   const load = joinSentences(isDescribed ? describeOverload(overload, run) : undefined, storm);
-  const last = joinSentences(outcome, load ? undefined : detail);
+  const last = load ? outcome : detailed;
   if (overload === undefined) return afterFaults(faults, [...otherwise, ...causes, load, last], run);
   const mechanism = joinSentences(...causes, ...(load ? [load] : otherwise));
-  return [describeCauses(overload, run, faults, [mechanism, last]), mechanism, last];
+  return [describeCauses(narrowToHolder(overload, holder, run), run, faults, [mechanism, last]), mechanism, last];
 }

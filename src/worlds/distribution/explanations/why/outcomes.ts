@@ -1,6 +1,7 @@
 import { formatExactMs } from '../../../../format/duration.ts';
 import { formatTimes } from '../../../../format/inWords.ts';
 import { findProcessFault } from '../../../../narration/activeFaults.ts';
+import { joinSentences } from '../../../../narration/lostContact.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import type { Reason } from '../../../../narration/why.ts';
@@ -83,13 +84,11 @@ export function explainTimeout(entry: Entry<'clientGaveUp'>, run: DistributionHi
     explainDowntime(trace.holder, run, uploaded.id, entry.id) ??
     explainDowntime(DISPATCHER, run, uploaded.id, dispatched.id);
   const slowdown = explainSlowdown(trace.holder, run, dispatched.id, entry.id);
-  const hasQueued = trace.started === undefined || hasWaited(trace.started, trace, run);
-  const position = explainPosition(entry, trace, run);
   // After several attempts, where the last one was says less than the load and the faults.
-  const detail = attempt === 1 || faults.length === 0 ? position : undefined;
+  const detailed = attempt === 1 || faults.length === 0 ? withPosition(outcome, entry, trace, run) : outcome;
   // A paused process holds up its jobs at any load.
-  if (!hasQueued || pause !== undefined)
-    return { kind: 'trouble', question, sentences: afterFaults(faults, [pause, slowdown, outcome, detail], run) };
+  if (!hasQueued(trace, run) || pause !== undefined)
+    return { kind: 'trouble', question, sentences: afterFaults(faults, [pause, slowdown, detailed], run) };
   const ejections = explainBusyEjections(run, uploaded.id, dispatched.id);
   const missing = ejections || slowdown ? [] : explainMissingWorkers(run, uploaded.id);
   const stall = explainStall(trace.holder, run, dispatched.id);
@@ -101,7 +100,7 @@ export function explainTimeout(entry: Entry<'clientGaveUp'>, run: DistributionHi
     causes: [slowdown, ejections],
     otherwise: [...missing, explainStaleCount(run, uploaded.id)],
     outcome,
-    detail,
+    detailed,
   };
   return { kind: 'trouble', question, sentences: explainWait(wait, run) };
 }
@@ -117,31 +116,54 @@ export function explainStall(worker: Address, run: DistributionHistory, atId: nu
 }
 
 /** Whether a copy waited for its worker to become free, or for the dispatcher to find one. */
-const hasWaited = (started: AnyEntry, { received, dispatched }: CopyTrace, run: DistributionHistory): boolean =>
-  received?.atMicros !== dispatched?.atMicros || run.get(started.causeId)?.kind === 'timerFired';
+const hasQueued = ({ received, dispatched, started }: CopyTrace, run: DistributionHistory): boolean =>
+  started === undefined ||
+  received?.atMicros !== dispatched?.atMicros ||
+  run.get(started.causeId)?.kind === 'timerFired';
 
-/** Where a copy was when its client timed out. */
-function explainPosition(
+/** The upload of the attempt that timed out, if it queued and no process lost or froze it. */
+export function findQueuedUpload(timeout: Entry<'clientGaveUp'>, run: DistributionHistory): AnyEntry | undefined {
+  const { itemId } = timeout.data;
+  const trace = traceCopy({ itemId, attempt: run.all('retryPlanned', isAboutJob(itemId)).length + 1 }, run, timeout.id);
+  const { uploaded = timeout, holder, lost } = trace;
+  return !lost && hasQueued(trace, run) && !findProcessFault(holder, run, uploaded.id, timeout.id)
+    ? uploaded
+    : undefined;
+}
+
+/** Adds where a copy was when its client timed out. */
+function withPosition(
+  outcome: ExplanationSentence,
   timeout: Entry<'clientGaveUp'>,
   trace: CopyTrace,
   run: DistributionHistory,
-): ExplanationSentence {
+): ExplanationSentence | undefined {
   const { uploaded = timeout, received, dispatched, arrived, holder, started, ended, failed } = trace;
   const Holder = run.capitalisedName(holder);
+  const andThen = (text: string, entry: AnyEntry | undefined) => joinSentences(outcome, cite(text, entry, timeout));
   if (failed !== undefined)
-    return cite(
+    return andThen(
       `A ${failed.data.isUnhealthy ? getRunPlatform(run).replace.noun : isFromProcessCrash(failed.data) ? 'crash' : 'planned stop'} failed it ${timeLink(failed)}, and the error was still on its way.`,
       failed,
     );
-  if (ended !== undefined) return cite(`${Holder} had finished it, but the answer was still on its way.`, ended);
+  if (ended !== undefined) return andThen(`${Holder} had finished it, but the answer was still on its way.`, ended);
+  if (findProcessFault(holder, run, timeout.id)?.kind === 'paused')
+    return andThen(
+      `It lay ${arrived ? 'unfinished' : 'unread'} at ${run.name(holder)}, which was still frozen.`,
+      started,
+    );
   if (started !== undefined) {
     const startedLate = getEntryMs(started) - getEntryMs(uploaded) >= (getEntryMs(timeout) - getEntryMs(started)) / 2;
-    const progress = startedLate ? `had started on it only ${timeLink(started)}` : 'was still working on it';
-    return cite(`${Holder} ${progress}.`, started);
+    return startedLate
+      ? joinSentences(
+          cite(`${Holder} started on job ${timeout.data.itemId} only ${timeLink(started)}.`, started),
+          outcome,
+        )
+      : andThen(`${Holder} was still working on it.`, started);
   }
-  if (received === undefined) return cite('It had not reached the load balancer yet.', uploaded);
-  if (dispatched === undefined) return cite('It had not been given to a worker yet.', received);
-  return cite(`It was still ${arrived ? 'waiting for' : 'on its way to'} ${run.name(holder)}.`, dispatched);
+  if (received === undefined) return andThen('It had not reached the load balancer yet.', uploaded);
+  if (dispatched === undefined) return andThen('It had not been given to a worker yet.', received);
+  return andThen(`It was still ${arrived ? 'waiting for' : 'on its way to'} ${run.name(holder)}.`, dispatched);
 }
 
 export function explainFailure(failure: Entry<'workFailed'>, run: DistributionHistory): Reason<Distribution> {

@@ -56,7 +56,12 @@ export function explainChoice(entry: Entry<'jobDispatched'>, run: DistributionHi
   const loads = getLoadsBefore(entry.id, run);
   const others = loads.filter((load) => load.worker !== to);
   const unfinished = formatUnfinished(had);
-  if (policy === 'byHand') return cite(`You gave job ${itemId} to ${worker} ${timeLink(entry)}.`, entry);
+  if (policy === 'byHand') {
+    const choice = run.isCausedByUser(entry)
+      ? `You gave job ${itemId} to ${worker}`
+      : `Job ${itemId} was given to ${worker} by hand`;
+    return cite(`${choice} ${timeLink(entry)}.`, entry);
+  }
   if (policy === 'leastAllocated' || policy === 'mostAllocated') return cite(SCORING_DESCRIPTIONS[policy], entry);
   if (policy === 'connection') {
     const opened = run.last('connectionOpened', ({ id, data }) => id < entry.id && data.connection === connection)!;

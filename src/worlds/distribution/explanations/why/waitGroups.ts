@@ -47,7 +47,7 @@ export function getBacklog(run: DistributionHistory, { metricId }: MeterQuestion
 
   function getWait(worker: Address | undefined): Wait {
     if (worker === undefined) {
-      if (run.setting('dispatchPolicy') === 'byHand') return waitsFor('blocked', 'you to pick a worker');
+      if (run.setting('dispatchPolicy') === 'byHand') return waitsFor('blocked', 'a worker to be picked by hand');
       const explain = () =>
         explainWait({ causes: [explainStaleCount(run, NOW)], otherwise: explainMissingWorkers(run, NOW) }, run);
       return findStoppedWait(DISPATCHER, run) ?? waitsFor('freeWorker', 'a free worker at the load balancer', explain);

@@ -86,9 +86,11 @@ function describeProgress(
   run: DistributionHistory,
 ): ExplanationSentence {
   const [worker, { itemId }] = [run.capitalisedName(started.address), started.data];
-  return ended === undefined
-    ? cite(`${worker} has worked on job ${itemId} since {${started.atMicros}}.`, started)
-    : cite(`${worker} finished it ${timeLink(ended)}, but the album has no result of it yet.`, ended);
+  if (ended !== undefined)
+    return cite(`${worker} finished it ${timeLink(ended)}, but the album has no result of it yet.`, ended);
+  return findProcessObstacle(started.address, run)
+    ? cite(`${worker} started on job ${itemId} ${timeLink(started)}.`, started)
+    : cite(`${worker} has worked on job ${itemId} since {${started.atMicros}}.`, started);
 }
 
 /** The last sentence is the outcome. */

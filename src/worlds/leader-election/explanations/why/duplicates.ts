@@ -54,22 +54,21 @@ function explainRepeatedWrite(first: WriteEntry, second: WriteEntry, run: Electi
   const assigned = `${run.capitalisedName(from)} assigned job ${jobId} twice`;
   const crash = run.last('crashed', ({ id, address }) => address === from && id > first.id && id < second.id);
   if (crash !== undefined)
-    return [cite(`${assigned}, because it had forgotten its first write.`, first, second), run.explainFault(crash)];
+    return [run.explainFault(crash), cite(`${assigned}, because it had forgotten its first write.`, first, second)];
   const getSentMicros = (write: WriteEntry) =>
     (run.getCausalChain(write).find(({ kind }) => kind === 'messageSent') ?? write).atMicros;
   const sentMicros = [first, second].map(getSentMicros);
   const period = { sinceMicros: Math.min(...sentMicros), untilMicros: Math.max(...sentMicros) };
   const writeMs = run.setting('storageDiskSyncMs', first.id);
-  return [
-    cite(`${assigned}, because it had no answer to its first write.`, first, second),
+  const cause =
     explainLostContact(from, STORAGE, period, run, [
       ...findSlowDisk(STORAGE, writeMs, period, run),
       explainSkew(from, 'fast', 'it retried early', period, run),
     ]) ??
-      explainSlowMessage(from, STORAGE, period, run) ??
-      explainSlowMessage(STORAGE, from, period, run) ??
-      unknownCause('no answer came in time'),
-  ];
+    explainSlowMessage(from, STORAGE, period, run) ??
+    explainSlowMessage(STORAGE, from, period, run);
+  const outcome = cite(`${assigned}, because it had no answer to its first write.`, first, second);
+  return cause ? [cause, outcome] : [outcome, unknownCause('no answer came in time')];
 }
 
 /** The job was assigned once, but its worker ran it, or stored its result, again. */
@@ -81,8 +80,8 @@ function explainRepeatedWork(effect: Entry<'effectApplied'>, run: ElectionHistor
     const done = run.first('workSucceeded', isAboutJob(jobId)) ?? effect;
     const period = { sinceMicros: done.atMicros, untilMicros: effect.atMicros };
     return [
-      cite(`${run.capitalisedName(by)} stored its result again, because no confirmation came.`, effect),
       explainLostContact(by, RESULT_STORE, period, run, [explainSkew(by, 'fast', 'it retried early', period, run)]),
+      cite(`${run.capitalisedName(by)} stored the result of job ${jobId} again, because no confirmation came.`, effect),
     ];
   }
   const crash = run.last('crashed', ({ address, id }) => address === first.address && id > first.id && id < second.id);

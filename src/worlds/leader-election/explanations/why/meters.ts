@@ -20,7 +20,12 @@ const getLeadership = (run: ElectionHistory) =>
 function explainDowntime(run: ElectionHistory): Reason<LeaderElection> | undefined {
   const { cutOff, downtime } = getLeadership(run);
   if (cutOff === undefined) return undefined;
-  const fault = run.last(['partitioned', 'linkCut'], ({ data }) => data.id === cutOff.ruleId);
+  // A partition that replaces another keeps its id.
+  const endMicros = downtime.sinceMicros === undefined ? downtime.ended?.atMicros : undefined;
+  const fault = run.last(
+    ['partitioned', 'linkCut'],
+    ({ atMicros, data }) => data.id === cutOff.ruleId && atMicros < (endMicros ?? Number.POSITIVE_INFINITY),
+  );
   const blocked = cutOff.service === STORAGE ? 'writing its assignments to' : 'getting new jobs from';
   const cause = [
     fault && run.explainFault(fault),

@@ -10,6 +10,7 @@ import {
 } from '../../../../narration/waits.ts';
 import { getProcess, getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
+import { findRaisedLoss } from '../../../shared/explanations/jobImpediments.ts';
 import { findCallWait, findUploadWait, toUnfinishedJobs } from '../../../shared/explanations/jobWaits.ts';
 import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
 import { type LeaderElectionTotals, leaderElectionTotals } from '../../model/metrics/totals.ts';
@@ -25,12 +26,18 @@ export function getBacklog(run: ElectionHistory): Backlog {
   const open = getOpenJobs(run);
   const workers = new Map(run.all('writeAccepted').map(({ data }) => [data.jobId, data.worker]));
   const unassigned = getAssignmentWait(run);
-  return toUnfinishedJobs([...open.keys()], run, (id) => {
+  function getWait(id: number): Wait {
     if (!open.has(id)) return findUploadWait(id, BROKER, run) ?? IN_PROGRESS;
     const worker = workers.get(id);
     return worker === undefined ? unassigned : getWorkerWait(id, worker, run);
-  });
+  }
+  return toUnfinishedJobs([...open.keys()], run, (id) => withLossRate(getWait(id), run));
 }
+
+const withLossRate = (wait: Wait, run: ElectionHistory): Wait =>
+  wait.reason === 'lostMessage' || wait.reason === 'retry'
+    ? { ...wait, explain: () => [...findRaisedLoss(run), ...(wait.explain?.() ?? [])] }
+    : wait;
 
 function getAssignmentWait(run: ElectionHistory): Wait {
   const leader = findActingLeader(run)?.address;

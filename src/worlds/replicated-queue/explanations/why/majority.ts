@@ -71,7 +71,10 @@ function describeInOrder(
     const sentence = describeFaults(some, run, isPast);
     return sentence && { ...sentence, text: `${when}, ${uncapitalize(sentence.text)}` };
   };
-  return [describeQuorumLoss(loss, run), describe('Before that', earlier, true), describe('Later', later, isOver)];
+  const start = run.isPlayground
+    ? [describeFaults(earlier, run, true), describeQuorumLoss(loss, run)]
+    : [describeQuorumLoss(loss, run), describe('Before that', earlier, true)];
+  return [...start, describe('Later', later, isOver)];
 }
 
 /** Crashes and pauses first, then partitions and cut links. */

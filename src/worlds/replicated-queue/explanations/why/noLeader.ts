@@ -217,7 +217,7 @@ function explainWait({ previous, elections }: Gap, run: RaftHistory): Explanatio
   const campaign = run.last('electionStarted', (entry) => findCandidacy(entry.address, run, untilId) === entry);
   if (campaign !== undefined) {
     const name = run.capitalisedName(campaign.address);
-    return citeSilence(`${name} waits for the votes of the others.`, campaign, run);
+    return { ...citeSilence(`${name} waits for the votes of the others.`, campaign, run), isOngoing: true };
   }
   if (previous === undefined && elections.length === 0)
     return cite('No server has been elected yet: the first one to time out asks the others for votes.');

@@ -228,11 +228,13 @@ export function explainUnknownOutcome(
     : decidedBy(cite(`${run.capitalisedName(entry.address)} gave up waiting.`, invoked, entry), [
         run.setting('delivery', entry.id) === 'atMostOnce' && 'delivery',
       ]);
-  return {
-    kind: 'trouble',
-    question: `Why does ${run.name(entry.address)} not know what became of its request?`,
-    sentences: [cause, joinSentences(fate, end), explainOutcome(entry, run)],
-  };
+  const question = `Why does ${run.name(entry.address)} not know what became of its request?`;
+  const outcome = explainOutcome(entry, run);
+  const commit = outcome?.evidence.find(({ kind }) => kind !== 'entryAppended' && kind !== 'entriesDiscarded');
+  if (!run.isPlayground || commit === undefined || commit.id > entry.id)
+    return { kind: 'trouble', question, sentences: [cause, joinSentences(fate, end), outcome] };
+  const committed = cite(`The request of ${run.name(entry.address)} was committed ${timeLink(commit)}.`, commit);
+  return { kind: 'trouble', question, sentences: [committed, cause, joinSentences(fate, end)] };
 }
 
 /** What really became of a request. */

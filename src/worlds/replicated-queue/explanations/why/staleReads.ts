@@ -1,6 +1,7 @@
 import { findNetworkFault, getClock, getParametersAt } from '../../../../narration/activeFaults.ts';
 import { decidedBy } from '../../../../narration/decidingSettings.ts';
 import { cite } from '../../../../narration/runHistory.ts';
+import { capitalize } from '../../../../utils/text.ts';
 import type { Operation } from '../../model/protocol/operations.ts';
 import type { RaftHistory, RaftReason } from '../../model/types.ts';
 import { findMissedWrite, findOperation, getKey, getReturnedValue, getWrittenValue } from '../requests.ts';
@@ -43,23 +44,20 @@ export function explainStaleRead(entry: Returned, run: RaftHistory): RaftReason 
         ? 'led, but had not yet applied everything that was committed before its election'
         : 'answered from its own copy, which was stale';
   const confirmed = `${getKey(operation)} = ${newer}`;
+  const answer = decidedBy(
+    cite(`${run.capitalisedName(server)}${isolation} ${method}.`, reply, fault, isSlowLease ? clock.skew : undefined),
+    ['readMode'],
+    [reply],
+  );
+  const missed = isReplaced
+    ? `${run.name(leader.address)} was elected, and ${confirmed} was written there.`
+    : `the write of ${confirmed} had been confirmed before ${run.name(entry.address)} asked.`;
+  const citeMissed = (text: string) => cite(text, isReplaced ? leader : undefined, write);
   return {
     kind: 'trouble',
     question: formatReadQuestion(entry, operation, run),
-    sentences: [
-      decidedBy(
-        cite(
-          `${run.capitalisedName(server)}${isolation} ${method}.`,
-          reply,
-          fault,
-          isSlowLease ? clock.skew : undefined,
-        ),
-        ['readMode'],
-        [reply],
-      ),
-      isReplaced
-        ? cite(`Meanwhile ${run.name(leader.address)} was elected, and ${confirmed} was written there.`, leader, write)
-        : cite(`But ${confirmed} had been confirmed before ${run.name(entry.address)} asked.`, write),
-    ],
+    sentences: run.isPlayground
+      ? [citeMissed(capitalize(missed)), answer]
+      : [answer, citeMissed(`${isReplaced ? 'Meanwhile' : 'But'} ${missed}`)],
   };
 }

@@ -37,6 +37,8 @@ const UNCOMMITTED = inState('commit', 'processed but uncommitted', () => [
   'A new owner would process them again, though.',
 ]);
 
+const holdsUpCommit = ({ reason }: Wait): boolean => ['slowProcess', 'stoppedProcess', 'brokenLink'].includes(reason);
+
 /** The records of the lag: from each partition's committed offset to its end. */
 export function getBacklog(run: StreamsHistory, { sinceMicros }: MeterQuestion): Backlog {
   const { end } = run.recorded;
@@ -50,7 +52,7 @@ export function getBacklog(run: StreamsHistory, { sinceMicros }: MeterQuestion):
     return Array.from({ length: getLag(end, partition) }, (_, index) => {
       const record = log.get(firstOffset + index);
       if (record === undefined) return inState('commit', 'deleted from the log');
-      if (open.get(record.itemId)?.partition !== partition) return UNCOMMITTED;
+      if (open.get(record.itemId)?.partition !== partition) return holdsUpCommit(wait) ? wait : UNCOMMITTED;
       return wait.reason === 'freeWorker' && currentIds.includes(record.itemId) ? IN_PROGRESS : wait;
     });
   });

@@ -2,7 +2,7 @@ import { isSwitch } from '../../simulation/scenarios/fixRows.ts';
 import { withDisplayNames } from '../../simulation/scenarios/names.ts';
 import { isNetworkRecovery } from '../../simulation/scenarios/recoveries.ts';
 import type { ScenarioEntry, World } from '../../simulation/scenarios/types.ts';
-import { uncapitalize } from '../../utils/text.ts';
+import { capitalize, formatList, uncapitalize } from '../../utils/text.ts';
 import type { Gesture } from '../gestures.ts';
 import type { FixChange } from './fixChange.ts';
 
@@ -12,12 +12,24 @@ export type Subject = { readonly text: string; readonly isPlural: boolean };
 const singular = (text: string): Subject => ({ text, isPlural: false });
 
 export function getChangeSubject({ gestures }: FixChange, world: World): Subject {
-  const [first, ...others] = gestures.map((gesture) => getSubject(gesture, world));
-  if (others.every(({ text }) => text === first!.text)) return first!;
-  // "Your changes" would also cover the faults, which both runs have.
-  if (gestures.every(({ kind }) => kind === 'repair')) return { text: 'Your repairs', isPlural: true };
-  const hasRollback = gestures.some(({ kind, option }) => kind === 'fix' && !option?.improves);
-  return { text: hasRollback ? 'Your “Fix it” choices' : 'Your fixes', isPlural: true };
+  const subjects = gestures.map((gesture) => getSubject(gesture, world));
+  const names = new Set(subjects.map(({ text }) => text));
+  return names.size === 1 ? subjects[0]! : { text: joinNames(names), isPlural: true };
+}
+
+const joinNames = (names: Iterable<string>): string => capitalize(formatList([...names].map(uncapitalize)));
+
+/** For narrow screens: the shortest name of each control that was used, as in "“Policy” and “Retries”". */
+export function getShortChangeName(change: FixChange, world: World): string {
+  const names = change.gestures.map((gesture) => {
+    const { text } = getSubject(gesture, world);
+    const { row, option } = gesture;
+    // A switch's label alone would say that it is on.
+    const label = row && !(isSwitch(row) && option?.id === 'off') ? `“${row.label}”` : text;
+    return label.length < text.length || option === undefined ? label : text;
+  });
+  const distinct = new Set(names);
+  return distinct.size > 2 ? `The last ${distinct.size} changes` : joinNames(distinct);
 }
 
 function getSubject({ row, option, slider, entries }: Gesture, world: World): Subject {

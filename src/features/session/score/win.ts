@@ -1,5 +1,5 @@
 import { type Difference, weigh } from '../../../forks/comparison.ts';
-import { getChangeSubject } from '../../../forks/counterfactual/changeSubject.ts';
+import { getChangeSubject, getShortChangeName } from '../../../forks/counterfactual/changeSubject.ts';
 import type { CounterfactualResult } from '../../../forks/counterfactual/counterfactual.ts';
 import type { FixChange } from '../../../forks/counterfactual/fixChange.ts';
 import { describeGain, describeGap, selectEffect, withoutInternalGains } from '../../../forks/effect.ts';
@@ -70,18 +70,19 @@ function judge(counterfactual: CounterfactualResult, { harm, isFresh }: Situatio
 function describe(verdict: Verdict, change: FixChange, world: World): WinText {
   const subject = getChangeSubject(change, world);
   const name = subject.text;
+  const shortName = getShortChangeName(change, world);
   const has = subject.isPlural ? 'have' : 'has';
   switch (verdict.kind) {
     case 'helped':
       return {
         headline: `${name} ${has} ${describeGain(verdict.gain, 'participle')}.`,
-        brief: `The change helped: ${describeGap(verdict.gain)}.`,
+        brief: `${shortName} helped: ${describeGap(verdict.gain)}.`,
         detail: verdict.cost && `The cost: ${describeGap(verdict.cost)}.`,
       };
     case 'hurt':
       return {
         headline: `${name} ${has} made things worse: ${describeGap(verdict.cost)}.`,
-        brief: `That made things worse: ${describeGap(verdict.cost)}.`,
+        brief: `${shortName} backfired: ${describeGap(verdict.cost)}.`,
         detail: verdict.gain && `The gain: ${describeGap(verdict.gain)}.`,
       };
   }

@@ -1,11 +1,12 @@
-import { memo, useState } from 'react';
+import { memo, useMemo, useState } from 'react';
 import { formatSpokenTime, spellOut } from '../../format/spoken.ts';
 import { findDivergenceMicros } from '../../playback/divergence.ts';
-import type { TimelineMark } from '../../playback/types.ts';
+import { type MergedMark, mergeDrags } from '../../playback/drags.ts';
 import { msToMicros } from '../../simulation/kernel/time.ts';
 import { isProgramRun } from '../../simulation/programs/protocol.ts';
 import { formatCommand } from '../../simulation/scenarios/formatCommand.ts';
 import type { World } from '../../simulation/scenarios/types.ts';
+import { getPlayground } from '../../state/worldModules.ts';
 import { type AnchorSide, cx, formatTime, Menu } from '../../ui/index.ts';
 import { useSecondSession, useSelectedSession } from '../session/useSecondSession.ts';
 import { isShallowEqual, SessionContext, useSession, useSessionStore } from '../session/useSession.ts';
@@ -16,7 +17,7 @@ type Violation = { readonly id: string; readonly title: string; readonly atMicro
 
 const MENU_SIDES: readonly AnchorSide[] = ['top', 'bottom', 'right', 'left'];
 
-type OpenMenu = { readonly mark: TimelineMark; readonly anchor: HTMLElement };
+type OpenMenu = { readonly mark: MergedMark; readonly anchor: HTMLElement };
 
 function getPositionStyle(micros: number, untilMicros: number) {
   const position = `${(100 * Math.min(1, micros / untilMicros)).toFixed(3)}%`;
@@ -33,7 +34,7 @@ export const TimelineMarkers = memo(function TimelineMarkers() {
   const divergedMicros = useSession(
     ({ frontier }) => second && findDivergenceMicros(frontier, second.getState().frontier),
   );
-  const marks = useSession((state) => state.marks);
+  const marks = useMergedMarks();
   const world = useLabelledWorld();
   const untilMicros = useSession((state) => state.untilMicros);
   const flags = useSession(
@@ -79,7 +80,7 @@ export const TimelineMarkers = memo(function TimelineMarkers() {
         />
       )}
       {marks.map((mark) => (
-        <ActionMarker key={mark.index} mark={mark} world={world} untilMicros={untilMicros} onOpen={setOpen} />
+        <ActionMarker key={mark.marks[0]!.index} mark={mark} world={world} untilMicros={untilMicros} onOpen={setOpen} />
       ))}
       <SessionContext value={selectedSession}>
         <ViolationMarkers />
@@ -99,7 +100,10 @@ export const TimelineMarkers = memo(function TimelineMarkers() {
               sentence: open.mark.own
                 ? 'The run continues without it.'
                 : 'This action is part of the scenario. You can go back to the old run afterwards.',
-              onSelect: () => session.getState().removeEntry(open.mark.index),
+              onSelect() {
+                const [first, ...later] = open.mark.marks.map(({ index }) => index);
+                session.getState().removeEntry(first!, ...later);
+              },
             },
           ]}
         />
@@ -107,6 +111,18 @@ export const TimelineMarkers = memo(function TimelineMarkers() {
     </>
   );
 });
+
+function useMergedMarks(): readonly MergedMark[] {
+  const marks = useSession((state) => state.marks);
+  const playgroundScenario = useSession((state) => (state.isPlayground ? state.scenario : undefined));
+  return useMemo(
+    () =>
+      playgroundScenario
+        ? mergeDrags(marks, playgroundScenario, getPlayground(playgroundScenario).fixes)
+        : marks.map((mark) => ({ ...mark, marks: [mark] })),
+    [marks, playgroundScenario],
+  );
+}
 
 function ViolationMarkers() {
   const session = useSessionStore();
@@ -134,7 +150,7 @@ function ViolationMarkers() {
 }
 
 type ActionMarkerProps = {
-  readonly mark: TimelineMark;
+  readonly mark: MergedMark;
   readonly world: World;
   readonly untilMicros: number;
   onOpen(menu: OpenMenu): void;

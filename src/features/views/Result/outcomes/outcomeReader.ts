@@ -5,6 +5,7 @@ import type { Task } from '../../../../forks/task.ts';
 import { formatMoment, formatPlaybackClock } from '../../../../format/clock.ts';
 import { formatCounted } from '../../../../format/format.ts';
 import { getSampleMicros } from '../../../../playback/alarms.ts';
+import { mergeDrags } from '../../../../playback/drags.ts';
 import { getEntryMicros } from '../../../../playback/editableScenario.ts';
 import { type MetricSample, MetricSampler } from '../../../../playback/metricSamples.ts';
 import { viewingToMicros } from '../../../../playback/playground.ts';
@@ -148,7 +149,11 @@ export class OutcomeReader {
   ): Task<readonly NamedAction[]> {
     const isUserAction = getUserActionTest(state);
     const byInstant = new Map<Micros, readonly Command[]>();
-    for (const mark of state.marks) {
+    const drags = run.isPlayground ? mergeDrags(state.marks, run.scenario, run.playground.fixes) : [];
+    // A drag is named by its last entry, and stands at its first.
+    const startByCommand = new Map(drags.map(({ atMicros, command }) => [command, atMicros]));
+    const superseded = new Set(drags.flatMap(({ marks }) => marks.slice(0, -1)));
+    for (const mark of state.marks.filter((mark) => !superseded.has(mark))) {
       const { atMicros, command, missed } = mark;
       const isMarked =
         (isUserAction(mark) && !missed) || (counterfactual && isLeftOut(counterfactual, atMicros, command));
@@ -157,10 +162,11 @@ export class OutcomeReader {
     }
     const actions: NamedAction[] = [];
     for (const [atMicros, commands] of byInstant) {
-      actions.push(...this.nameActions(run, atMicros, commands));
+      for (const action of this.nameActions(run, atMicros, commands))
+        actions.push({ ...action, atMicros: startByCommand.get(action.commands[0]!) ?? atMicros });
       yield;
     }
-    return actions;
+    return actions.sort((a, b) => a.atMicros - b.atMicros);
   }
 }
 

@@ -40,7 +40,7 @@ describe('a partition side’s label', () => {
         servers.map((one) => `server-${one}`),
         { view: view as RaftView, fold: () => undefined as never },
       );
-    expect(say(1, 2, 3)).toMatchObject({ words: ['2 of 3 are up: no quorum', 'no quorum'], canProgress: false });
+    expect(say(1, 2, 3)).toMatchObject({ words: ['2 of 5 running here: no quorum', 'no quorum'], canProgress: false });
     expect(say(4, 5)).toMatchObject({ words: ['2 of 5: no quorum', 'no quorum'], canProgress: false });
   });
 });

@@ -118,7 +118,7 @@ it('keeps the labels of a crashed worker inside its lane on a phone', () => {
   const { marks, box } = getObject(scene, 'worker-2');
   expect(getText(scene, 'worker-2')).toMatch(/machine down \d+ lost/);
   expect(collectText(marks).filter((text) => distanceToBox(text.box, box) > 0)).toEqual([]);
-  expect(getLegendTexts(scene)).toContain('gets no jobs');
+  expect(getLegendTexts(scene)).toContain('gets no new jobs');
 });
 
 it.each([

@@ -58,7 +58,7 @@ it.each([
   const cuts = cutBetween(servers(1, 5), servers(2, 3, 4));
   expect(slider.read(play(cuts.slice(1)))!.value).toBe(0);
   const split = play(cuts);
-  expect(slider.format(slider.read(split)!.value, split)).toBe('2 of 5');
+  expect(slider.format(slider.read(split)!.value, split)).toBe('2 vs 3');
   const moved = play([...cuts, ...slider.commands(count, split).map((command) => ({ ...command, atMs: AT_MS + 5 }))]);
   expect(moved.rules().map(({ kind }) => kind)).toEqual(rules);
   expect(slider.read(moved)!.value).toBe(count);

@@ -15,6 +15,7 @@ export type AnnotatedAlbumProps = {
 
 const CARD_GAP = 8;
 const MAX_ROWS = 3;
+const MAX_ROW_CARDS = 2;
 /** Enough for two cards and "done twice". */
 const COMPACT_ROW_WIDTH_EM = 14.5;
 
@@ -37,7 +38,7 @@ export const annotatedAlbum: Shape<AnnotatedAlbumProps> = {
     // The grid stands below the rows, or in a compact album beside its only row.
     const isFull = size === 'full';
     const top = box.y + heading;
-    const shown = selectRows(rows, clamp(Math.floor((box.height - heading) / row) - 1, 1, isFull ? MAX_ROWS : 1));
+    const shown = fitRows(rows, clamp(Math.floor((box.height - heading) / row) - 1, 1, isFull ? MAX_ROWS : 1));
     const width = isFull ? box.width : Math.min(box.width, COMPACT_ROW_WIDTH_EM * painter.fontSize());
     for (const [i, one] of shown.entries()) drawRow(one, { ...box, y: top + i * row, width }, size, painter);
     const gridX = box.x + (isFull || shown.length === 0 ? inset : width);
@@ -49,11 +50,26 @@ export const annotatedAlbum: Shape<AnnotatedAlbumProps> = {
       height: box.y + box.height - inset / 2 - gridY,
     };
     // A job that has a row is left out of the grid, where it would look like one more copy.
-    const inRows = shown.filter((one) => !one.jobs?.[0]?.isInTransit).map(({ id }) => id);
+    const inRows = shown.filter((one) => !isMissing(one)).map(({ id }) => id);
     const rest = jobs.filter(({ id }) => !inRows.includes(id));
     drawGrid(rest, count - inRows.length, grid, isFull ? 1 : cardScale, painter);
   },
 };
+
+const isMissing = ({ jobs }: OutcomeRow): boolean => jobs?.[0]?.isInTransit === true;
+
+/** The heading counts the duplicates, but nothing counts the missing jobs. If rows are short, those share one. */
+function fitRows(rows: readonly OutcomeRow[], count: number): readonly OutcomeRow[] {
+  const missing = rows.filter(isMissing);
+  if (rows.length <= count || missing.length === 0) return selectRows(rows, count);
+  const jobs = missing.slice(-MAX_ROW_CARDS).flatMap((row) => row.jobs!);
+  const more = missing.length - jobs.length;
+  const shared = { ...missing.at(-1)!, jobs, rank: 1, ...(more > 0 && { detail: ['and earlier jobs', 'and others'] }) };
+  return selectRows(
+    [...rows.filter((row) => !isMissing(row)), shared].sort((a, b) => a.id - b.id),
+    count,
+  );
+}
 
 function drawGrid(jobs: readonly JobAppearance[], count: number, box: Box, scale: number, painter: Painter): void {
   const countCells = (px: number, card: number) =>

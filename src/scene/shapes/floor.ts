@@ -20,7 +20,8 @@ export type FloorProps = {
   readonly label: string;
   /** Used when the label doesn't fit. */
   readonly shortLabel?: string;
-  readonly emptyText: string;
+  /** Alternatives, from longest to shortest. */
+  readonly emptyText: readonly string[];
 };
 
 const EMPTY_LABEL_WIDTH = 130;

@@ -187,9 +187,9 @@ describe('a link to the run of a replaced step', () => {
 describe('a row of values', () => {
   it('acts on the run, starts it, and marks the current value', async () => {
     openStep('partition');
-    await press('2 of 5');
+    await press('2 vs 3');
     expect(getRun().playing).toBe(true);
-    await panel().findByRole('button', { name: '2 of 5', pressed: true });
+    await panel().findByRole('button', { name: '2 vs 3', pressed: true });
     await skipToResult();
     await panel().findByText('Goal met');
   });

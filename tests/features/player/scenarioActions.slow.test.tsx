@@ -158,7 +158,7 @@ describe('a scenario’s slider', () => {
     fireEvent.pointerUp(cut);
     expect(useCutPreviewStore.getState().addresses).toEqual([]);
     expect(session.getState().scenario.script.slice(1)).toMatchObject([{ do: 'partition' }]);
-    expect(cut).toHaveAttribute('aria-valuetext', '2 of 5');
+    expect(cut).toHaveAttribute('aria-valuetext', '2 vs 3');
     drag(3);
     fireEvent.pointerUp(cut);
     expect(session.getState().frame.view.rules()).toHaveLength(1);

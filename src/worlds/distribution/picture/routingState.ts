@@ -38,5 +38,5 @@ export function getWorkerLabel(process: ProcessOf<Distribution, 'worker'>, view:
   if (process.status !== 'up') return getStatusLabel(process);
   if (process.state === 'starting') return 'starting';
   const gate = getGate(number, view);
-  return gate === 'shut' ? 'gets no jobs' : gate === 'ajar' ? 'half-open' : '';
+  return gate === 'shut' ? 'no new jobs' : gate === 'ajar' ? 'half-open' : '';
 }

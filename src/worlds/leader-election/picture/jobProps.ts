@@ -26,6 +26,7 @@ export function getBoardProps(view: View, hasCard = false): PileProps {
   return {
     title: 'job board',
     count: waiting.length,
+    countLabels: ['to assign', 'waiting', 'to do'],
     latestJobId: waiting.at(-1),
     top: id === undefined || !hasCard ? undefined : { id },
     tone: waiting.length >= MIN_BACKLOG ? 'suspect' : undefined,
@@ -89,13 +90,16 @@ function getAlbumTally(context: Context): TallyProps {
   if (fault !== undefined) return fault;
   if (duplicates === 0) return { labels: [`${title}: ${count}`, title], tone: 'waiting', pile };
   const repeats = formatCounted(duplicates, 'duplicate');
-  return { labels: [`${title}: ${repeats}`, `${title}: ${duplicates} dup.`, title], tone: 'duplicate', pile };
+  return { labels: [`${title}: ${repeats}`, repeats, `${duplicates} dup.`, title], tone: 'duplicate', pile };
 }
 
 function getWorkerTally(address: Address, context: Context): TallyProps {
   const { name, shortName, label, tone, queueLength = 0, fault } = getWorkerChipProps(address, context);
-  const queue = queueLength > 0 ? ` +${queueLength}` : '';
-  const labels = [`${name}: ${label}${queue}`, `${shortName} ${label}${queue}`, `${shortName}${queue}`, shortName];
+  const count = queueLength + 1;
+  const labels =
+    queueLength > 0
+      ? [`${name}: ${count} jobs`, `${shortName}: ${count} jobs`, `${shortName}: ${count}`, shortName]
+      : [`${name}: ${label}`, `${shortName} ${label}`, shortName];
   return fault ?? { labels, tone: tone === 'soft' ? 'waiting' : tone };
 }
 

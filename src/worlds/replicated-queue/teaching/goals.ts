@@ -120,7 +120,8 @@ export const electTwoLeaders: Goal = {
   ],
   missTitle: 'There were never two leaders at the same time.',
   hint: 'Keep the leader running, but stop a majority of the servers from hearing it.',
-  solution: 'Set *Network partition* to 1 or 2 of 5, and wait for the election. Killing the leader only replaces it.',
+  solution:
+    'Set *Network partition* to 1 vs 4 or 2 vs 3, and wait for the election. Killing the leader only replaces it.',
 };
 
 export const duplicateAJob: Goal = {

@@ -6,7 +6,7 @@ import { formatAddress, parseAddress } from '../../../simulation/kernel/addresse
 import { areConnected } from '../../../simulation/kernel/network.ts';
 import type { PersistentDeque } from '../../../simulation/kernel/persistentDeque.ts';
 import { getDataOrDisk, getProcess } from '../../../simulation/kernel/processLookup.ts';
-import type { Address, ProcessView, RunningTimer, WorldView } from '../../../simulation/kernel/types.ts';
+import type { Address, ProcessView, RunningTimer, WorldTypes, WorldView } from '../../../simulation/kernel/types.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { RESULT_STORE } from '../model/addresses.ts';
 import type { StoreReply } from '../model/messages.ts';
@@ -48,6 +48,12 @@ export function abridgeQueue<Job>(queue: PersistentDeque<Job>): readonly Job[] {
   return jobs;
 }
 
+/** The messages that have reached a frozen process, oldest first. */
+export const listUnreadMessages = <W extends WorldTypes>(view: WorldView<W>, address: Address) =>
+  view.process(address)?.status === 'paused'
+    ? view.inFlight().flatMap(({ to, held, message }) => (held && to === address ? [message] : []))
+    : [];
+
 /** The maximum number of job ids listed in a description. */
 const MAX_DESCRIBED_JOBS = 8;
 
@@ -58,11 +64,11 @@ export function formatJobIds(ids: readonly number[], count = ids.length, noun = 
   return `${noun}s ${ids.slice(0, MAX_DESCRIBED_JOBS).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
-/** Labels a side of a partition: "2 of 5: no quorum", or "2 of 3 are up: no quorum" if some are down. `abilities` are alternatives, longest first. */
+/** Labels a side of a partition: "2 of 5: no quorum", or "2 of 5 running here: no quorum" if some are down. `abilities` are alternatives, longest first. */
 export function describePartitionSide(side: SideStatus, kind: string, ...abilities: string[]): SideLabel {
   const { all, here: sideMembers, up } = side;
   if (sideMembers === 0) return { ...side, words: [`no ${kind} here`, `no ${kind}`] };
-  const who = up < sideMembers ? `${up} of ${sideMembers} ${up === 1 ? 'is' : 'are'} up` : `${sideMembers} of ${all}`;
+  const who = up < sideMembers ? `${up} of ${all} running here` : `${up} of ${all}`;
   return { ...side, words: [`${who}: ${abilities[0]}`, ...abilities] };
 }
 

@@ -118,5 +118,12 @@ export function getFloorProps(context: Context): FloorProps {
   const ids = [...lost.values()].map(({ itemId }) => itemId).sort((a, b) => a - b);
   const isPaged = context.isPlayground;
   const jobs = (isPaged ? ids.slice(-MAX_SHOWN_JOBS) : ids.slice(0, MAX_SHOWN_JOBS)).map((id) => ({ id }));
-  return { jobs, count: lost.size, isPaged, falling: [], label: `${lost.size} lost`, emptyText: 'nothing lost' };
+  return {
+    jobs,
+    count: lost.size,
+    isPaged,
+    falling: [],
+    label: `${lost.size} lost`,
+    emptyText: ['no record lost', 'none lost'],
+  };
 }

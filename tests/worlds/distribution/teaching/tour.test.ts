@@ -41,7 +41,7 @@ function expectHealthyWorkers(run: Run): void {
 
 function expectOpenBreaker(run: Run): void {
   expect(run.all('breakerOpened')).toMatchObject([{ data: { worker: BROKEN } }]);
-  expect(run.drawn()).toContain('gets no jobs');
+  expect(run.drawn()).toContain('no new jobs');
 }
 
 const isPassingCheck = ({ view }: Run) =>

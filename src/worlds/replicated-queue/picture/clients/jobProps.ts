@@ -50,7 +50,9 @@ function findDoubtRow(request: ClientOperation, context: Context): OutcomeRow | 
   if (times > 1 || isQueued(id, queue)) return undefined;
   const row = { id, jobs: [{ id, isInTransit: times === 0 }] };
   if (times === 0)
-    return end.kind === 'ok' ? undefined : { ...row, title: ['missing'], detail: ['not in the queue'], tone: 'failed' };
+    return end.kind === 'ok'
+      ? undefined
+      : { ...row, title: ['missing'], detail: ['not in the queue', 'not queued'], tone: 'failed' };
   if (end.kind === 'unknown')
     return { ...row, title: ['done'], detail: ['but the client doesn’t know', 'client doesn’t know'], tone: 'suspect' };
   if (findLoss(request, context)?.kind !== 'reply') return undefined;

@@ -96,7 +96,7 @@ const climbingTerm: Dare<ReplicatedQueue> = {
   stages: [
     {
       say: 'Keep a leader while a cut-off follower’s term rises by 2',
-      hint: 'Set “Network partition” to 3 of 5 and watch the two servers that have no leader.',
+      hint: 'Set “Network partition” to 3 vs 2 and watch the two servers that have no leader.',
       countsWhile: 'the cluster has a leader',
       when: [
         flag('The cluster needs a leader.', (view) => getLeaderStatus(view).leader !== undefined),
@@ -268,7 +268,7 @@ const cap: Dare<ReplicatedQueue> = {
   stages: [
     {
       say: 'Get answers to both clients while one is cut off',
-      hint: 'Set “Network partition” to 2 of 5 and “Reads from” to “Any server”.',
+      hint: 'Set “Network partition” to 2 vs 3 and “Reads from” to “Any server”.',
       countsWhile: 'a client is cut off',
       findNotice: noticeUnreachableServer,
       when: [

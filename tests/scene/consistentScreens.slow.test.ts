@@ -111,14 +111,9 @@ describe.each(Object.entries(SCREENS))('on a %s', (_, viewport) => {
   it.each(SETUP_IDS)('the legend of %s spells out each process’s initial', (preset) => {
     const scene = draw(openPlayground(preset, 5), viewport);
     // A partition is no process, and the heading above it says what it is.
-    const drawn = new Set(readPicture(scene).flatMap((text) => text.match(/\b[A-OQ-Z](?=\d+\b)/g) ?? []));
-    expect(
-      new Set(
-        getLegendTexts(scene)
-          .join()
-          .match(/\b[A-Z](?=: )/g),
-      ),
-    ).toEqual(drawn);
+    const drawn = readPicture(scene).flatMap((text) => text.match(/\b[A-OQ-Z](?=\d+\b)/g) ?? []);
+    const named = getLegendTexts(scene).map((label) => label.split(': ')[0]);
+    expect(drawn.filter((initial) => !named.includes(initial))).toEqual([]);
   });
 });
 

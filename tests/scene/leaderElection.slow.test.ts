@@ -140,6 +140,8 @@ it('keeps the legend’s entries during a failover', () => {
     run.runUntil(msToMicros(atMs));
     expect(getLegendTexts(draw(laptop, false, PLAYGROUND).scene)).toEqual([
       'takeover timer',
+      'C: coordinator',
+      'W: worker',
       'renewal',
       'renew deadline',
       'thinks it leads',
@@ -162,10 +164,10 @@ describe.each(Object.entries({ laptop, phone }))('on a %s', (_, screen) => {
     expect(read(scene, 'worker-1')).toMatch(/^W1 (no network|network partition)$/);
   });
 
-  it('a worker shows the length of its queue', () => {
+  it('a worker counts its job and its queue', () => {
     const { run, draw } = runTo(getPlaygroundPreset([], { processingMs: 10_000 }), 9_000);
     const { line } = run.view.process('worker-1')!.data as { line: readonly unknown[] };
-    expect(read(draw(screen, false, PLAYGROUND).scene, 'worker-1')).toContain(`+${line.length}`);
+    expect(read(draw(screen, false, PLAYGROUND).scene, 'worker-1')).toContain(`${line.length + 1} jobs`);
   });
 });
 

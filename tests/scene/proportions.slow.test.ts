@@ -22,7 +22,7 @@ it('without a leader, the job list counts its backlog', () => {
   const list = getNode(draw('no-standby', 8_000).scene, 'broker');
   const waiting = Number.parseInt(list.state, 10);
   expect(waiting).toBeGreaterThan(4);
-  expect(getTexts(list.marks).slice(0, 2)).toEqual(['job board', String(waiting)]);
+  expect(getTexts(list.marks).slice(0, 2)).toEqual(['job board', `${waiting} waiting`]);
 });
 
 it('the album of a run with one job is less than half as high as the stage', () => {

@@ -90,7 +90,7 @@ function getAlbumTally(context: Context): TallyProps {
   if (fault !== undefined) return fault;
   if (duplicates === 0) return { labels: [`${title}: ${count}`, title], tone: 'waiting', pile };
   const repeats = formatCounted(duplicates, 'duplicate');
-  return { labels: [`${title}: ${repeats}`, repeats, `${duplicates} dup.`, title], tone: 'duplicate', pile };
+  return { labels: [`${title}: ${repeats}`, `${title}: ${duplicates} dup.`, title], tone: 'duplicate', pile };
 }
 
 function getWorkerTally(address: Address, context: Context): TallyProps {

@@ -1,3 +1,4 @@
+import { ABBREVIATION_RANK } from '../../../scene/legend.ts';
 import type { LegendEntry, MessageAppearance } from '../../../scene/scene.ts';
 import { getJobDotEntry, REPLY } from '../../shared/picture/jobLegend.ts';
 import { usesLeases } from '../model/parameters.ts';
@@ -23,13 +24,16 @@ const PROCESSED: LegendEntry = {
   markKey: 'tick',
 };
 
+/** A narrow partition abbreviates its owner whenever its offsets need the room. */
+const CONSUMER: LegendEntry = { label: 'C: consumer', rank: ABBREVIATION_RANK, isTightOnly: true };
+
 const nameMessage = (label: string, form: MessageAppearance['form'], rank = 1): LegendEntry => ({
   label,
   symbol: { kind: 'message', appearance: { form } },
   rank,
 });
 
-export function getLegend({ view }: Context): readonly LegendEntry[] {
+export function getLegend({ view, isPlayground }: Context): readonly LegendEntry[] {
   const { parameters } = view;
   const hasLeases = usesLeases(parameters);
   // In a tight layout, all requests are dots.
@@ -37,6 +41,7 @@ export function getLegend({ view }: Context): readonly LegendEntry[] {
   const entries = [request, nameMessage('commit', 'ballot'), REPLY, getJobDotEntry('record')];
   const showsRecords = parameters.partitions <= MAX_PARTITION_ROWS;
   if (showsRecords) entries.push(COMMITTED, ...(hasLeases ? [LEASE] : [COMMITTED_OFFSET, PROCESSED]));
+  if (isPlayground) entries.push(CONSUMER);
   if (getGroup(view).isRebalancing) entries.push(nameMessage('join or leave', 'diamond', 3));
   return entries;
 }

@@ -121,6 +121,10 @@ it('a phone says how many jobs a worker has', () => {
   expect(readObject(draw(open('lossy-election'), SCREENS.phone), 'worker-1')).toMatch(/5 jobs/);
 });
 
+it('a laptop’s legend explains the count beside a worker’s job', () => {
+  expect(getLegendTexts(draw(open('lossy-election'), SCREENS.laptop))).toContainEqual(expect.stringMatching(/^\+/));
+});
+
 it('the meter that outlasts the clients’ timeout is about the queue', () => {
   const player = open('frozen-worker');
   expect(getFigure(player, 'oldestWaitMs')).toBeGreaterThan(Number(player.view.parameters.clientTimeoutMs));

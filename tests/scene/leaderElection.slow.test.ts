@@ -167,7 +167,9 @@ describe.each(Object.entries({ laptop, phone }))('on a %s', (_, screen) => {
   it('a worker counts its job and its queue', () => {
     const { run, draw } = runTo(getPlaygroundPreset([], { processingMs: 10_000 }), 9_000);
     const { line } = run.view.process('worker-1')!.data as { line: readonly unknown[] };
-    expect(read(draw(screen, false, PLAYGROUND).scene, 'worker-1')).toContain(`${line.length + 1} jobs`);
+    // A laptop shows the current job as a card.
+    const count = screen === laptop ? `+${line.length}` : `${line.length + 1} jobs`;
+    expect(read(draw(screen, false, PLAYGROUND).scene, 'worker-1')).toContain(count);
   });
 });
 

@@ -1,27 +1,51 @@
+import { canBePlayground } from '../playback/playground.ts';
 import { getBasePreset } from '../simulation/scenarios/catalogue.ts';
 import { linkClass, writeLink } from '../simulation/scenarios/link.ts';
+import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
 import { exportScenario } from '../simulation/scenarios/scenario.ts';
 import type { Checked } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../simulation/scenarios/validation.ts';
-import { type CliCommand, loadScenarioToShare } from './context.ts';
+import { readFileView } from '../state/fileView.ts';
+import { PLAYGROUND_PANEL_ID } from '../state/panelIds.ts';
+import { writeStoryLink } from '../state/storyLink.ts';
+import { type CliCommand, type CommandContext, type LoadedScenario, loadScenarioToShare } from './context.ts';
 import { write } from './output.ts';
 
-/** Prints a scenario's link: the fragment from `#/`, or a full URL with `--base`. */
+const NO_STORY_MESSAGE =
+  'Only a playground’s run has a story: expected a link or a file from a playground’s “Share”, or a setup such as sandbox-overload';
+
+/** Prints the link to a scenario or its story: the fragment from `#/`, or a full URL with `--base`. */
 export const linkCommand: CliCommand = async (context) => {
   const base = parseBaseUrl(context.args.values.get('--base'));
   if (!base.ok) return base;
   const loaded = await loadScenarioToShare(context);
   if (!loaded.ok) return loaded;
-  const { scenario, link } = loaded.value;
-  const { viewMs, ...view } = link.view;
-  const isViewInRange = viewMs !== undefined && viewMs <= scenario.untilMs;
-  const url = base.value + writeLink(scenario, isViewInRange ? { ...view, viewMs } : view, context.catalogue);
+  const fragment = (context.args.flags.has('--story') ? linkToStory : linkToRun)(loaded.value, context);
+  if (!fragment.ok) return fragment;
+  const url = base.value + fragment.value;
   await write(context.stdout, `${url}\n`);
   if (linkClass(url.length) === 'file') {
     context.stderr.write(`This link is ${url.length} characters long; many programs cut it off. A file is safer.\n`);
   }
   return accept(0);
 };
+
+function linkToRun({ scenario, link }: LoadedScenario, { catalogue }: CommandContext): Checked<string> {
+  const { viewMs, ...view } = link.view;
+  const isViewInRange = viewMs !== undefined && viewMs <= scenario.untilMs;
+  return accept(writeLink(scenario, isViewInRange ? { ...view, viewMs } : view, catalogue));
+}
+
+/** The story ends at `--until-ms`, or else at the moment that the link or the file names. */
+function linkToStory({ scenario, world, link }: LoadedScenario, { args, catalogue }: CommandContext): Checked<string> {
+  const fileView = readFileView(link.fileContent ?? null, { world, untilMs: scenario.untilMs });
+  if (!fileView.ok) return fileView;
+  const view = fileView.value ?? link.view;
+  const isPlayground = isPlaygroundPreset(scenario) || view.panel === PLAYGROUND_PANEL_ID;
+  if (!isPlayground || !canBePlayground(scenario)) return refuse('--story', NO_STORY_MESSAGE);
+  const viewMs = args.values.has('--until-ms') ? scenario.untilMs : view.viewMs;
+  return accept(writeStoryLink(scenario, { ...view, viewMs }, (run, keys) => writeLink(run, keys, catalogue))!);
+}
 
 /** Validates `--base`, the part of a link before the `#`. */
 export function parseBaseUrl(text: string | undefined): Checked<string> {

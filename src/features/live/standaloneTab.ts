@@ -4,8 +4,9 @@ import { readTabText, writeTabText } from './browserStorage.ts';
 /** The `sessionStorage` key that holds the name of the session in which this tab has a role. */
 const JOINED_KEY = 'lockstep.joined';
 
-/** The pages that the notes and the lessons link to. */
-const READING_PAGE_PATTERN = /^#\/(notes|run-sheet|trainers|concepts|check|cloud|csharp|limits|reading|reference)\b/;
+/** The pages that the notes and the lessons link to, and a shared story. */
+const READING_PAGE_PATTERN =
+  /^#\/(notes|run-sheet|trainers|concepts|check|cloud|csharp|limits|reading|reference|story)\b/;
 
 /**
  * Whether this tab stays outside the live session: it was opened to read a page or to replay a run. As a participant it

@@ -10,7 +10,8 @@ import {
 } from '../../simulation/scenarios/scenarioFile.ts';
 import { checkScenario } from '../../simulation/scenarios/schema.ts';
 import type { Checked, Json } from '../../simulation/scenarios/types.ts';
-import { getLoadedPreset, loadCatalogue } from '../../state/catalogues.ts';
+import { getLoadedPreset, getLoadedWorld, loadCatalogue } from '../../state/catalogues.ts';
+import { readFileView } from '../../state/fileView.ts';
 import { createVerifiedLink } from '../../state/links.ts';
 import { longRuns } from '../../state/longRuns.ts';
 import { openAfresh } from '../../state/navigation.ts';
@@ -21,7 +22,6 @@ import { holdsWork, openWorkFile } from '../work/lazyWork.ts';
 import type { InputFile } from '../work/workFile.ts';
 import { withCurrentLibraryTexts } from './libraryTexts.ts';
 import { extractLinkFromPng } from './pictureLink.ts';
-import { readFileView } from './runFile.ts';
 
 export { readLogFile } from '../log-import/readLogFile.ts';
 
@@ -102,7 +102,7 @@ async function openScenario(content: Json): Promise<string | undefined> {
   if (!checked.ok) return checked.problem.sentence;
   const preset = getLoadedPreset(checked.value.preset);
   const scenario = preset ? withCurrentLibraryTexts(checked.value, preset) : checked.value;
-  const view = readFileView(content, scenario);
+  const view = readFileView(content, { world: getLoadedWorld(scenario.world)!, untilMs: scenario.untilMs });
   if (!view.ok) return view.problem.sentence;
   const link = createVerifiedLink(scenario, view.value);
   if (link !== undefined) openAfresh(link);

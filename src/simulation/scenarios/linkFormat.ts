@@ -141,7 +141,7 @@ export function parseAppearance(query: string): Checked<LinkView> {
 function extractQuery(text: string): Checked<string> {
   const link = normaliseLink(text);
   if (link.includes('#/build/')) return refuse('link', PROGRAM_RUN_MESSAGE);
-  const match = /#\/play(?:\?(.*))?$/.exec(link);
+  const match = /#\/(?:play|story)(?:\?(.*))?$/.exec(link);
   if (match === null) return refuse('link', `this is not a link to a scenario: expected ${EXAMPLE}`);
   const query = match[1] ?? '';
   if (query === '') return refuse('link', `the link does not name a scenario: expected ${EXAMPLE}`);

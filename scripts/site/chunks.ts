@@ -66,6 +66,8 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   vendors: ['vendors/lookup.ts'],
   // An embed needs these, and must not load the lessons or the programs for them.
   popover: ['ui/Popover.tsx', 'features/cards/FloatingCard.tsx'],
+  // The dares, *Share*, the menu and an embed all link to a story, and none of them should load the others.
+  'story-link': ['features/session/useStoryHref.ts'],
   'qr-code': ['ui/QrCode.tsx'],
   front: ['app/front/FrontPage.tsx'],
   hero: ['app/front/LiveCluster.tsx'],

@@ -30,6 +30,7 @@ import { useWhyQuery } from '../../state/sidePanel/sidePanel.ts';
 import { PopoverButton, useMediaQuery } from '../../ui/index.ts';
 import styles from './EmbedLayout.module.css';
 import { OpenInPlaygroundLink } from './OpenInPlaygroundLink.tsx';
+import { StoryLink } from './StoryLink.tsx';
 
 /** These commands exist only in the full playground. */
 const NO_OP_COMMANDS = {
@@ -49,7 +50,10 @@ export function EmbedLayout({ session, link }: PlayerProps) {
   const unit = useFontScale();
   const isSmall = useMediaQuery('(max-width: 46rem), (max-height: 22rem)');
   const isTiny = useMediaQuery('(max-width: 26rem), (max-height: 22rem)');
+  // Too narrow for all the tools beside the link to the story.
+  const isNarrow = useMediaQuery('(max-width: 35rem)');
   const mode = useSession(({ isPlayground }) => (isPlayground ? 'playground' : 'scenario'));
+  const hasStory = useSession(({ isPlayground, opened }) => isPlayground && opened.script.length > 0);
   const { tools, actions } = getPlayerParts({ mode, phase: 'run', screen: isTiny ? 'phone' : 'laptop', role: 'embed' });
   const whyQuery = useWhyQuery();
   const instruction = useToolInstruction();
@@ -81,9 +85,10 @@ export function EmbedLayout({ session, link }: PlayerProps) {
     <CanRevealAnswersContext value={neverRevealAnswers}>
       <div className={styles.layout} style={{ '--unit': unit } as CSSProperties}>
         <div className={styles.tools}>
-          {hasPicture && <ToolPicker isFolded={tools === 'folded'} />}
+          {hasPicture && <ToolPicker isFolded={tools === 'folded' || (hasStory && isNarrow)} />}
           {actions !== 'none' && <Actions isSmall={isSmall} />}
           <RecordedRule />
+          {hasStory && <StoryLink linkView={link.view} />}
         </div>
         <div className={styles.caption} data-view={stageView}>
           {needsCaption && <Caption hint={hasPicture ? instruction : undefined} showsWatch={hasPicture} canResume />}

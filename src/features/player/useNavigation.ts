@@ -53,7 +53,8 @@ export function useNavigation(
 ) {
   const live = useLiveSession();
   const isProjected = useIsProjected();
-  const { theme } = link.view;
+  const linkView = link.view;
+  const { theme } = linkView;
   /** The set-ups that the user has left at a workshop's last step, by preset. */
   const leftSetups = useRef(new Map<string | undefined, RunToOpen>());
 
@@ -158,6 +159,6 @@ export function useNavigation(
       location.hash = withPlan(`#/learn/${id}${theme ? `?theme=${theme}` : ''}`, { language: lesson?.plan.language });
     }
 
-    return { openScenario, openVariant, openStep, keepPlaying, openPlayground, openSetup, openLesson };
-  }, [session, lesson, theme, live, isProjected, urlContext, showGame]);
+    return { openScenario, openVariant, openStep, keepPlaying, openPlayground, openSetup, openLesson, linkView };
+  }, [session, lesson, linkView, theme, live, isProjected, urlContext, showGame]);
 }

@@ -385,6 +385,7 @@ describe('the way on', () => {
     openLesson: ignore,
     deferGame: ignore,
     resumeGame: ignore,
+    linkView: {},
     isGameShown: false,
   };
 

@@ -1,13 +1,15 @@
 import type { Session } from '../../../playback/session.ts';
+import type { LinkView } from '../../../simulation/scenarios/linkFormat.ts';
 import { getPermanentUrl, type LiveHost } from '../../../state/absoluteUrl.ts';
 import { isRound } from '../../../state/gameRound.ts';
 import { useRememberedLog } from '../../../state/importedLogStore.ts';
-import { createLink } from '../../../state/links.ts';
+import { createLink, isTooLongForLink } from '../../../state/links.ts';
 import { useFollowing, useLiveSession } from '../../../state/liveSession.ts';
 import { navigate } from '../../../state/navigation.ts';
 import { getRepositoryLinks } from '../../../state/repository.ts';
 import { to } from '../../../state/route.ts';
 import { openDetails } from '../../../state/sidePanel/sidePanel.ts';
+import { writeStoryLink } from '../../../state/storyLink.ts';
 import { getMomentKeys } from '../../../state/viewLink.ts';
 import { Menu, type MenuItem, type MenuProps, useIsPhone, useIsTouchScreen } from '../../../ui/index.ts';
 import { findRemarkAt, openRemarkEditor } from '../../authoring/remarks.ts';
@@ -15,6 +17,7 @@ import { areSingleKeysEnabled, setSingleKeysEnabled } from '../../session/single
 import { useSessionStore } from '../../session/useSession.ts';
 import { useEditItems } from '../../timeline/editItems.ts';
 import { useIsViolated } from '../details/useDetails.ts';
+import { useNavigationContext } from '../navigationContext.ts';
 import type { StageViewState } from '../stage/useStageView.ts';
 import type { Commands } from '../useCommands.ts';
 import type { Round } from '../useRound.ts';
@@ -56,6 +59,7 @@ export default function MoreMenuItems({
   const { isFollowing } = useFollowing();
   const programHref = useProgramHref();
   const tourHref = useTourHref();
+  const { theme } = useNavigationContext().linkView;
   const editItems = useEditItems();
   const violation = useIsViolated() ? 'A guarantee is violated.' : undefined;
   const { scenario, viewMicros, isPlayground } = session.getState();
@@ -74,6 +78,7 @@ export default function MoreMenuItems({
         sentence: violation,
         onSelect: () => openDetails({ tab: 'what-if' }),
       },
+      isPlayground && !isFollowing && getStoryItem(session, theme),
       log && { id: 'log', label: 'Your log’s report', onSelect: () => open('log') },
       hasTour &&
         tourHref !== undefined &&
@@ -119,6 +124,23 @@ export default function MoreMenuItems({
     .map((group) => group.filter((item) => !!item))
     .flatMap((group) => (group.length === 0 ? [] : ['line' as const, ...group]));
   return <Menu {...menu} items={items.slice(1)} />;
+}
+
+/** Opens the story of the run up to the moment in view. */
+function getStoryItem(session: Session, theme: LinkView['theme']): MenuItem {
+  const openStory = () => {
+    const state = session.getState();
+    const link = writeStoryLink(state.scenario, { ...getMomentKeys(state), theme }, createLink);
+    if (link !== undefined) navigate(link);
+  };
+  return {
+    id: 'story',
+    label: 'What happened?',
+    ...(isTooLongForLink(session.getState().scenario) && {
+      disabledReason: 'This run is too long for a story’s link.',
+    }),
+    onSelect: openStory,
+  };
 }
 
 /** A link to the current run and playback time. Falls back to the page's URL if the run can't be encoded. */

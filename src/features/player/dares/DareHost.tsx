@@ -4,6 +4,7 @@ import { useSidePanel } from '../../../state/sidePanel/sidePanel.ts';
 import { Button, useIsPhone, VisuallyHidden } from '../../../ui/index.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
 import styles from './Dares.module.css';
+import { useReceivedRun } from './receivedRun.ts';
 import { useDares } from './useDares.ts';
 import { useNextStep } from './useNextStep.ts';
 
@@ -15,6 +16,8 @@ export function DareHost({ isPanelCovered }: { readonly isPanelCovered: boolean 
   const isInSheet = useSidePanel(({ isSheetOpen, sheetTab }) => isSheetOpen && sheetTab === 'dares');
   const { store, dares, current, justSolved } = useDares();
   const [expired, setExpired] = useState(justSolved);
+  // What the sender's actions solve is no news to the receiver.
+  if (useReceivedRun().isDareWaiting && expired !== justSolved) setExpired(justSolved);
   useLayoutEffect(() => store.watch(), [store]);
   useSharedDare();
   useEffect(() => {

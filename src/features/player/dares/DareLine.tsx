@@ -4,6 +4,7 @@ import styles from './Dares.module.css';
 import { useDares, useNeed } from './useDares.ts';
 import { useNextStep } from './useNextStep.ts';
 import { type PhoneLinesProps, usePhoneLines } from './usePhoneLines.ts';
+import { WhatHappened } from './WhatHappened.tsx';
 
 const openCard = () => openSheet('dares');
 
@@ -11,9 +12,10 @@ const openCard = () => openSheet('dares');
 export function DareLine(props: PhoneLinesProps) {
   const { current } = useDares();
   const { name, stages, metCount } = current;
-  const { step, hasCard, areDaresDone } = usePhoneLines(props);
+  const { step, hasCard, areDaresDone, isDareWaiting } = usePhoneLines(props);
   const stage = areDaresDone ? undefined : current.stage;
   const nextStep = useNextStep();
+  if (isDareWaiting) return <WhatHappened />;
   const index = step === 'met' ? metCount - 1 : metCount;
   const title = stages.length > 1 ? `${name}, step ${index + 1} of ${stages.length}` : name;
   const isMet = step === 'met' || stage === undefined;

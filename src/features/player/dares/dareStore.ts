@@ -14,7 +14,7 @@ import { getPlayground } from '../../../state/worldModules.ts';
 import { startAgain } from '../../timeline/startAgain.ts';
 import { followProgress } from './followProgress.ts';
 import { hasDares } from './hasDares.ts';
-import { OwnActions } from './ownActions.ts';
+import { getOwnActions } from './ownActions.ts';
 
 /* Dares are named by their index in the set-up. */
 
@@ -36,7 +36,7 @@ const listSolved = (progress: readonly DareProgress[]) =>
   DARES.filter((dare) => progress[dare]!.solvedAtMicros !== undefined);
 
 function createDareStore(session: Session) {
-  const ownActions = new OwnActions();
+  const ownActions = getOwnActions(session);
   /** By opened scenario, which Undo restores. */
   const daresOfRuns = new WeakMap<Scenario, number>();
   let knownOpenCount = session.getState().openCount;
@@ -126,13 +126,10 @@ function createDareStore(session: Session) {
 
   /** Judges the session's runs until the returned function is called. */
   function watch(): () => void {
-    const { lastOwnAction } = session.getState();
-    if (lastOwnAction) ownActions.add(lastOwnAction);
     store.setState(getOpeningState());
     applyLink();
     const unsubscribe = session.subscribe((state, before) => {
       if (state.linkedDare !== before.linkedDare) applyLink();
-      if (state.lastOwnAction && state.lastOwnAction !== before.lastOwnAction) ownActions.add(state.lastOwnAction);
       if (state.opened === before.opened) return;
       daresOfRuns.set(before.opened, store.getState().current);
       if (hasDares(state)) store.setState(getOpeningState());

@@ -8,3 +8,4 @@ export const DareDots = lazyExport('the dares', components, (all) => all.DareDot
 export const DareLine = lazyExport('the dares', components, (all) => all.DareLine, SILENT);
 export const DareHost = lazyExport('the dares', components, (all) => all.DareHost, SILENT);
 export const DareStatus = lazyExport('the dares', components, (all) => all.DareStatus, SILENT);
+export const ReceivedRunBanner = lazyExport('the dares', components, (all) => all.ReceivedRunBanner, SILENT);

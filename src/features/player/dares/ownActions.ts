@@ -1,4 +1,5 @@
 import { getEntryMicros } from '../../../playback/editableScenario.ts';
+import type { Session } from '../../../playback/session.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { sortedJson } from '../../../simulation/scenarios/json.ts';
 import type { Scenario, ScenarioEntry } from '../../../simulation/scenarios/types.ts';
@@ -8,17 +9,35 @@ const STORAGE_KEY = 'lockstep.ownActions';
 const MAX_ACTIONS = 200;
 
 /** This browser tab's latest actions. A link doesn't say whose its actions are, and a reload opens a link. */
-export class OwnActions {
+class OwnActions {
   private actions: readonly unknown[] = readTabValue(STORAGE_KEY, Array.isArray) ?? [];
 
-  add(entry: ScenarioEntry): void {
-    const action = sortedJson(entry);
-    if (this.actions.includes(action)) return;
-    this.actions = [...this.actions, action].slice(-MAX_ACTIONS);
+  constructor(session: Session) {
+    this.add(session.getState().lastOwnAction);
+    session.subscribe(({ lastOwnAction }, before) => {
+      if (lastOwnAction !== before.lastOwnAction) this.add(lastOwnAction);
+    });
+  }
+
+  private add(entry: ScenarioEntry | undefined): void {
+    if (entry === undefined || this.has(entry)) return;
+    this.actions = [...this.actions, sortedJson(entry)].slice(-MAX_ACTIONS);
     writeTabValue(STORAGE_KEY, this.actions);
   }
 
-  hasAnyUntil({ script }: Scenario, micros: Micros): boolean {
-    return script.some((entry) => getEntryMicros(entry) <= micros && this.actions.includes(sortedJson(entry)));
+  has(entry: ScenarioEntry): boolean {
+    return this.actions.includes(sortedJson(entry));
   }
+
+  hasAnyUntil({ script }: Scenario, micros: Micros): boolean {
+    return script.some((entry) => getEntryMicros(entry) <= micros && this.has(entry));
+  }
+}
+
+const records = new WeakMap<Session, OwnActions>();
+
+/** The first call starts to record the session's actions. */
+export function getOwnActions(session: Session): OwnActions {
+  if (!records.has(session)) records.set(session, new OwnActions(session));
+  return records.get(session)!;
 }

@@ -4,6 +4,7 @@ import { useSidePanel } from '../../../state/sidePanel/sidePanel.ts';
 import { useStepStore } from '../../session/steps/stepStore.ts';
 import { useSession } from '../../session/useSession.ts';
 import { choosePhoneLines, type PhoneMoment, type StepNews } from './phoneLines.ts';
+import { useReceivedRun } from './receivedRun.ts';
 import { useAreDaresDone, useDares } from './useDares.ts';
 
 const NEWS_MS: { readonly [news in StepNews]: number } = { done: 4_000, on: 2_000 };
@@ -13,7 +14,9 @@ export type PhoneLinesProps = Pick<PhoneMoment, 'isCovered' | 'hasInstruction'>;
 /** Gathers the input of `choosePhoneLines`. */
 export function usePhoneLines({ isCovered, hasInstruction }: PhoneLinesProps) {
   const areDaresDone = useAreDaresDone();
-  const isSolved = useDares().current.stage === undefined || areDaresDone;
+  const { isDareWaiting } = useReceivedRun();
+  // A waiting dare has no more to say than a solved one.
+  const isSolved = useDares().current.stage === undefined || areDaresDone || isDareWaiting;
   const hasActed = useSession(({ scenario }) => scenario.script.length > 0);
   const news = useStepNews();
   const hasCard = useSidePanel(({ isSheetOpen, sheetTab }) => isSheetOpen && sheetTab === 'dares') && !isCovered;
@@ -23,7 +26,7 @@ export function usePhoneLines({ isCovered, hasInstruction }: PhoneLinesProps) {
       !playing && (hasStepped || stoppedBecause !== undefined || viewMicros < frontier.atMicros),
   );
   const lines = choosePhoneLines({ isSolved, hasActed, news, hasCard, isCovered, hasInstruction, isReviewing });
-  return { ...lines, hasCard, areDaresDone };
+  return { ...lines, hasCard, areDaresDone, isDareWaiting };
 }
 
 /** Set for a while after the open dare's step was met. A link that opens at a later step is no news. */

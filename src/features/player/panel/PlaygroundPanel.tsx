@@ -8,7 +8,7 @@ import { usePlayground } from '../../controls/usePlayground.ts';
 import { isButtonShown } from '../../session/actions.ts';
 import { useSession } from '../../session/useSession.ts';
 import { hasDares } from '../dares/hasDares.ts';
-import { DareCard } from '../dares/lazyDares.ts';
+import { DareCard, ReceivedRunBanner } from '../dares/lazyDares.ts';
 import { ControlsSheet } from './ControlsSheet.tsx';
 import styles from './PlaygroundPanel.module.css';
 import { SetupPicker } from './SetupPicker.tsx';
@@ -62,7 +62,7 @@ export function PlaygroundPanel({ onSelectSetup }: PlaygroundPanelProps) {
   return (
     <>
       {setups}
-      {dares}
+      {dares || <ReceivedRunBanner />}
       {breakIt}
       {fixIt}
     </>

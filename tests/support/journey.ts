@@ -326,6 +326,10 @@ export async function readDetails(page: Page, name: string, part = ''): Promise<
 export async function getShareLink(page: Page): Promise<string> {
   await button(page, 'Share').click();
   const dialog = page.getByRole('dialog');
+  await dialog.getByRole('textbox').first().waitFor();
+  // A playground may offer its story first.
+  const choice = dialog.getByText('The exact moment');
+  if ((await choice.count()) > 0) await choice.click();
   const moment = dialog.getByRole('switch', { name: /This moment/ });
   if (!(await moment.isChecked())) await moment.click();
   const link = await dialog.getByRole('textbox').first().inputValue();

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { formatPlaybackClock } from '../../format/clock.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { saveFile } from '../../state/saveFile.ts';
@@ -6,8 +7,9 @@ import { Button, lazyModule, NewVersionError } from '../../ui/index.ts';
 import { getSoleSide } from '../session/sides.ts';
 import { createClipRenderer } from './clip/clipRenderer.ts';
 import { canEncodeMp4, GIF, MP4 } from './clip/formats.ts';
-import { CLIP_SECONDS, getClipStartMicros } from './clip/frames.ts';
+import { CLIP_SECONDS, getClipStartMicros, getLeadInStartMicros } from './clip/frames.ts';
 import { ShareOption } from './ShareOption.tsx';
+import { hasHeadline } from './sharedStory.ts';
 import type { ShareOptionProps } from './types.ts';
 
 type ClipFormat = 'MP4' | 'GIF';
@@ -25,7 +27,7 @@ const ENCODERS = {
 };
 
 /** Exports a short clip of the run as MP4 or GIF. */
-export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
+export function ClipOption({ snapshot, story, picture, setStatus }: ShareOptionProps) {
   const [hasMp4, setHasMp4] = useState(false);
   const [progress, setProgress] = useState<{ readonly kind: ClipFormat; readonly percent: number }>();
   const isUnmounted = useRef(false);
@@ -38,7 +40,9 @@ export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
   }, []);
 
   const make = async (kind: ClipFormat) => {
-    const { world, scenario, speed } = snapshot;
+    const { world, scenario, speed, viewMicros } = snapshot;
+    // The headline's figures are those of the last frame, so it names that time.
+    const headline = story?.headline && `By ${formatPlaybackClock(viewMicros, speed)}: ${story.headline}`;
     const onProgress = (fraction: number) => {
       if (isUnmounted.current) throw new Error('Nobody waits for the clip.');
       setProgress({ kind, percent: Math.floor(fraction * 100) });
@@ -52,7 +56,9 @@ export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
         world,
         scenario,
         getPreset: getLoadedPreset,
-        viewMicros: getClipStartMicros(snapshot),
+        ...(headline === undefined
+          ? { viewMicros: getClipStartMicros(snapshot) }
+          : { viewMicros: getLeadInStartMicros(snapshot, viewMicros), endMicros: viewMicros, headline }),
         isPlayground: snapshot.isPlayground,
         showsResult: getShownView(snapshot) === 'result',
         tried: snapshot.tried,
@@ -88,12 +94,16 @@ export function ClipOption({ snapshot, picture, setStatus }: ShareOptionProps) {
   return (
     <ShareOption
       title="Clip"
-      description={`${period}${hasRemarks ? ', with time to read each remark' : ''}.`}
+      description={
+        hasHeadline(story)
+          ? `The story’s last ${CLIP_SECONDS} seconds, with its headline.`
+          : `${period}${hasRemarks ? ', with time to read each remark' : ''}.`
+      }
       picture={picture}
       badge={`0:${CLIP_SECONDS}`}
     >
       {kinds.map((kind) => (
-        <Button key={kind} disabled={progress !== undefined} onClick={() => make(kind)}>
+        <Button key={kind} disabled={progress !== undefined || story?.isDrafting} onClick={() => make(kind)}>
           {progress?.kind === kind ? `${kind} … ${progress.percent}%` : kind}
         </Button>
       ))}

@@ -13,19 +13,19 @@ import type { ShareOptionProps } from './types.ts';
 const SANDBOX = 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox';
 
 const HEIGHT_PX = 430;
-/** In a narrow frame, a statechart is laid out as a column and needs more height. */
-const STATES_HEIGHT_PX = 560;
+/** In a narrow frame, a statechart is laid out as a column, and a story has its text below the picture. */
+const TALL_HEIGHT_PX = 560;
 
 /** Offers the HTML that embeds the run in another page. */
-export function EmbedOption({ snapshot, picture, setStatus }: ShareOptionProps) {
+export function EmbedOption({ snapshot, story, picture, setStatus }: ShareOptionProps) {
   const { scenario } = snapshot;
   // Fallback for manual copying if the clipboard is unavailable.
   const [isManualCopy, setManualCopy] = useState(false);
   const live = useLiveSession();
   const blockingHeader = useFrameBlockingHeader();
-  const link = createLink(scenario, getViewKeys(snapshot));
+  const link = story?.link ?? createLink(scenario, getViewKeys(snapshot));
   if (link === undefined) return null;
-  const html = embedHtml(scenario.title, getPermanentUrl(link, live));
+  const html = embedHtml(story?.headline ?? scenario.title, getPermanentUrl(link, live));
   const copy = async () => {
     const isCopied = await copyText(html);
     setManualCopy(!isCopied);
@@ -34,7 +34,11 @@ export function EmbedOption({ snapshot, picture, setStatus }: ShareOptionProps) 
   return (
     <ShareOption
       title="Embed"
-      description="The live simulation, without its question. Readers can play it and break it."
+      description={
+        story
+          ? 'The story, step by step. Readers can then take over the run.'
+          : 'The live simulation, without its question. Readers can play it and break it.'
+      }
       picture={picture}
       badge="▶"
     >
@@ -78,8 +82,8 @@ function useFrameBlockingHeader(): string | undefined {
 
 /** A full-width `<iframe>` that shows only the stage. The title is untrusted, so it is escaped. */
 export function embedHtml(title: string, url: string): string {
-  const stageUrl = url.replace('#/play?', '#/play?ui=stage&');
-  const height = url.includes('&view=states&') ? STATES_HEIGHT_PX : HEIGHT_PX;
+  const stageUrl = url.replace(/#\/(play|story)\?/, '$&ui=stage&');
+  const height = url.includes('&view=states&') || url.includes('#/story?') ? TALL_HEIGHT_PX : HEIGHT_PX;
   return `<iframe src="${escapeHtml(stageUrl)}" title="${escapeHtml(title)}" width="100%" height="${height}" loading="lazy" sandbox="${SANDBOX}" style="border:0"></iframe>`;
 }
 

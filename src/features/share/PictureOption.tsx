@@ -6,12 +6,13 @@ import { canCopyPictures, copyPicture, copyText } from '../../ui/clipboard.ts';
 import { Button } from '../../ui/index.ts';
 import { embedLinkInPng } from './pictureLink.ts';
 import { ShareOption } from './ShareOption.tsx';
+import { hasHeadline } from './sharedStory.ts';
 import type { ShareOptionProps } from './types.ts';
 
 const MARKDOWN_SPECIAL_CHARACTERS = /[\\`*_~[\]<>&|]/g;
 
 /** Exports the current moment as a PNG. The file embeds the link, so dropping it on the page opens the run. */
-export function PictureOption({ snapshot, runUrl, pictureLink: link, picture, setStatus }: ShareOptionProps) {
+export function PictureOption({ snapshot, story, runUrl, pictureLink: link, picture, setStatus }: ShareOptionProps) {
   const live = useLiveSession();
   const { scenario, viewMicros, stoppedBecause } = snapshot;
   const viewMs = Math.round(viewMicros) / 1000;
@@ -28,7 +29,7 @@ export function PictureOption({ snapshot, runUrl, pictureLink: link, picture, se
   };
   const saveForReadme = async () => {
     // Copy first: Safari no longer allows it after waiting for the file.
-    const isCopied = await copyText(markdownPicture(scenario.title, name, runUrl));
+    const isCopied = await copyText(markdownPicture(story?.headline ?? scenario.title, name, runUrl));
     await save();
     setStatus(
       isCopied
@@ -36,11 +37,12 @@ export function PictureOption({ snapshot, runUrl, pictureLink: link, picture, se
         : 'This browser can’t copy text. Copy the link above and put it under the saved picture.',
     );
   };
+  const momentDescription = stoppedBecause === undefined ? 'This moment.' : 'This moment, with its remark.';
   const isLoading = picture === undefined;
   return (
     <ShareOption
       title="Picture"
-      description={stoppedBecause === undefined ? 'This moment.' : 'This moment, with its remark.'}
+      description={hasHeadline(story) ? 'The story’s end, with its headline.' : momentDescription}
       picture={picture}
     >
       {canCopyPictures() && (

@@ -3,7 +3,7 @@ import { formatPlaybackClock } from '../../format/clock.ts';
 import { formatCounted } from '../../format/format.ts';
 import type { Session } from '../../playback/session.ts';
 import type { SessionState } from '../../playback/types.ts';
-import { msToMicros } from '../../simulation/kernel/time.ts';
+import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
 import { linkClass } from '../../simulation/scenarios/linkFormat.ts';
 import { areLinksTemporary, getLiveUrl, getPermanentUrl } from '../../state/absoluteUrl.ts';
 import { isRound } from '../../state/gameRound.ts';
@@ -22,6 +22,7 @@ import {
   ErrorMessage,
   LinkIcon,
   QrIcon,
+  Segmented,
   ShareIcon,
   StatusLine,
   Switch,
@@ -33,8 +34,10 @@ import { SavedRuns } from './SavedRuns.tsx';
 import { SaveForOffline } from './SaveForOffline.tsx';
 import styles from './ShareDialog.module.css';
 import { ShareOptions } from './ShareOptions.tsx';
+import { StoryHeadline } from './StoryHeadline.tsx';
 import { getScenarioAuthor } from './scenarioAuthor.ts';
 import { createSharedLink, getPreviewPageUrl } from './sharedLink.ts';
+import { hasSomethingToTell, useSharedStory } from './sharedStory.ts';
 import type { ShareOptionProps } from './types.ts';
 
 type ShareProps = {
@@ -43,7 +46,12 @@ type ShareProps = {
   readonly onClose: () => void;
 };
 
-/** Shares the run as a link, a QR code, an embed or a file, and lists the runs saved on this device. */
+const SUBJECTS = [
+  { value: 'story', label: 'The story' },
+  { value: 'moment', label: 'The exact moment' },
+] as const;
+
+/** Shares the run or its story as a link, a QR code, an embed or a file, and lists the runs saved on this device. */
 export default function ShareDialog({ session, start, onClose }: ShareProps) {
   // Snapshot the state, because playback may continue behind the dialog. During a seek, use its target time.
   const [snapshot] = useState(() => {
@@ -90,6 +98,9 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
         isAnswerRevealed(scenario, snapshot)
       ),
   );
+  const isTooLong = isTooLongForLink(scenario);
+  const [subject, setSubject] = useState<'story' | 'moment'>(hasSomethingToTell(snapshot) ? 'story' : 'moment');
+  const story = useSharedStory(snapshot, subject === 'story' && !isTooLong);
   const [status, setStatus] = useState('');
   const inputRef = useRef<HTMLInputElement>(null);
 
@@ -97,10 +108,15 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
   const [place] = useState(() => usePositionStore.getState().shown);
   const view = useMemo(() => (withMoment ? moment : getViewKeys(snapshot)), [snapshot, withMoment, moment]);
   const shared = useMemo(() => createSharedLink(snapshot, view, place), [snapshot, view, place]);
-  // A picture shows its moment, whatever the switch says.
-  const pictureLink = useMemo(() => createSharedLink(snapshot, moment, place)?.link, [snapshot, moment, place]);
+  // A picture shows its moment, whatever the switch says. With a headline, that is the story's end.
+  const pictured = story?.headline === undefined ? snapshot : story.ending;
+  const pictureLink = useMemo(() => {
+    const keys = pictured === snapshot ? moment : { ...getViewKeys(pictured), viewMs: microsToMs(pictured.viewMicros) };
+    return createSharedLink(pictured, keys, place)?.link;
+  }, [pictured, snapshot, moment, place]);
   if (shared === undefined) return <ErrorMessage title="There is no link to this run." />;
-  const { link, runLink, previewPath } = shared;
+  const { runLink } = shared;
+  const { link, previewPath } = story ?? shared;
   // The QR code links directly to the run, skipping the preview page that only link unfurling needs.
   const directUrl = getLiveUrl(link, live);
   const url = getPreviewPageUrl(previewPath) ?? getPermanentUrl(link, live);
@@ -110,6 +126,11 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
     const isCopied = await copyText(url);
     if (!isCopied) inputRef.current?.select();
     setStatus(isCopied ? 'Link copied.' : describeManualCopy('the link'));
+  };
+  const chooseSubject = (next: typeof subject) => {
+    setSubject(next);
+    // The link that was copied is no longer the one in the field.
+    setStatus('');
   };
   const download = () => {
     const name = `${scenario.preset ?? 'scenario'}-seed-${scenario.seed}.json`;
@@ -122,7 +143,7 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
       Download the file
     </Button>
   );
-  if (isTooLongForLink(scenario))
+  if (isTooLong)
     return (
       <section className={styles.part}>
         <p>
@@ -140,8 +161,16 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
     <div className={isQrCodeShown ? styles.large : styles.parts}>
       {isQrCodeShown && <LinkQrCode url={directUrl} kind={kind} label={`QR code of the link to ${scenario.title}`} />}
       <section className={styles.part}>
-        <label className={styles.label} htmlFor={id}>
-          {describeLink(snapshot, link !== runLink)}
+        {snapshot.isPlayground && (
+          <div className={styles.subjects}>
+            <Segmented label="What to share" hideLabel options={SUBJECTS} value={subject} onChange={chooseSubject} />
+          </div>
+        )}
+        {story && <StoryHeadline story={story} />}
+        <label className={story ? styles.storyLabel : styles.label} htmlFor={id}>
+          {story
+            ? `The link explains what happened up to ${formatPlaybackClock(story.ending.viewMicros, speed)}, and why.`
+            : describeLink(snapshot, link !== runLink)}
         </label>
         <div className={styles.row}>
           <input
@@ -161,18 +190,24 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
           {typeof navigator.share === 'function' && (
             <Button
               icon={<ShareIcon />}
-              onClick={() => navigator.share({ title: scenario.title, url }).catch(() => {})}
+              onClick={() => navigator.share({ title: story?.headline ?? scenario.title, url }).catch(() => {})}
             >
               Send …
             </Button>
           )}
         </div>
         <div className={styles.more}>
-          <Switch
-            label={`This moment: ${formatPlaybackClock(viewMicros, speed)}`}
-            checked={withMoment}
-            onChange={setWithMoment}
-          />
+          {story ? (
+            <a className={styles.preview} href={story.link} target="_blank" rel="noopener">
+              Open the story in a new tab
+            </a>
+          ) : (
+            <Switch
+              label={`This moment: ${formatPlaybackClock(viewMicros, speed)}`}
+              checked={withMoment}
+              onChange={setWithMoment}
+            />
+          )}
           {(isQrCodeShown || kind === 'long' || kind === 'file') && (
             <LinkLengthMeter kind={kind} characters={url.length} />
           )}
@@ -188,7 +223,7 @@ function ShareContent({ session, snapshot, isQrCodeShown, setQrCodeShown, onClos
       </section>
       {!isQrCodeShown && (
         <AfterPaint>
-          <ShareOptions snapshot={snapshot} runUrl={url} pictureLink={pictureLink} />
+          <ShareOptions snapshot={pictured} story={story} runUrl={url} pictureLink={pictureLink} />
           <SaveForOffline link={runLink} />
           <div className={styles.files}>
             <OpenFileButton

@@ -13,14 +13,16 @@ import type { RenderedPicture, ShareOptionProps } from './types.ts';
 
 /** The options for showing the run in other documents. */
 export function ShareOptions(shared: Omit<ShareOptionProps, 'picture' | 'setStatus'>) {
-  const { snapshot } = shared;
+  const { snapshot, story } = shared;
+  const { headline, isDrafting = false } = story ?? {};
   const [picture, setPicture] = useState<RenderedPicture>();
   const [status, setStatus] = useState('');
   useEffect(() => {
+    if (isDrafting) return;
     let isCancelled = false;
     let url: string | undefined;
     const render = async () => {
-      const png = await renderPicture(snapshot);
+      const png = await renderPicture(snapshot, headline);
       if (isCancelled) return;
       url = URL.createObjectURL(png);
       setPicture({ png, url });
@@ -28,9 +30,10 @@ export function ShareOptions(shared: Omit<ShareOptionProps, 'picture' | 'setStat
     render().catch(() => setStatus('This browser can’t draw pictures of the run.'));
     return () => {
       isCancelled = true;
+      setPicture(undefined);
       if (url !== undefined) URL.revokeObjectURL(url);
     };
-  }, [snapshot]);
+  }, [snapshot, headline, isDrafting]);
   const props: ShareOptionProps = { ...shared, picture, setStatus };
   return (
     <section className={styles.options}>
@@ -48,8 +51,8 @@ export function ShareOptions(shared: Omit<ShareOptionProps, 'picture' | 'setStat
 /** The usual size of a link preview (Open Graph) image. */
 const PICTURE_SIZE = { width: 1200, height: 630 };
 
-/** Renders the current moment and its caption as a PNG. */
-async function renderPicture(snapshot: SessionState): Promise<Blob> {
+/** Renders a moment with its caption and any headline as a PNG. */
+async function renderPicture(snapshot: SessionState, headline: string | undefined): Promise<Blob> {
   const { world, scenario, viewMicros, isPlayground, stoppedBecause: why, highlightedAddresses: at } = snapshot;
   const showsResult = getShownView(snapshot) === 'result';
   const renderer = await createClipRenderer(
@@ -62,6 +65,7 @@ async function renderPicture(snapshot: SessionState): Promise<Blob> {
       showsResult,
       tried: snapshot.tried,
       soleSide: getSoleSide(snapshot),
+      headline,
     },
     PICTURE_SIZE,
   );

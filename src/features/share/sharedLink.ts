@@ -7,8 +7,10 @@ import { isRound } from '../../state/gameRound.ts';
 import { isCustomLessonId } from '../../state/lessonPosition.ts';
 import { createLink, toLessonLink } from '../../state/links.ts';
 import type { LessonPlace } from '../../state/positionStore.ts';
+import { writeStoryLink } from '../../state/storyLink.ts';
 import { listTextKeys, readSavedText } from '../../state/texts/savedText.ts';
 import { RULE_PREFIX } from '../../state/texts/textKeys.ts';
+import { getCounterfactualKeys } from '../../state/viewLink.ts';
 import { getPlayground } from '../../state/worldModules.ts';
 import { isListed } from '../../worlds/registry/worldIndex.ts';
 import { toWorkshopPageId, toWorldPageId } from './previewPages.ts';
@@ -40,6 +42,12 @@ export function createSharedLink(
   if (!isInWorkshop) return { runLink, link: runLink, previewPath: getRunPreviewPath(run, view, runLink) };
   const link = isHiddenByStep(run) ? runLink : toLessonLink(runLink, place.lesson, place.stage, place.step, place.plan);
   return { runLink, link, previewPath: `${toWorkshopPageId(place.lesson)}/${link}` };
+}
+
+/** A story leaves a workshop's step behind, so it has its playground's preview page. */
+export function createSharedStoryLink(run: SessionState, viewMs: number): Omit<SharedLink, 'runLink'> | undefined {
+  const link = writeStoryLink(run.scenario, { viewMs, ...getCounterfactualKeys(run) }, createLink);
+  return link === undefined ? undefined : { link, previewPath: getRunPreviewPath(run, {}, link) };
 }
 
 /** Whether a step would show the recipient its own editor, game or text in place of the sender's work. */

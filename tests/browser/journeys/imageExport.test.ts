@@ -52,6 +52,30 @@ test('dropping an exported image opens its run at the saved time', async ({ open
   await start.getByText('There is no link to a run in the picture holiday.png').waitFor();
 });
 
+test('a story’s image has its headline, and opens its run', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-overload&r=46&do=set:workers=2@9000&t=30000&e=7');
+  await waitForPlayer(page);
+  const drawnTexts = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
+      texts.push(text);
+      fillText.call(this, text, x, y);
+    };
+    return texts;
+  });
+  await button(page, 'Share').click();
+  const headline = await page.locator('[data-headline]').textContent();
+  const story = await download(page, 'Picture', 'Save');
+  expect((await drawnTexts.jsonValue()).join(' ')).toContain(headline);
+
+  const { page: receiver } = await open();
+  await receiver.getByRole('button', { name: 'Kill the leader' }).waitFor();
+  await dropFileOnPage(receiver, 'a.png', story);
+  await receiver.getByRole('link', { name: /^What happened\?/ }).waitFor();
+  await expect.poll(() => getPositionMicros(receiver)).toBe(30_000_000);
+});
+
 test('an image of the Result view shows that view, and opens it', async ({ open }) => {
   const { page } = await open('#/play?s=at-least-once&t=900');
   const savePicture = async () => {

@@ -144,13 +144,13 @@ test('a solved dare, a caption and a notice stand above the picture', async ({ o
   await expectInView(button(page, 'Show the run with'));
 });
 
-test('a refusal leaves the dare in view, and goes once it is no longer true', async ({ open }) => {
+test('a refusal leaves the strip in view, and goes once it is no longer true', async ({ open }) => {
   const { page } = await open('#/play?s=sandbox-raft&r=7&do=crash:leader@1614.961&t=1620&e=7', PHONE);
   await waitForPlayer(page);
   await page.getByRole('group', { name: 'Break it' }).getByRole('button').tap({ force: true });
   const notice = page.locator('[data-notice]');
   await expectBesidePicture(notice);
-  await page.locator('[data-dare-line]').tap({ trial: true });
+  await page.getByRole('link', { name: /^What happened\?/ }).tap({ trial: true });
   await scrubTo(page, 1_000);
   await expectAbsent(notice);
 });

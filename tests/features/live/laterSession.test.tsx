@@ -72,6 +72,10 @@ test('a tab that joined an earlier session can read a page without joining the n
   expect(isStandaloneTab('today', '#/concepts')).toBe(true);
 });
 
+test('a shared story opens outside the room, which would lead its reader away', () => {
+  expect(isStandaloneTab('with-a-story', '#/story?s=sandbox-raft&t=900&e=7')).toBe(true);
+});
+
 test('a resumed session records a run’s new question beside the one that an earlier release asked', () => {
   const post = async () => ({ status: 204 });
   const recorder = createRecorder({ workshop: 'resumed', storage: browserStorage, post, onWrite() {} });

@@ -130,7 +130,7 @@ it('the menu opens the story of the run with the receiver’s action', async () 
   await receive(SENT);
   await kill('worker-1');
   await change(() => getRun().seek(25_000_000));
-  await userEvent.click(await screen.findByRole('button', { name: /^More/ }));
+  await userEvent.click(await screen.findByRole('button', { name: 'Menu' }));
   await userEvent.click(await screen.findByRole('menuitem', STORY_LINK));
   expect(location.hash).toBe(`#/story?${RUN},crash:worker-1@20000.001&t=25000&e=7`);
 });

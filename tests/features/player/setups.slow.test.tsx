@@ -111,6 +111,7 @@ describe('dares', () => {
   it('count the servers of a paused picture, even a moment after a kill', async () => {
     await loadCatalogue('replicated-queue');
     await visit('s=sandbox-raft&do=crash:server-1@1001&t=1002');
+    await click('button', 'Show the dare');
     await expectText('[data-dare-need]', '4 servers');
   });
 
@@ -119,6 +120,7 @@ describe('dares', () => {
     ['without a backlog', 't=38000', false],
   ])('have a hint that suggests starting again only if that helps: %s', async (_, query, suggestsRestart) => {
     await visit(`s=sandbox-retries&${query}`);
+    if (query.includes('do=')) await click('button', 'Show the dare');
     await click('button', 'Hint');
     expect(document.querySelector('[data-dare]')!.textContent.includes('Start again')).toBe(suggestsRestart);
   });
@@ -280,6 +282,7 @@ describe('dares', () => {
     localStorage.clear();
     await visit(query);
     await waitFor(() => expect(getRun().isDareSolved).toBe(true));
+    await click('button', 'Show the dare');
     await expectCard('Dare 1, step');
     expect(document.body).not.toHaveTextContent(FIRST_LESSON);
     await follow(`dare=${FIRST.id}&${query}`);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getClipStartMicros, renderClipFrames } from '../../../src/features/share/clip/frames.ts';
+import { getClipStartMicros, getLeadInStartMicros, renderClipFrames } from '../../../src/features/share/clip/frames.ts';
 import { createSession } from '../../../src/playback/session.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
 
@@ -62,4 +62,19 @@ test('a playground’s fast clip plays on beyond the end that its run had', () =
   session.getState().setSpeed(10);
   Array.from(renderClipFrames({ session, advance: (ms) => session.getState().advance(ms), draw: () => {} }, 10));
   expect(session.getState().viewMicros).toBe(124_000_000);
+});
+
+test.each([44_000_000, 4_250_000])('a story’s clip leads up to its end at %i µs, and no further', (endMicros) => {
+  const preset = catalogue.presets.find(({ preset }) => preset === 'sandbox-retries')!;
+  const session = createSession({
+    world: catalogue.worlds.find(({ id }) => id === preset.world)!,
+    scenario: { ...preset, opensAtMs: 0 },
+    viewMicros: getLeadInStartMicros({ scenario: { ...preset, opensAtMs: 0 }, speed: 1 }, endMicros),
+    now: () => 0,
+  });
+  expect(session.getState().viewMicros).toBe(Math.max(0, endMicros - 10_000_000));
+  session.getState().setSpeed(1);
+  const advance = (ms: number) => session.getState().advance(ms);
+  Array.from(renderClipFrames({ session, endMicros, advance, draw: () => {} }, 10));
+  expect(session.getState().viewMicros).toBe(endMicros);
 });

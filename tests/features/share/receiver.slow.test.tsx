@@ -98,6 +98,7 @@ async function openAsReceiver(sent: File | string): Promise<void> {
 async function expectSameForReceiver() {
   const seen = await readSettledScreen();
   fireEvent.click(screen.getByText('Share'));
+  if (getRun().isPlayground) fireEvent.click(await screen.findByLabelText('The exact moment'));
   const field = await screen.findByLabelText<HTMLInputElement>(/^The link replays/);
   const dialog = field.closest('dialog')!;
   const link = field.value;

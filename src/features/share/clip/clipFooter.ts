@@ -5,7 +5,7 @@ import type { StyleResolver } from '../../stage/paintMarks.ts';
 
 type Context2D = CanvasRenderingContext2D;
 
-/** A remark, wrapped into lines. */
+/** A remark or a headline, wrapped into lines. */
 export type CaptionLines = readonly string[];
 
 /** The height of the footer, which shows the time. */
@@ -16,20 +16,35 @@ const PADDING_PX = 9;
 
 const getCaptionFont = (resolve: StyleResolver) => `550 17px ${resolve('var(--font-sans)')}`;
 
+const getHeadlineFont = (resolve: StyleResolver) => `700 20px ${resolve('var(--font-sans)')}`;
+
 export const getCaptionHeight = (caption: CaptionLines | undefined): number =>
   caption === undefined ? 0 : caption.length * LINE_PX + 2 * PADDING_PX;
 
-/** Word-wraps text to the given width. */
-export function wrapCaption(ctx: Context2D, text: string, width: number, resolve: StyleResolver): CaptionLines {
-  ctx.font = getCaptionFont(resolve);
+export const wrapCaption = (ctx: Context2D, text: string, width: number, resolve: StyleResolver): CaptionLines =>
+  wrapText(ctx, text, width, getCaptionFont(resolve));
+
+export const wrapHeadline = (ctx: Context2D, text: string, width: number, resolve: StyleResolver): CaptionLines =>
+  wrapText(ctx, text, width, getHeadlineFont(resolve));
+
+function wrapText(ctx: Context2D, text: string, width: number, font: string): CaptionLines {
+  ctx.font = font;
   const lines: string[] = [];
-  for (const word of text.split(/\s+/)) {
+  for (const word of text.split(/[^\S\u00a0\u202f]+/)) {
     const longer = lines.length === 0 ? word : `${lines.at(-1)} ${word}`;
     const fits = ctx.measureText(longer).width <= width - 2 * MARGIN_PX;
     if (lines.length === 0 || !fits) lines.push(word);
     else lines[lines.length - 1] = longer;
   }
   return lines;
+}
+
+/** Draws a story's headline above the stage. */
+export function drawHeadline(ctx: Context2D, lines: CaptionLines, resolve: StyleResolver): void {
+  ctx.fillStyle = resolve('var(--text)');
+  ctx.font = getHeadlineFont(resolve);
+  ctx.textAlign = 'left';
+  for (const [index, line] of lines.entries()) ctx.fillText(line, MARGIN_PX, PADDING_PX + 21 + index * LINE_PX);
 }
 
 /** Draws the caption, the time and the product name below the stage. */

@@ -9,7 +9,15 @@ import { type ClipPane, createClipPane } from '../../stage/clipPane.ts';
 import { createStyleResolver } from '../../stage/styleResolver.ts';
 import { getResultContentModule } from '../../views/Result/resultContent.ts';
 import { createResultPane, prepareResultPane } from '../../views/Result/resultPane.ts';
-import { type CaptionLines, CLIP_FOOTER_PX, drawClipFooter, getCaptionHeight, wrapCaption } from './clipFooter.ts';
+import {
+  type CaptionLines,
+  CLIP_FOOTER_PX,
+  drawClipFooter,
+  drawHeadline,
+  getCaptionHeight,
+  wrapCaption,
+  wrapHeadline,
+} from './clipFooter.ts';
 import { CLIP_TABS_PX, drawClipTabs } from './clipTabs.ts';
 
 /** The run to record, and the time at which to start. */
@@ -20,20 +28,25 @@ export type ClipSource = Pick<SessionOptions, 'world' | 'scenario' | 'getPreset'
   readonly tried?: TriedMove | undefined;
   /** Draws only this side of a comparison. */
   readonly soleSide?: SideName | undefined;
+  /** A story's headline, which stands above the stage. */
+  readonly headline?: string | undefined;
+  /** A clip stops here at the latest. */
+  readonly endMicros?: number;
 };
 
 /**
  * The logical stage width, which is scaled to the output size: a narrower stage makes everything larger. Comparisons
- * and the replicated queue, whose servers have labels, need more space.
+ * and the replicated queue, whose servers have labels, need more space, and so does a headline.
  */
-const getStageWidth = ({ scenario: { compare, world } }: ClipSource): number =>
-  compare !== undefined || world === 'replicated-queue' ? 800 : 640;
+const getStageWidth = ({ scenario: { compare, world }, headline }: ClipSource): number =>
+  compare !== undefined || world === 'replicated-queue' || headline !== undefined ? 800 : 640;
 
 /** Renders a run to a separate canvas for export, independently of the page's session and the screen's resolution. */
 export type ClipRenderer = {
   readonly canvas: HTMLCanvasElement;
   /** A separate session, which only this renderer advances. */
   readonly session: Session;
+  readonly endMicros?: number | undefined;
   /** Seeks to a time. The caption is `remark` if given, otherwise the run's own. */
   lookAt(micros: number, remark?: Pick<Stop, 'why' | 'at'>): Promise<void>;
   /** Advances playback by this much wall-clock time, however long that takes to compute. */
@@ -82,7 +95,6 @@ export async function createClipRenderer(
   const isSoleSide = (side: Session) => side.getState().side === source.soleSide;
   const shownSides = source.soleSide === undefined ? sides : sides.filter(isSoleSide);
   const hasTabs = sides.length > 1 && result === undefined;
-  const top = hasTabs ? CLIP_TABS_PX : 0;
 
   let wallMs = 0;
   let panes: readonly ClipPane[] = [];
@@ -107,15 +119,22 @@ export async function createClipRenderer(
       for (const side of seeking) side.getState().advance(0, TIME_SLICE_MS);
     }
     isSeeking = false;
-    const text = [session.getState().stoppedBecause, ...session.getState().stops.map(({ why }) => why)].join('');
+    const text = [
+      source.headline,
+      session.getState().stoppedBecause,
+      ...session.getState().stops.map(({ why }) => why),
+    ].join('');
     await Promise.all(['sans', 'mono'].map((font) => loadFont(resolve(`var(--font-${font})`), text)));
   }
   await finishSeek();
   if (result) await prepareResultPane(session);
+  const headline = source.headline === undefined ? undefined : wrapHeadline(ctx, source.headline, width, resolve);
+  const top = hasTabs ? CLIP_TABS_PX : getCaptionHeight(headline);
 
   return {
     canvas,
     session,
+    endMicros: source.endMicros,
     async lookAt(micros, remark) {
       const { seek, lookAt } = session.getState();
       if (remark === undefined) seek(micros);
@@ -152,6 +171,7 @@ export async function createClipRenderer(
         const tabs = sides.map((side) => ({ state: side.getState(), isSelected: isSoleSide(side) }));
         drawClipTabs(ctx, tabs, width, resolve);
       }
+      if (headline !== undefined) drawHeadline(ctx, headline, resolve);
       drawClipFooter(ctx, { width, height }, session.getState(), caption, resolve);
     },
     end: () => probe.remove(),

@@ -22,9 +22,15 @@ export function getClipStartMicros({
   isPlayground,
 }: Pick<SessionState, 'scenario' | 'viewMicros' | 'untilMicros' | 'speed' | 'isPlayground'>): number {
   if (isPlayground || untilMicros - viewMicros >= MIN_SECONDS * 1_000_000 * speed) return viewMicros;
-  const openingMicros = msToMicros(scenario.opensAtMs ?? 0);
-  const latestMicros = untilMicros - CLIP_SECONDS * 1_000_000 * speed;
-  return Math.min(viewMicros, Math.round(Math.max(openingMicros, latestMicros)));
+  return Math.min(viewMicros, getLeadInStartMicros({ scenario, speed }, untilMicros));
+}
+
+/** The start of a clip that leads up to `endMicros`. */
+export function getLeadInStartMicros(
+  { scenario, speed }: Pick<SessionState, 'scenario' | 'speed'>,
+  endMicros: number,
+): number {
+  return Math.round(Math.max(msToMicros(scenario.opensAtMs ?? 0), endMicros - CLIP_SECONDS * 1_000_000 * speed));
 }
 
 /**
@@ -32,17 +38,17 @@ export function getClipStartMicros({
  * progress from 0 to 1.
  */
 export function* renderClipFrames(
-  renderer: Pick<ClipRenderer, 'session' | 'advance' | 'draw'>,
+  renderer: Pick<ClipRenderer, 'session' | 'endMicros' | 'advance' | 'draw'>,
   fps: number,
 ): Generator<number> {
-  const { session } = renderer;
+  const { session, endMicros = Number.POSITIVE_INFINITY } = renderer;
   const playing = CLIP_SECONDS * fps;
   for (let frame = 0; frame < playing; frame++) {
-    const { stoppedBecause, viewMicros, untilMicros, play } = session.getState();
+    const { stoppedBecause, viewMicros, untilMicros, speed, play } = session.getState();
     if (stoppedBecause !== undefined) yield* hold(getReadingMs(stoppedBecause) / 1_000, DIM_SECONDS, frame);
-    if (viewMicros >= untilMicros) break;
+    if (viewMicros >= Math.min(untilMicros, endMicros)) break;
     if (!session.getState().playing) play();
-    renderer.advance(1000 / fps);
+    renderer.advance(Math.min(1000 / fps, (endMicros - viewMicros) / 1000 / speed));
     renderer.draw();
     yield frame / playing;
   }

@@ -1,0 +1,42 @@
+import { useMemo } from 'react';
+import type { SessionState } from '../../playback/types.ts';
+import { microsToMs } from '../../simulation/kernel/time.ts';
+import { isPlaygroundPreset } from '../../simulation/scenarios/playgroundPreset.ts';
+import { differingParameters } from '../../simulation/scenarios/scenario.ts';
+import { getLoadedPreset } from '../../state/catalogues.ts';
+import { toStoryRequest } from '../../stories/storyRequest.ts';
+import { useStory } from '../session/analysis/useStory.ts';
+import { createSharedStoryLink } from './sharedLink.ts';
+import type { SharedStory } from './types.ts';
+
+/** An untouched setup has a story too, but its sender more likely means “try this”. */
+export function hasSomethingToTell({ isPlayground, scenario }: SessionState): boolean {
+  if (!isPlayground) return false;
+  const setup = isPlaygroundPreset(scenario) ? getLoadedPreset(scenario.preset) : undefined;
+  if (setup === undefined) return true;
+  return scenario.script.length > 0 || Object.keys(differingParameters(scenario, setup)).length > 0;
+}
+
+/** The story's link is there immediately, and its headline once a worker has drafted it. */
+export function useSharedStory(snapshot: SessionState, isWanted: boolean): SharedStory | undefined {
+  const planned = useMemo(() => (isWanted ? planStory(snapshot) : undefined), [snapshot, isWanted]);
+  const { story, hasFailed = false } = useStory(planned?.request);
+  const headline = story?.headline;
+  const isDrafting = story === undefined && !hasFailed;
+  return useMemo(() => planned && { ...planned, headline, isDrafting }, [planned, headline, isDrafting]);
+}
+
+/** Whether pictures and clips have a headline, or are waiting for one. */
+export const hasHeadline = (story: SharedStory | undefined): boolean =>
+  story !== undefined && (story.isDrafting || story.headline !== undefined);
+
+function planStory(snapshot: SessionState) {
+  const viewMs = microsToMs(Math.round(snapshot.viewMicros));
+  const links = createSharedStoryLink(snapshot, viewMs);
+  if (links === undefined) return undefined;
+  const request = toStoryRequest(snapshot.scenario, viewMs);
+  const { scenario, endMicros } = request;
+  const endsNow = endMicros === Math.round(snapshot.viewMicros);
+  const ending = endsNow ? snapshot : { ...snapshot, scenario, viewMicros: endMicros, stoppedBecause: undefined };
+  return { ...links, request, ending };
+}

@@ -54,13 +54,16 @@ export class Drags {
     return this.drags.find(({ changes }) => changes.some(({ id }) => id === entry.id))?.changes[0] ?? entry;
   }
 
+  /** The start of the drag that changed something at a time, or else that time. */
+  getStartMicros(micros: Micros): Micros {
+    return this.drags.find(({ changes }) => changes.some(({ atMicros }) => atMicros === micros))?.startMicros ?? micros;
+  }
+
   /** Links each moment of a drag to its start, unless the sentence tells two of them apart. */
   dateByStart(sentence: string): string {
-    const getStart = (micros: Micros) =>
-      this.drags.find(({ changes }) => changes.some(({ atMicros }) => atMicros === micros))?.startMicros ?? micros;
     const times = new Set(listLinkedTimes(sentence));
-    if (new Set([...times].map(getStart)).size < times.size) return sentence;
-    return sentence.replace(/\{(\d+)\}/g, (_, micros) => `{${getStart(Number(micros))}}`);
+    if (new Set([...times].map((micros) => this.getStartMicros(micros))).size < times.size) return sentence;
+    return sentence.replace(/\{(\d+)\}/g, (_, micros) => `{${this.getStartMicros(Number(micros))}}`);
   }
 
   /** How far a change leaves its slider from where the run began. */

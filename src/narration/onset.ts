@@ -16,6 +16,8 @@ const CHANGE_KINDS = [
   'parameterChanged',
 ] as const;
 
+export const isChange = ({ kind }: TraceEntry): boolean => CHANGE_KINDS.some((other) => other === kind);
+
 /** The faults, repairs and changes of settings up to an entry id, oldest first. */
 export const listChanges = (run: RunHistory, untilId: number): readonly TraceEntry[] =>
   CHANGE_KINDS.flatMap((kind) => run.all(kind, ({ id }) => id <= untilId)).sort((a, b) => a.id - b.id);

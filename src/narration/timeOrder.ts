@@ -1,6 +1,7 @@
 import type { Micros } from '../simulation/kernel/types.ts';
 import { maxOf } from '../utils/math.ts';
 import { joinSentences } from './lostContact.ts';
+import { isChange } from './onset.ts';
 import type { ExplanationSentence, RunHistory } from './runHistory.ts';
 import { listLinkedTimes } from './wording.ts';
 
@@ -19,9 +20,16 @@ function listParts(step: ExplanationSentence): readonly ExplanationSentence[] {
 const listTimes = ({ text, evidence, isOngoing }: ExplanationSentence, run: RunHistory): readonly Micros[] =>
   isOngoing ? [run.untilMicros] : [...listLinkedTimes(text), ...evidence.map(({ atMicros }) => atMicros)];
 
-/** Sentences that stay together, each with the index of its step. `times` are those of the first. */
+/** A fault or setting takes its place by its start, however long it lasts. */
+function listOrderTimes(sentence: ExplanationSentence, run: RunHistory): readonly Micros[] {
+  const [start] = sentence.evidence;
+  const isAboutChange = start && isChange(start) && listLinkedTimes(sentence.text)[0] === start.atMicros;
+  return isAboutChange ? [start.atMicros] : listTimes(sentence, run);
+}
+
+/** Sentences that stay together, each with the index of its step. */
 type Passage = {
-  readonly times: readonly Micros[];
+  readonly times: Micros[];
   readonly sentences: { readonly sentence: ExplanationSentence; readonly stepIndex: number }[];
 };
 
@@ -30,10 +38,11 @@ function listPassages(steps: readonly ExplanationSentence[], run: RunHistory): r
   for (const [stepIndex, step] of steps.entries())
     for (const [partIndex, part] of listParts(step).entries()) {
       const sentence = { ...part, text: run.drags.dateByStart(part.text) };
-      const times = listTimes(sentence, run);
+      const times = listOrderTimes(part, run).map((micros) => run.drags.getStartMicros(micros));
       const previous = isContinuation(sentence) || (times.length === 0 && partIndex > 0) ? passages.at(-1) : undefined;
-      if (previous) previous.sentences.push({ sentence, stepIndex });
-      else passages.push({ times, sentences: [{ sentence, stepIndex }] });
+      previous?.sentences.push({ sentence, stepIndex });
+      previous?.times.push(...times);
+      if (!previous) passages.push({ times, sentences: [{ sentence, stepIndex }] });
     }
   return passages;
 }

@@ -59,12 +59,12 @@ describe('a drag', () => {
     const actions = [7, 5, 2].map(
       (rate, index) => `set:arrivalRatePerSecond=${rate}@${[8_000, 16_000, 17_500][index]}`,
     );
-    const [first] = traceSteps(play('overload', actions.join(), 24_000), 'gaveUp');
+    const [first] = traceSteps(play('overload', actions.join(), 19_500), 'gaveUp');
     expect(first!.cited.map(({ data }) => data.value)).toEqual([7]);
   });
 });
 
-it.each([20_000, 28_000, 35_200, 40_000, 44_000])('at %i ms, the lag is put down to the slow consumer', (atMs) => {
+it.each([20_500, 30_500, 36_500, 38_000, 44_000])('at %i ms, the lag is put down to the slow consumer', (atMs) => {
   const player = openShared('slow-consumer', atMs);
   const [typical] = groupWaits(listWaits(player, readSteps(player, 'lag').question.meter));
   expect(typical!.reason).toBe('slowProcess');
@@ -142,6 +142,19 @@ it('doesn’t say that a like was lost under a fix that came after the like had 
   const player = play('counter', 'set:apps=2@5000,set:isolation=repeatableRead@14930', 22_000);
   const settings = traceSteps(player, 'lostUpdates').flatMap((step) => step.settings ?? []);
   expect(settings.map(({ parameter }) => parameter)).toEqual(['counting']);
+});
+
+it('tells an earlier slowdown before a later setting, although the slowdown outlasted it', () => {
+  const actions = 'slow:worker-1;8@7000,slow:worker-2;8@7000,set:arrivalRatePerSecond=4@10000,slow:worker-1;1@22000';
+  const [first] = traceSteps(play('overload', actions, 23_000), 'gaveUp');
+  const starts = first!.cited.filter(({ data }) => data.factor !== 1);
+  expect(starts.map(({ kind }) => kind)).toEqual(['slowed', 'slowed', 'parameterChanged']);
+});
+
+it('tells the crashes before it says that no coordinator is left', () => {
+  const actions = [1, 2, 3].map((number) => `crash:coordinator-${number}@${number * 4_000 + 4_000}`);
+  const steps = traceSteps(play('leader', actions.join(), 20_000), 'leaderlessMs');
+  expect(steps.map(({ times }) => times.length)).toEqual([3, 0]);
 });
 
 const RUN_COUNT = 4;

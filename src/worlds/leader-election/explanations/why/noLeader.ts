@@ -114,9 +114,8 @@ export function explainBlockedElection(run: ElectionHistory): PartialReason<Lead
     if (run.events.parameters.strategy === 'static') return undefined;
     if (coordinators.length === 1) return { sentences: [...outages, cite('There is no other coordinator.')] };
     const text = 'No coordinator is running.';
-    return {
-      sentences: [cite(text, ...outages.flatMap(({ evidence }) => evidence)), describeImpediments(outages, run)],
-    };
+    const sentences = [describeImpediments(outages, run), cite(text, ...outages.flatMap(({ evidence }) => evidence))];
+    return { sentences: run.isPlayground ? sentences : sentences.toReversed() };
   }
   if (!usesLockService(run)) return undefined;
   const totalLoss = explainTotalLoss(run);

@@ -121,7 +121,7 @@ function describeLostLock(
     'table' in statement && statement.table === 'inbox'
       ? `That removed job ${itemId} from the inbox, so its redelivery got through.`
       : `That unlocked job ${itemId}, but can’t undo work outside the transaction.`;
-  return [...rollback, cite(effect, lock, end)];
+  return [...rollback, joinSentences(cite(effect, lock, end), run.isPlayground ? began : undefined)];
 }
 
 export function explainRollback(close: Entry<'sessionClosed'>, run: History): Explanation {

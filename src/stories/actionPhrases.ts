@@ -1,7 +1,7 @@
 import { formatMoment } from '../format/clock.ts';
 import { formatMs } from '../format/duration.ts';
 import { formatProcesses, timeLink } from '../narration/wording.ts';
-import { getCutOffSides, isClientAddress } from '../simulation/kernel/partitionSides.ts';
+import { getCutOffAddresses, isClientAddress } from '../simulation/kernel/partitionSides.ts';
 import type { Json, WorldView } from '../simulation/kernel/types.ts';
 import { getSettingName, isSwitch } from '../simulation/scenarios/fixRows.ts';
 import { formatCommand, formatTarget } from '../simulation/scenarios/formatCommand.ts';
@@ -113,6 +113,13 @@ export function findTarget(replays: Replays, action: Action): string | undefined
 export const findLeader = ({ run }: Replays, view: WorldView): string | undefined =>
   run.world.kernel.resolveRole('leader', view, () => 0);
 
+/** A partition may name the leader by its role, and all others as `rest`. */
+function resolveSides(sides: readonly (readonly string[])[], view: WorldView, leader: string | undefined) {
+  const named = sides.map((side) => side.map((member) => (member === 'leader' ? (leader ?? member) : member)));
+  const rest = view.addresses().filter((address) => !named.flat().includes(address));
+  return named.map((side) => side.flatMap((member) => (member === 'rest' ? rest : member)));
+}
+
 function getPhrases(replays: Replays, action: Action): Phrases {
   const { world } = replays.run;
   const entry = action.entries.at(-1)!;
@@ -122,7 +129,8 @@ function getPhrases(replays: Replays, action: Action): Phrases {
     return [`“${formatCommand(entry, world)}”`, `“${formatCommand(entry, world)}” took place`];
   const address = findTarget(replays, action);
   const view = replays.viewBefore(action.atMicros);
-  const isLeader = address !== undefined && address === findLeader(replays, view);
+  const leader = findLeader(replays, view);
+  const isLeader = address !== undefined && address === leader;
   const name = (target: unknown) => formatTarget(String(target), world);
   function fill(field: string): string {
     if (field === 'target') return isLeader ? 'the leader' : name(address ?? entry.target);
@@ -131,9 +139,9 @@ function getPhrases(replays: Replays, action: Action): Phrases {
     if (field === 'message')
       return entry.kind === 'reply' || entry.kind === 'request' ? `a ${entry.kind}` : 'a message';
     if (field !== 'side') return field === 'from' || field === 'to' ? name(entry[field]) : String(entry[field]);
-    const cutOff = getCutOffSides(entry.sides as string[][]).flat();
+    const cutOff = getCutOffAddresses(resolveSides(entry.sides as string[][], view, leader));
     const members = cutOff.every(isClientAddress) ? cutOff : cutOff.filter((member) => !isClientAddress(member));
-    if (members.length === 1 && members[0] === findLeader(replays, view)) return 'the leader';
+    if (members.length === 1 && members[0] === leader) return 'the leader';
     return members.length > 0 ? formatProcesses(members, name) : 'part of the network';
   }
   const [subject, event] = templates.map((template) => template.replace(/\{(\w+)\}/g, (_, field) => fill(field)));
@@ -158,6 +166,7 @@ export const nameFix = (replays: Replays, action: Action): string =>
     : nameAction(replays, action);
 
 const MAX_NAMES_LENGTH = 70;
+const MAX_PAIR_LENGTH = 100;
 
 /** "killing the leader twice", "killing worker 1 and worker 2". Undefined if that would fill a headline. */
 export function findNames(replays: Replays, actions: readonly Action[]): string | undefined {
@@ -170,7 +179,7 @@ export function findNames(replays: Replays, actions: readonly Action[]): string 
   const verb = /^(killing|freezing|slowing down|losing) /.exec(phrases[0]!)?.[0];
   const isShared = verb !== undefined && phrases.every((phrase) => phrase.startsWith(verb));
   const names = isShared ? verb + formatList(phrases.map((phrase) => phrase.slice(verb.length))) : formatList(phrases);
-  return names.length <= MAX_NAMES_LENGTH || phrases.length === 1 ? names : undefined;
+  return names.length <= (actions.length > 2 ? MAX_NAMES_LENGTH : MAX_PAIR_LENGTH) || phrases.length === 1 ? names : undefined;
 }
 
 /** Their names, or else their number. */

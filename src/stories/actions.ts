@@ -2,12 +2,13 @@ import { type Gesture, listGestures, type Run } from '../forks/gestures.ts';
 import { getEntryMicros } from '../playback/editableScenario.ts';
 import type { Parameters } from '../simulation/kernel/types.ts';
 import { liftsJobLimit } from '../simulation/scenarios/jobLimit.ts';
+import { sortedJson } from '../simulation/scenarios/json.ts';
 import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
 
 /**
  * One use of one control, by what it means for the system.
  * - A `fault` strains it, and so does switching a safeguard off.
- * - A `fix` chooses a safeguard, or more instances than the run began with.
+ * - A `fix` chooses a safeguard or more instances than the run began with, or redrives the dead letters.
  * - A `repair` ends or lessens a fault.
  * - An `easing` takes strain off a healthy system, as less load does.
  */
@@ -19,46 +20,57 @@ export type Action = Omit<Gesture, 'kind'> & {
   readonly isBrief?: true;
 };
 
-/** Every entry of the script belongs to one action, except those that only keep jobs coming. In time order. */
+/** What an action is made of: a gesture, or an entry that `listGestures` leaves out. */
+type Part = Gesture | ScenarioEntry;
+type Draft = { readonly gestures: Gesture[]; readonly entries: ScenarioEntry[]; before: Parameters; after: Parameters };
+
+/** In time order. They have all entries, except those that only keep jobs coming, or set a value that is in force. */
 export function listActions(run: Run): readonly Action[] {
-  const { scenario } = run;
+  const { script, parameters: first } = run.scenario;
   const gestures = listGestures(run, Number.POSITIVE_INFINITY);
   const owners = new Map(gestures.flatMap((gesture) => gesture.entries.map((entry) => [entry, gesture] as const)));
-  const actions = new Map<Gesture | ScenarioEntry, Action>();
-  let parameters = scenario.parameters;
-  let latest: Gesture | ScenarioEntry | undefined;
-  for (const entry of scenario.script.filter((candidate) => !liftsJobLimit(candidate))) {
+  const drafts = new Map<Part, Draft>();
+  let parameters = first;
+  let latest: Draft | undefined;
+  for (const entry of script) {
+    const before = parameters;
     const gesture = owners.get(entry);
-    const previous = latest && actions.get(latest);
-    const key =
-      gesture && actions.has(gesture) ? gesture : joins(previous, entry, gesture) ? latest! : (gesture ?? entry);
-    const action = actions.get(key) ?? toAction(run, gesture, entry, parameters);
-    actions.set(key, { ...action, entries: [...action.entries, entry] });
-    latest = key;
-    if (entry.do === 'set') parameters = { ...parameters, [String(entry.parameter)]: entry.value! };
+    const name = String(entry.parameter);
+    if (entry.do === 'set') parameters = { ...before, [name]: entry.value! };
+    if (liftsJobLimit(entry) || (!gesture && sortedJson(before[name]) === sortedJson(entry.value))) continue;
+    const known = gesture && drafts.get(gesture);
+    latest = known ?? (latest && joins(latest, entry, gesture) ? latest : { gestures: [], entries: [], before, after: before });
+    if (gesture && !known) latest.gestures.push(gesture);
+    latest.entries.push(entry);
+    latest.after = parameters;
+    drafts.set(gesture ?? entry, latest);
   }
-  return [...actions.values()];
+  return [...new Set(drafts.values())].map((draft) => toAction(run, draft));
 }
+
+const isNetworkCommand = (entry: ScenarioEntry): boolean => ['cut', 'mend', 'heal', 'partition'].includes(entry.do);
 
 /** One press or slider can issue several commands at the same instant, and a brief change has several entries. */
-function joins(previous: Action | undefined, entry: ScenarioEntry, gesture: Gesture | undefined): boolean {
-  const last = previous?.entries.at(-1);
-  if (previous === undefined || last === undefined || gesture?.row || gesture?.slider) return false;
-  if (gesture === undefined && previous.isBrief && last.parameter === entry.parameter) return true;
-  const isNetwork = (other: ScenarioEntry) => ['cut', 'mend', 'heal', 'partition'].includes(other.do);
-  const isAlike = (last.do === 'set' && entry.do === 'set') || (isNetwork(last) && isNetwork(entry));
-  return last.atMs === entry.atMs && isAlike && previous.row === undefined;
+function joins({ gestures, entries }: Draft, entry: ScenarioEntry, gesture: Gesture | undefined): boolean {
+  const last = entries.at(-1)!;
+  if (gesture === undefined && gestures.length === 0 && last.parameter === entry.parameter) return true;
+  if (last.atMs !== entry.atMs || gesture?.row || gestures.some(({ row }) => row)) return false;
+  if (gesture?.slider && gestures.some(({ slider }) => slider && slider !== gesture.slider)) return false;
+  return (last.do === 'set' && entry.do === 'set') || (isNetworkCommand(last) && isNetworkCommand(entry));
 }
 
-function toAction(run: Run, gesture: Gesture | undefined, entry: ScenarioEntry, before: Parameters): Action {
-  const start = { atMicros: getEntryMicros(entry), entries: [], before };
-  if (gesture === undefined) return { ...start, kind: 'easing', isBrief: true };
-  return { ...gesture, ...start, kind: getKind(run, gesture, before) };
+function toAction(run: Run, { gestures, entries, before, after }: Draft): Action {
+  const common = { atMicros: getEntryMicros(entries[0]!), entries, before };
+  const main = gestures.findLast(({ slider }) => slider) ?? gestures.at(-1);
+  if (main === undefined) return { ...common, kind: 'easing', isBrief: true };
+  const gesture = { ...main, ...common, ...(main.slider && { value: main.slider.readSetting!(after) }) };
+  return { ...gesture, kind: getKind(run, gesture, before) };
 }
 
-function getKind({ scenario }: Run, { kind, row, option, slider, value }: Gesture, before: Parameters): Action['kind'] {
+function getKind({ scenario }: Run, gesture: Gesture, before: Parameters): Action['kind'] {
+  const { kind, row, option, slider, value, entries } = gesture;
   if (row) return option?.improves ? 'fix' : 'fault';
-  if (slider === undefined) return kind;
+  if (slider === undefined) return entries[0]!.do === 'redrive' ? 'fix' : kind;
   const isBetterThan = (parameters: Parameters) =>
     slider.isCapacity || slider.isWorseIfLower
       ? value! > slider.readSetting!(parameters)
@@ -66,4 +78,16 @@ function getKind({ scenario }: Run, { kind, row, option, slider, value }: Gestur
   if (!isBetterThan(before)) return 'fault';
   if (!isBetterThan(scenario.parameters)) return 'repair';
   return slider.isCapacity ? 'fix' : 'easing';
+}
+
+/** Without the drag that raised a slider, a later drag part of the way back would itself be a fault. So it goes too. */
+export function withPartialRepairs(omitted: readonly Action[], all: readonly Action[]): readonly Action[] {
+  return all.filter((action, index) => {
+    const { kind, slider, value } = action;
+    if (omitted.includes(action) || kind !== 'repair' || slider === undefined) return omitted.includes(action);
+    const fault = all.slice(0, index).findLast((other) => other.slider === slider && other.kind === 'fault');
+    if (fault === undefined || !omitted.includes(fault)) return false;
+    const before = slider.readSetting!(fault.before);
+    return fault.value! > before ? value! > before : value! < before;
+  });
 }

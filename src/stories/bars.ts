@@ -4,9 +4,8 @@ import { formatOutcome } from '../playback/scoreboard.ts';
 import { formatList, joinLabel, uncapitalize } from '../utils/text.ts';
 import { nameAction, nameActions, nameFix } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
-import type { CauseFindings } from './causes.ts';
-import { describeAmount, describeContrast, getFigureTitle } from './figurePhrases.ts';
-import type { Findings } from './findings.ts';
+import { describeAmount, describeContrast, describeDisplacement, getFigureTitle } from './figurePhrases.ts';
+import type { Findings, HarmFindings } from './findings.ts';
 import type { Attempt, Cure } from './fixes.ts';
 import type { Replay, Replays } from './replays.ts';
 import type { Bar, Comparison } from './story.ts';
@@ -41,14 +40,20 @@ export function listBars(replays: Replays, findings: Findings): readonly ReplayB
     ...listFaultBars(replays, findings),
     ...findings.attempts.map((attempt) => toAttemptBar(replays, attempt)),
     ...findings.cures.map((cure) => toCureBar(replays, cure, troubleMicros)),
+    ...(findings.falseCure ? [toFalseCureBar(findings.falseCure)] : []),
   ];
 }
 
 const labelWithout = (replays: Replays, actions: readonly Action[]): string =>
   `Without ${nameActions(replays, actions).replace(/^\d/, 'all $&')}`;
 
-function listFaultBars(replays: Replays, { cause, shares }: CauseFindings): readonly ReplayBar[] {
-  const singles = shares.map(({ action, replay }) => ({ label: `Without ${nameAction(replays, action)}`, replay }));
+function listFaultBars(replays: Replays, { outcome, cause, shares }: HarmFindings): readonly ReplayBar[] {
+  const { amount } = replays.measure(outcome, replays.actual);
+  const singles = shares.map(({ action, replay }) => ({
+    label: `Without ${nameAction(replays, action)}`,
+    replay,
+    note: replays.measure(outcome, replay).amount >= amount ? 'The other faults are enough on their own.' : undefined,
+  }));
   const hasOwnBar =
     cause.replay === undefined ||
     cause.replay === replays.actual ||
@@ -63,10 +68,19 @@ function listFaultBars(replays: Replays, { cause, shares }: CauseFindings): read
 }
 
 function toAttemptBar(replays: Replays, attempt: Attempt): ReplayBar {
+  const isDisplaced = attempt.verdict === 'postponed' || attempt.verdict === 'moved';
   const contrast = 'evidence' in attempt ? attempt.evidence : attempt.cost;
-  const note = contrast && `With it, the run has ${describeContrast(contrast)}.`;
+  const note =
+    contrast && (isDisplaced ? `But ${describeDisplacement(contrast)}.` : `With it, the run has ${describeContrast(contrast)}.`);
   return { kind: 'withoutFix', label: `Without ${nameFix(replays, attempt.action)}`, replay: attempt.replay, note };
 }
+
+const toFalseCureBar = (cure: Cure): ReplayBar => ({
+  kind: 'falseCure',
+  label: `With “${cure.move.name}” from the start`,
+  replay: cure.replay,
+  note: 'evidence' in cure ? `That’s no cure, because ${describeDisplacement(cure.evidence)}.` : undefined,
+});
 
 function toCureBar(replays: Replays, cure: Cure, troubleMicros: number): ReplayBar {
   const { move, commands, replay, cost } = cure;
@@ -96,14 +110,10 @@ export function compareReplays(replays: Replays, findings: Findings): Comparison
     bar,
     ...replays.measure(outcome, replay),
   }));
-  const hasNoCure = findings.kind === 'harm' && findings.cures.length === 0;
-  const note =
-    findings.kind === 'harm' && findings.isComplete
-      ? 'No other single fix in this playground clearly lowers it.'
-      : 'This run is too long for us to try every fix.';
+  const isCutShort = findings.kind === 'harm' && !findings.isComplete;
   return {
     title: getFigureTitle(outcome, outcome.limit !== undefined || measured.some(({ amount, end }) => amount !== end)),
     bars: measured.map(({ bar, amount }) => ({ ...bar, amount, figure: formatOutcome(outcome, amount) })),
-    note: hasNoCure ? note : undefined,
+    note: isCutShort ? 'This run is too long for us to replay it with every fix.' : undefined,
   };
 }

@@ -60,12 +60,13 @@ function askWhy(replays: Replays, outcome: Outcome, askedMicros: Micros): Case {
 }
 
 /** A level's peak, the end of a duration's stretches, or some cases that the run without the cause doesn't have. */
-function listMoments(replays: Replays, { outcome, cause, attempts }: HarmFindings): readonly Micros[] {
+function listMoments(replays: Replays, { outcome, cause, attempts, repairs }: HarmFindings): readonly Micros[] {
   const { actual, times } = replays;
   const { series, amount, peakMicros } = replays.measure(outcome, actual);
   if (isLevel(outcome)) {
-    // A level can peak just after a fix has removed its cause.
-    const fix = attempts.find((attempt) => hasHelped(attempt) && attempt.action.atMicros <= peakMicros)?.action;
+    // A level can peak just after a fix or a repair has removed its cause.
+    const remedies = [...attempts.filter(hasHelped).map(({ action }) => action), ...repairs];
+    const fix = remedies.filter(({ atMicros }) => atMicros <= peakMicros).sort((a, b) => b.atMicros - a.atMicros)[0];
     const index = fix ? times.indexOf(fix.atMicros - 1) : -1;
     return [index >= 0 && series[index]! >= Math.max(outcome.limit!, amount / 2) ? times[index]! : peakMicros];
   }

@@ -33,6 +33,9 @@ export function tellStory(replays: Replays, findings: Findings): Story {
   const steps = listSteps(replays, findings, example);
   const { headline, emphasis, detail, fix } = summarize(replays, findings);
   const { title, bars, note } = compareReplays(replays, findings);
+  // “Why was job 4 never done?” would be false once a fix has got it done.
+  const { amount, end } = replays.measure(findings.outcome, replays.actual);
+  const isCleared = end < amount;
   const reword = <Text extends string | undefined>(text: Text) => (text && applyTerms(world, text)) as Text;
   return {
     kind: findings.kind === 'survival' && findings.faults.length === 0 ? 'calm' : findings.kind,
@@ -43,7 +46,7 @@ export function tellStory(replays: Replays, findings: Findings): Story {
     fix: reword(fix),
     system: playground.matchesSummary(scenario.parameters) ? reword(playground.summary) : '',
     still: findStill(replays, findings, steps, example),
-    question: example?.question,
+    question: isCleared ? undefined : example?.question,
     steps: steps.map((step) => ({ ...step, text: reword(step.text) })),
     comparison: {
       title: reword(title),

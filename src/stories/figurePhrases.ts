@@ -35,3 +35,23 @@ export function getFigureTitle(outcome: Outcome, isPeak: boolean): string {
   if (isLevel(outcome) && outcome.unit) return `The longest ${outcome.noun}`;
   return `${capitalize(getOutcomeName(outcome))}${isPeak ? ' at the peak' : ''}`;
 }
+
+/** A harm that has been mentioned: "the timeouts", "the lost job", "the backlog", "the wait". */
+export function nameHarm(outcome: Outcome, amount: number): string {
+  if (isLevel(outcome) && outcome.unit === undefined) return 'the backlog';
+  return `the ${amount === 1 ? outcome.noun : getOutcomeName(outcome)}`;
+}
+
+/** A harm without its size: "timeouts", "a backlog", "long waits". */
+export function nameTrouble(outcome: Outcome): string {
+  if (!isLevel(outcome)) return getOutcomeName(outcome);
+  return outcome.unit ? `long ${outcome.noun}s` : 'a backlog';
+}
+
+/** Why a smaller figure is no gain. */
+export function describeDisplacement(evidence: Contrast): string {
+  const { outcome, amount, other } = evidence;
+  if (outcome.kind !== 'done') return `the fix brings ${describeContrast(evidence)}`;
+  if (amount < other) return `the fix gets less done: ${describeContrast(evidence)}`;
+  return amount === other ? 'the fix gets no more done' : `the fix gets hardly more done: ${describeContrast(evidence)}`;
+}

@@ -2,7 +2,7 @@ import { WEIGHTS } from '../playback/scoreboard.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import type { Action } from './actions.ts';
 import { type CauseFindings, findCause } from './causes.ts';
-import { type Attempt, type Cures, type Effect, findCures, isAimedAt, judgeFix, listAttempts } from './fixes.ts';
+import { type Attempt, type Cures, type Effect, findCures, isAimedAt, judgeFix, listAttempts, listRepairsThatMatter } from './fixes.ts';
 import type { Replay, Replays } from './replays.ts';
 import { getSeverity, isClearlySmaller, isHarm, isLevel, isTrouble } from './thresholds.ts';
 
@@ -21,6 +21,8 @@ export type HarmFindings = Common &
   Cures & {
     readonly kind: 'harm';
     readonly attempts: readonly Attempt[];
+    /** The repairs that have limited the harm. */
+    readonly repairs: readonly Action[];
     /** Whether a look ahead has more of the harm. Undefined if it couldn't be played. */
     readonly continues: boolean | undefined;
   };
@@ -50,14 +52,25 @@ export type Findings = HarmFindings | PreventionFindings | SurvivalFindings;
 
 /** A fix in the run shows which harm its author cares about. */
 const AIM_FACTOR = 3;
+/** A fix may trade a harm for a milder one on purpose, as load shedding does. The story is about the first. */
+const TRADE_OFF_FACTOR = 0.01;
 
 /** `outcomeId` is the meter that *Why?* asks about. It's the story's subject if it has or would have had trouble. */
 export function investigate(replays: Replays, outcomeId?: string): Findings {
   const { actions, run } = replays;
-  const isAim = (outcome: Outcome) => actions.some(({ option }) => option?.improves?.includes(outcome.id));
+  const { outcomes } = run.playground;
+  const options = actions.flatMap(({ option }) => option ?? []);
+  function getFactor(outcome: Outcome): number {
+    const graver = outcomes.filter((other) => isHarm(other) && WEIGHTS[other.kind] > WEIGHTS[outcome.kind]);
+    const isTradeOff = options.some(
+      ({ improves, worsens }) => worsens?.includes(outcome.id) && graver.some(({ id }) => improves?.includes(id)),
+    );
+    if (isTradeOff && !isLevel(outcome)) return TRADE_OFF_FACTOR;
+    return options.some(({ improves }) => improves?.includes(outcome.id)) ? AIM_FACTOR : 1;
+  }
   const weigh = ({ outcome, amount }: Harm) =>
-    outcome.id === outcomeId ? Number.MAX_VALUE : getSeverity(outcome, amount) * (isAim(outcome) ? AIM_FACTOR : 1);
-  const measured = run.playground.outcomes
+    outcome.id === outcomeId ? Number.MAX_VALUE : getSeverity(outcome, amount) * getFactor(outcome);
+  const measured = outcomes
     .filter(isHarm)
     .map((outcome) => ({ outcome, amount: replays.measure(outcome, replays.actual).amount }));
   const harms = measured
@@ -66,9 +79,8 @@ export function investigate(replays: Replays, outcomeId?: string): Findings {
   const [worst] = harms;
 
   // A fix that has worked must not hide a grave harm that it has nothing to do with.
-  const isGrave =
-    worst !== undefined && (WEIGHTS[worst.outcome.kind] >= WEIGHTS.failed || worst.outcome.id === outcomeId);
-  const absent = isGrave ? [] : measured.filter((harm) => !harms.includes(harm));
+  const isGrave = harms.some(({ outcome }) => WEIGHTS[outcome.kind] >= WEIGHTS.failed || outcome.id === outcomeId);
+  const absent = measured.filter((harm) => !harms.includes(harm) && (!isGrave || harm.outcome.id === outcomeId));
   const [prevention] = absent
     .flatMap(({ outcome }) => findPrevention(replays, outcome) ?? [])
     .sort((a, b) => weigh(b) - weigh(a));
@@ -88,9 +100,10 @@ export function investigate(replays: Replays, outcomeId?: string): Findings {
   const causes = findCause(replays, outcome);
   const attempts = listAttempts(replays, outcome, causes.cause.actions);
   const cures = findCures(replays, outcome);
+  const repairs = listRepairsThatMatter(replays, outcome, causes.cause.actions[0]?.atMicros ?? 0);
   const ahead = replays.lookAhead(replays.actual);
   const continues = ahead && listHarmsAhead(replays, ahead).includes(outcome);
-  return { kind: 'harm', outcome, otherHarms: listOthers(outcome), ...causes, attempts, ...cures, continues };
+  return { kind: 'harm', outcome, otherHarms: listOthers(outcome), ...causes, attempts, repairs, ...cures, continues };
 }
 
 /** The worst other count, and a backlog that is still there at the end. A wait says nothing new beside a backlog. */
@@ -110,7 +123,7 @@ function selectOtherHarms(replays: Replays, harms: readonly Harm[], told: Outcom
 function findPrevention(replays: Replays, outcome: Outcome) {
   const aimed = replays.actions.filter(
     ({ kind, option }) =>
-      kind === 'fix' && (option ? isAimedAt(option, outcome) : isLevel(outcome) || outcome.isOverload),
+      kind === 'fix' && (option ? isAimedAt(replays, option, outcome) : isLevel(outcome) || outcome.isOverload),
   );
   if (aimed.length === 0) return undefined;
   function tryWithout(fixes: readonly Action[]) {

@@ -23,7 +23,7 @@ export type Effect = { readonly cost: Contrast | undefined } & (
   | { readonly verdict: 'prevented' | 'reduced' | 'late' | 'unclear' | 'worsened' }
   /** The total is about the same, but trouble that would have lasted is gone at the end. */
   | { readonly verdict: 'cleared'; readonly evidence: Contrast }
-  /** The total is smaller only because the jobs are still unfinished, or met a harm that is as bad. */
+  /** The total is smaller, but no more work got done, or the jobs met a harm that is as bad. */
   | { readonly verdict: 'postponed' | 'moved'; readonly evidence: Contrast }
 );
 
@@ -45,9 +45,12 @@ const COST_PENALTY = 0.05;
 
 export const hasHelped = ({ verdict }: Effect): boolean => ['prevented', 'reduced', 'cleared'].includes(verdict);
 
-/** A fix for a harm's cause is also meant for the harm. */
-export const isAimedAt = (option: FixOption | undefined, { id, causeId }: Outcome): boolean =>
-  option?.improves?.some((aim) => aim === id || aim === causeId) === true;
+/** A fix for a harm's cause is also meant for the harm, if the run has that cause. */
+export function isAimedAt(replays: Replays, option: FixOption | undefined, { id, causeId }: Outcome): boolean {
+  const cause = replays.run.playground.outcomes.find((outcome) => outcome.id === causeId);
+  const hasCause = cause !== undefined && replays.measure(cause, replays.actual).amount > 0;
+  return option?.improves?.some((aim) => aim === id || (hasCause && aim === causeId)) === true;
+}
 
 function contrast(replays: Replays, outcome: Outcome, fixed: Replay, unfixed: Replay, atEnd: boolean): Contrast {
   const [own, other] = [fixed, unfixed].map((replay) => replays.measure(outcome, replay)[atEnd ? 'end' : 'amount']);
@@ -65,7 +68,7 @@ function findCost(replays: Replays, told: Outcome, fixed: Replay, unfixed: Repla
 }
 
 /** Where a smaller count has gone, if not to finished work or a milder harm. */
-function findDisplacement(replays: Replays, told: Outcome, fixed: Replay, unfixed: Replay) {
+function findDisplacement(replays: Replays, told: Outcome, fixed: Replay, unfixed: Replay, option: FixOption | undefined) {
   const all = replays.run.playground.outcomes.map((outcome) => contrast(replays, outcome, fixed, unfixed, true));
   const getRise = ({ amount, other }: Contrast) => amount - other;
   const largest = (contrasts: readonly Contrast[]) => contrasts.toSorted((a, b) => getRise(b) - getRise(a))[0]!;
@@ -86,9 +89,8 @@ function findDisplacement(replays: Replays, told: Outcome, fixed: Replay, unfixe
   if (sumBy(worse, getRise) >= displaced) return { verdict: 'moved', evidence: largest(worse) } as const;
   // Avoiding a wrong result finishes no more jobs.
   if (told.kind === 'wrong' || moreDone + sumBy(counts, getRise) >= displaced) return undefined;
-  const backlog = harms.find((harm) => isLevel(harm.outcome) && getRise(harm) >= displaced);
-  const evidence =
-    backlog ?? (moreDone < 0 ? largest(done.toSorted((a, b) => getRise(a) - getRise(b)).slice(0, 1)) : undefined);
+  const hasBacklog = harms.some((harm) => isLevel(harm.outcome) && getRise(harm) >= displaced);
+  const evidence = hasBacklog || option?.mayOnlyDelayHarm ? done[0] : undefined;
   return evidence && ({ verdict: 'postponed', evidence } as const);
 }
 
@@ -102,16 +104,16 @@ export function judgeFix(
 ): Effect {
   const { amount, other } = contrast(replays, outcome, fixed, unfixed, false);
   const cost = findCost(replays, outcome, fixed, unfixed, option);
-  const deviations = option === undefined || isAimedAt(option, outcome) ? 1 : 2;
+  const deviations = option === undefined || isAimedAt(replays, option, outcome) ? 1 : 2;
   if (isClearlySmaller(outcome, amount, other, deviations)) {
-    const displacement = findDisplacement(replays, outcome, fixed, unfixed);
+    const displacement = findDisplacement(replays, outcome, fixed, unfixed, option);
     return { cost, ...(displacement ?? { verdict: isTrouble(outcome, amount) ? 'reduced' : 'prevented' }) };
   }
   if (isClearlySmaller(outcome, other, amount, option?.worsens?.includes(outcome.id) ? 1 : 2))
     return { verdict: 'worsened', cost };
   const evidence = [outcome, ...replays.run.playground.outcomes]
     .filter((harm) => isHarm(harm) && (isLevel(harm) || harm.describeRemaining))
-    .filter((harm) => option === undefined || isAimedAt(option, harm))
+    .filter((harm) => option === undefined || isAimedAt(replays, option, harm))
     .map((harm) => contrast(replays, harm, fixed, unfixed, true))
     .find((end) => !isTrouble(end.outcome, end.amount) && isClearlySmaller(end.outcome, end.amount, end.other));
   return evidence ? { verdict: 'cleared', evidence, cost } : { verdict: 'unclear', cost };
@@ -120,7 +122,7 @@ export function judgeFix(
 /** The fixes of the run that say most about a harm, the most telling first. */
 export function listAttempts(replays: Replays, outcome: Outcome, causes: readonly Action[]): readonly Attempt[] {
   const { amount, peakMicros } = replays.measure(outcome, replays.actual);
-  const isAimed = ({ option }: Action) => Number(option === undefined || isAimedAt(option, outcome));
+  const isAimed = ({ option }: Action) => Number(option === undefined || isAimedAt(replays, option, outcome));
   const affordable = Math.min(MAX_JUDGED_ATTEMPTS, Math.ceil(replays.spareCount / 3));
   const attempts = replays.actions
     .filter((action) => action.kind === 'fix' && !causes.includes(action))
@@ -130,16 +132,24 @@ export function listAttempts(replays: Replays, outcome: Outcome, causes: readonl
       const replay = replays.without([action]);
       if (replay === undefined) return [];
       const effect = judgeFix(replays, outcome, replays.actual, replay, action.option);
-      const isLate = action.atMicros > peakMicros && replays.measure(outcome, replay).amount === amount;
+      const isLate = isAimed(action) === 1 && action.atMicros > peakMicros && replays.measure(outcome, replay).amount === amount;
       return [{ ...effect, ...(effect.verdict === 'unclear' && isLate && { verdict: 'late' }), action, replay }];
     });
   const rank = (attempt: Attempt) =>
     4 * Number(hasHelped(attempt)) + 2 * Number(attempt.verdict !== 'unclear') + isAimed(attempt.action);
-  return attempts.sort((a, b) => rank(b) - rank(a)).slice(0, MAX_ATTEMPTS);
+  const [first, ...others] = attempts.sort((a, b) => rank(b) - rank(a));
+  // Among many fixes, one that has nothing to do with the harm only distracts.
+  const telling = attempts.length > MAX_ATTEMPTS ? others.filter((attempt) => rank(attempt) > 0) : others;
+  return first ? [first, ...telling].slice(0, MAX_ATTEMPTS) : [];
 }
 
-/** `isComplete` is false if some fixes weren't tried. */
-export type Cures = { readonly cures: readonly Cure[]; readonly isComplete: boolean };
+export type Cures = {
+  readonly cures: readonly Cure[];
+  /** Set if there's no cure, but a fix that lowers the figure by postponing or moving the harm. */
+  readonly falseCure: Cure | undefined;
+  /** False if some fixes weren't tried. */
+  readonly isComplete: boolean;
+};
 
 /** The best fixes from the start, of different controls if possible. Undoing a fault is none. */
 export function findCures(replays: Replays, outcome: Outcome): Cures {
@@ -152,7 +162,7 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
     move === moves.findLast(({ slider }) => slider === move.slider) &&
     (isLevel(outcome) || outcome.isOverload === true) &&
     !actions.some(({ slider, kind }) => slider === move.slider && kind !== 'fix');
-  const isAimed = (move: Move) => Number(isAimedAt(move.setting?.option, outcome));
+  const isAimed = (move: Move) => Number(isAimedAt(replays, move.setting?.option, outcome));
   const candidates = moves
     .filter(
       (move) => (move.kind === 'fix' && !weakensSafeguard(move)) || (move.kind === 'capacity' && isMostCapacity(move)),
@@ -160,6 +170,7 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
     .sort((a, b) => isAimed(b) - isAimed(a));
 
   const cures: Cure[] = [];
+  let falseCure: Cure | undefined;
   let isComplete = true;
   for (const move of candidates) {
     if (!isAimed(move) && cures.length >= MAX_CURES) break;
@@ -170,6 +181,8 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
     const effect = replay && judgeFix(replays, outcome, replay, actual, move.setting?.option);
     if (effect && hasHelped(effect) && !(effect.verdict === 'cleared' && effect.evidence.outcome !== outcome))
       cures.push({ ...effect, move, commands, replay });
+    else if (effect && ['postponed', 'moved'].includes(effect.verdict) && ownUses.length === 0)
+      falseCure ??= { ...effect, move, commands, replay };
   }
 
   const { amount } = replays.measure(outcome, actual);
@@ -177,11 +190,26 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
     replays.measure(outcome, replay).amount / amount +
     COST_PENALTY * (cost ? WEIGHTS[cost.outcome.kind] : 0) +
     (move.slider ? CAPACITY_PENALTY : 0) -
-    COST_PENALTY * isAimed(move);
+    COST_PENALTY * (isAimed(move) + Number(actions.some(({ option }) => option && option === move.setting?.option)));
   const getProtection = ({ move }: Cure) => (move.setting ? getStrength(move.setting.option) : 0);
   const ranked = cures.sort((a, b) => getScore(a) - getScore(b) || getProtection(b) - getProtection(a));
   const firsts = ranked.filter(
     (cure) => cure === ranked.find(({ move }) => getControl(move) === getControl(cure.move)),
   );
-  return { cures: [...new Set([...firsts, ...ranked])].slice(0, MAX_CURES), isComplete };
+  return { cures: [...new Set([...firsts, ...ranked])].slice(0, MAX_CURES), falseCure: cures.length > 0 ? undefined : falseCure, isComplete };
+}
+
+const MAX_JUDGED_REPAIRS = 3;
+
+/** The repairs after a moment without which the harm would be clearly larger, or would still be there at the end. */
+export function listRepairsThatMatter(replays: Replays, outcome: Outcome, sinceMicros: number): readonly Action[] {
+  const own = replays.measure(outcome, replays.actual);
+  return replays.actions
+    .filter(({ kind, atMicros }) => kind === 'repair' && atMicros > sinceMicros)
+    .slice(0, MAX_JUDGED_REPAIRS)
+    .filter((repair) => {
+      const replay = replays.without([repair]);
+      const other = replay && replays.measure(outcome, replay);
+      return other && (isClearlySmaller(outcome, own.amount, other.amount) || isClearlySmaller(outcome, own.end, other.end));
+    });
 }

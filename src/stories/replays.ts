@@ -13,7 +13,7 @@ import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
 import { maxOf } from '../utils/math.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
-import type { Action } from './actions.ts';
+import { type Action, withPartialRepairs } from './actions.ts';
 
 /** The run with some actions left out, or a fix added. Running its script from the start gives the same figures. */
 export type Replay = {
@@ -25,7 +25,7 @@ export type Replay = {
   readonly last: SimulationSnapshot;
 };
 
-/** One meter in one replay. `amount` is its highest figure: the total of a count, and the peak of a level. */
+/** One meter in one replay. `amount` is the total of a count, and the peak of a level or of cases that can be cleared. */
 export type Figures = {
   readonly amount: number;
   /** When the figure first reached `amount`. */
@@ -41,7 +41,7 @@ const LOOK_AHEAD_SAMPLES = 30;
 const SUBSAMPLES = 5;
 const MAX_SAMPLES = 400;
 /** The work for one story, in events. Counting events instead of time gives every reader the same story. */
-const EVENT_BUDGET = 350_000;
+const EVENT_BUDGET = 250_000;
 /** What reading the meters once costs, in events. */
 const SAMPLE_COST = 4;
 
@@ -99,8 +99,9 @@ export class Replays {
   }
 
   /** Undefined if the budget is spent, or if the replay has too many events. */
-  without(omitted: readonly Action[]): Replay | undefined {
-    if (omitted.length === 0) return this.actual;
+  without(actions: readonly Action[]): Replay | undefined {
+    if (actions.length === 0) return this.actual;
+    const omitted = withPartialRepairs(actions, this.actions);
     const key = this.actions.map((action) => Number(omitted.includes(action))).join('');
     if (!this.cache.has(key)) this.cache.set(key, this.tryToPlay(omitted, []));
     return this.cache.get(key);
@@ -117,8 +118,12 @@ export class Replays {
 
   measure(outcome: Outcome, { samples }: Pick<Replay, 'samples'>): Figures {
     const series = samples.map((to) => readFigure(outcome, { from: this.actual.samples[0]!, to }));
-    const amount = maxOf(series);
-    return { amount, peakMicros: samples[Math.max(0, series.indexOf(amount))]!.atMicros, end: series.at(-1)!, series };
+    const end = series.at(-1)!;
+    // A count falls if a case turns out well after all, as when a lost job is retried. Then it was no case.
+    const isPeak = outcome.limit !== undefined || outcome.describeRemaining !== undefined;
+    const amount = isPeak ? maxOf(series) : end;
+    const index = isPeak ? series.indexOf(amount) : series.findLastIndex((figure) => figure !== end) + 1;
+    return { amount, peakMicros: samples[Math.max(0, index)]!.atMicros, end, series };
   }
 
   /** What the meters would show after the story's end, if nobody acted. Undefined if that takes too many events. */

@@ -8,22 +8,24 @@ import { capitalize, formatList, getFirstSentence } from '../utils/text.ts';
 import { describeAction, findLeader } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import type { Case } from './caseSteps.ts';
-import { describeAmount } from './figurePhrases.ts';
+import { describeAmount, nameHarm, nameTrouble } from './figurePhrases.ts';
 import type { Findings, HarmFindings } from './findings.ts';
 import { LOOK_AHEAD_MS, type Replays } from './replays.ts';
 import type { StoryStep } from './story.ts';
-import { describeHarmAhead, joinSentences } from './summary.ts';
+import { joinSentences } from './summary.ts';
 import { explainSurvival } from './survival.ts';
 import { isLevel, isTrouble } from './thresholds.ts';
 
 const MAX_STEPS = 5;
+const SAME_MOMENT_FACTOR = 0.3;
 /** More would make a list that nobody reads. The comparison has them all. */
 const MAX_TOLD_FAULTS = 3;
+const MAX_TOLD_REPAIRS = 2;
 const MAX_REMAINING_FAULTS = 2;
 
 /** What caused it, an example, the fixes and the ending, in time order. */
 export function listSteps(replays: Replays, findings: Findings, example: Case | undefined): readonly StoryStep[] {
-  const faults = selectFaults(findings).filter((action) => !example?.told.includes(action));
+  const faults = [...selectFaults(findings), ...selectRepairs(replays, findings)].filter((action) => !example?.told.includes(action));
   const fixes = listFixes(replays, findings).filter((action) => !faults.includes(action));
   const isUnharmed =
     findings.kind === 'survival' && findings.faults.length > 0 && !findings.isSlowed && !findings.harmAhead;
@@ -48,6 +50,11 @@ function selectFaults(findings: Findings): readonly Action[] {
   return [...new Set([...largest, ...causes.filter(({ kind }) => kind === 'fault')])].slice(0, MAX_TOLD_FAULTS);
 }
 
+function selectRepairs({ actions }: Replays, findings: Findings): readonly Action[] {
+  const repairs = findings.kind === 'harm' ? findings.repairs : actions.filter(({ kind }) => kind === 'repair');
+  return repairs.filter((repair) => !selectFaults(findings).includes(repair)).slice(-MAX_TOLD_REPAIRS);
+}
+
 function listFixes({ actions }: Replays, findings: Findings): readonly Action[] {
   if (findings.kind === 'harm') return findings.attempts.map(({ action }) => action);
   return (findings.kind === 'prevention' ? findings.fixes : actions.filter(({ kind }) => kind === 'fix')).slice(-2);
@@ -63,7 +70,9 @@ const toStep = (kind: StoryStep['kind'], { atMicros, entries }: Action, text: st
 
 function describeFix(replays: Replays, action: Action): string {
   const purpose = action.option?.purpose ?? action.slider?.purpose;
-  return joinSentences(describeAction(replays, action), purpose && getFirstSentence(purpose))!;
+  const next = replays.actions.find(({ row, atMicros }) => row && row === action.row && atMicros > action.atMicros);
+  const sequel = next ? `It was changed again ${timeLink(next)}.` : purpose && getFirstSentence(purpose);
+  return joinSentences(describeAction(replays, action), sequel)!;
 }
 
 const getOpeningStep = ({ openingMicros, actions }: Replays): StoryStep => ({
@@ -73,8 +82,12 @@ const getOpeningStep = ({ openingMicros, actions }: Replays): StoryStep => ({
   atMicros: openingMicros,
 });
 
+/** Steps of the same moment go first, and then the shortest. */
 function mergeShortestPair(steps: StoryStep[]): void {
-  const lengths = steps.slice(1).map((step, index) => step.text.length + steps[index]!.text.length);
+  const lengths = steps.slice(1).map((step, index) => {
+    const previous = steps[index]!;
+    return (step.text.length + previous.text.length) * (step.atMicros === previous.atMicros ? SAME_MOMENT_FACTOR : 1);
+  });
   const index = lengths.indexOf(Math.min(...lengths));
   const [first, second] = [steps[index]!, steps[index + 1]!];
   const kind = first.kind === 'case' ? first.kind : second.kind;
@@ -91,16 +104,16 @@ function getEnding(replays: Replays, findings: Findings): StoryStep {
   const faults = listRepairs(view, world, playground.harmRules).map(({ fault }) =>
     fault.replace(/ (is|are) /, ' $1 still '),
   );
-  const figures = [outcome, ...otherHarms.map((harm) => harm.outcome)].map((meter) =>
-    describeAmount(meter, replays.measure(meter, actual).end),
-  );
+  const cleared = findings.kind === 'harm' ? findings.attempts.flatMap((fix) => (fix.verdict === 'cleared' ? fix.evidence : [])) : [];
+  const meters = new Set([outcome, ...[...otherHarms, ...cleared].map((other) => other.outcome)]);
+  const figures = [...meters].map((meter) => describeAmount(meter, replays.measure(meter, actual).end));
   const state = [
-    ...(faults.length <= MAX_REMAINING_FAULTS ? faults : [`${faults.length} faults remain`]),
+    ...(faults.length <= MAX_REMAINING_FAULTS ? faults : [`${faults.length} faults are still in force`]),
     ...(leader && leaderBefore && leader !== leaderBefore ? [`${withDisplayNames(world, leader)} now leads`] : []),
   ];
   const text = joinSentences(
     `The run ends ${timeLink({ atMicros: endMicros })} with ${formatList(figures)}.`,
-    state.length > 0 && `${capitalize(formatList(state))}.`,
+    ...state.map((fact) => `${capitalize(fact)}.`),
     describeOutlook(replays, findings),
   )!;
   return { kind: 'ending', text, subject: state.join(', '), atMicros: endMicros };
@@ -111,7 +124,7 @@ export function describeOutlook(replays: Replays, findings: Findings): string | 
   const period = `the next ${formatMoment(viewingToMicros(replays.run.scenario, LOOK_AHEAD_MS))}`;
   if (findings.kind === 'harm') return describeHarmOutlook(replays, findings, period);
   const harm = findings.kind === 'survival' ? findings.harmAhead : undefined;
-  return harm && `If nothing changes, ${period} would bring ${describeHarmAhead(harm)}.`;
+  return harm && `If nothing changes, ${period} would bring ${nameTrouble(harm)}.`;
 }
 
 function describeHarmOutlook(
@@ -125,8 +138,8 @@ function describeHarmOutlook(
     return continues
       ? `If nothing changes, ${period} would bring more ${name}.`
       : `No more ${name} would follow in ${period}.`;
-  const isOver = !isTrouble(outcome, replays.measure(outcome, replays.actual).end);
-  if (continues)
-    return isOver ? `If nothing changes, ${period} would bring ${describeHarmAhead(outcome)} again.` : undefined;
-  return isOver ? `That is normal, and it would stay so for ${period}.` : undefined;
+  const { end, amount } = replays.measure(outcome, replays.actual);
+  if (isTrouble(outcome, end)) return undefined;
+  const harm = nameHarm(outcome, amount);
+  return continues ? `If nothing changes, ${harm} would grow again in ${period}.` : `${capitalize(harm)} is back to normal, and would stay so for ${period}.`;
 }

@@ -23,9 +23,9 @@ export type FixTrial = {
   readonly fixIds: readonly string[];
 };
 
-/** One replay. Only a `cure` is green. */
+/** One replay. Only a `cure` is green. A `falseCure` only postpones or moves the harm. */
 export type Bar = {
-  readonly kind: 'actual' | 'withoutFault' | 'withoutFix' | 'cure';
+  readonly kind: 'actual' | 'withoutFault' | 'withoutFix' | 'cure' | 'falseCure';
   readonly label: string;
   readonly amount: number;
   readonly figure: string;

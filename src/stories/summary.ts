@@ -1,15 +1,15 @@
 import { formatMoment } from '../format/clock.ts';
-import { formatOutcome, getOutcomeName } from '../playback/scoreboard.ts';
-import { capitalize, formatList } from '../utils/text.ts';
+import { formatOutcome } from '../playback/scoreboard.ts';
+import { capitalize, formatList, uncapitalize } from '../utils/text.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import { findNames, nameAction, nameActions, nameFix } from './actionPhrases.ts';
-import { describeAmount, describeContrast, describeHarm, describeHarms, formatOther } from './figurePhrases.ts';
+import { describeAmount, describeContrast, describeDisplacement, describeHarm, describeHarms, formatOther, nameHarm, nameTrouble } from './figurePhrases.ts';
 import type { Findings, HarmFindings, PreventionFindings, SurvivalFindings } from './findings.ts';
-import { type Attempt, type Cure, type Effect, hasHelped, isAimedAt } from './fixes.ts';
+import { type Attempt, type Effect, hasHelped, isAimedAt } from './fixes.ts';
 import type { Replay, Replays } from './replays.ts';
 import type { Story } from './story.ts';
 import { explainSurvival } from './survival.ts';
-import { isLevel } from './thresholds.ts';
+import { isClearlySmaller, isLevel } from './thresholds.ts';
 
 type Summary = Pick<Story, 'headline' | 'emphasis' | 'detail' | 'fix'>;
 
@@ -23,7 +23,7 @@ export function summarize(replays: Replays, findings: Findings): Summary {
 }
 
 function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
-  const { outcome, cause, shares, otherHarms, attempts, cures, isComplete } = findings;
+  const { outcome, cause, shares, otherHarms } = findings;
   const getAmount = (replay: Replay) => replays.measure(outcome, replay).amount;
   const emphasis = describeHarm(outcome, getAmount(replays.actual));
   const names = capitalize(nameActions(replays, cause.actions));
@@ -31,96 +31,116 @@ function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
   const rest = cause.replay && formatOther(outcome, getAmount(cause.replay));
   const headline = {
     caused: `${names} ${isCounted ? 'added up to' : 'caused'} ${emphasis}.`,
-    raised: `${names} led to ${emphasis}, instead of ${rest}.`,
-    setup: `Even without a fault, this system has ${getOutcomeName(outcome)}: this run had ${emphasis}.`,
+    raised: `${names} led to ${emphasis}, against ${rest} without ${cause.actions.length > 1 ? 'them' : 'that'}.`,
+    setup: `This run had ${emphasis}, and it didn’t take a fault.`,
     unknown: `This run had ${emphasis}.`,
   }[cause.kind];
   const [largest] = shares;
-  const [attempt] = attempts;
-  const needsCure = attempt === undefined || !hasHelped(attempt);
+  const isLargestClear = largest && isClearlySmaller(outcome, getAmount(largest.replay), getAmount(replays.actual));
   return {
     headline,
     emphasis,
     detail: joinSentences(
       isCounted &&
-        largest &&
-        getAmount(largest.replay) < getAmount(replays.actual) &&
-        `Without ${nameAction(replays, largest.action)}, it would have been ${formatOther(outcome, getAmount(largest.replay))}.`,
+        isLargestClear &&
+        `Without ${nameAction(replays, largest.action)}, the run has ${describeHarm(outcome, getAmount(largest.replay))}.`,
       otherHarms.length > 0 && `The run also had ${describeHarms(otherHarms)}.`,
     ),
-    fix: joinSentences(
-      attempt &&
-        `${capitalize(nameFix(replays, attempt.action))}${attempt.action.row ? `, added at ${formatMoment(attempt.action.atMicros)},` : ''} ${describeEffect(replays, outcome, attempt)}.`,
-      needsCure && cures[0] && describeCure(replays, outcome, cures[0], attempt),
-      needsCure && !cures[0] && isComplete && 'None of this playground’s fixes would clearly have helped on its own.',
-    ),
+    fix: describeFixes(replays, findings),
   };
+}
+
+/** What was tried, when, and with what result. Unless that helped, the best fix follows. */
+function describeFixes(replays: Replays, findings: HarmFindings): string | undefined {
+  const [attempt] = findings.attempts;
+  if (attempt === undefined) return describeCure(replays, findings);
+  const { action } = attempt;
+  const name = capitalize(nameFix(replays, action));
+  const when = formatMoment(action.atMicros);
+  const subject = action.row ? `${name}, added at ${when},` : name.endsWith(when) ? name : `${name} at ${when}`;
+  const tried = `${subject} ${describeEffect(replays, findings.outcome, attempt)}.`;
+  return joinSentences(tried, !hasHelped(attempt) && describeCure(replays, findings));
 }
 
 const describeCost = ({ cost }: Pick<Effect, 'cost'>): string => (cost ? `. The cost: ${describeContrast(cost)}` : '');
 
-/** What a tried fix did. It follows the fix's name, or "that". */
-export function describeEffect(replays: Replays, outcome: Outcome, attempt: Attempt): string {
+/** It follows the fix's name. */
+function describeEffect(replays: Replays, outcome: Outcome, attempt: Attempt): string {
   const { action, replay } = attempt;
   const [amount, other] = [replays.actual, replay].map((of) => replays.measure(outcome, of).amount) as [number, number];
-  const without = `without it, the run has ${isLevel(outcome) ? describeHarm(outcome, other) : describeAmount(outcome, other)}`;
-  const name = isLevel(outcome) ? `the peak` : `the ${getOutcomeName(outcome)}`;
+  const without = `the run has ${describeHarm(outcome, other)} without it`;
+  const harm = nameHarm(outcome, amount);
+  const isMisaimed = action.row !== undefined && !isAimedAt(replays, action.option, outcome);
+  const purpose = isMisaimed ? `. It’s meant for ${action.row.against}` : '';
   switch (attempt.verdict) {
     case 'prevented':
     case 'reduced':
       return `helped: ${without}${describeCost(attempt)}`;
     case 'cleared': {
-      const { evidence } = attempt;
-      const ending = `the run ends with ${describeAmount(evidence.outcome, evidence.amount)} instead of ${formatOutcome(evidence.outcome, evidence.other)}`;
-      if (evidence.outcome === outcome) return `worked: ${ending}${describeCost(attempt)}`;
-      return `barely changed that figure, but it cleared the backlog: ${ending}${describeCost(attempt)}`;
+      const { outcome: cleared, amount: left, other: otherLeft } = attempt.evidence;
+      const ending = `the run ends with ${describeAmount(cleared, left)} instead of ${formatOutcome(cleared, otherLeft)}`;
+      if (cleared === outcome) return `worked: ${ending}${describeCost(attempt)}`;
+      return `barely changed ${harm}, but it cleared ${nameHarm(cleared, otherLeft)}: ${ending}`;
     }
     case 'postponed':
-      return `mostly postponed ${name}: ${without}, but with it there are ${describeContrast(attempt.evidence)}`;
+      return `mostly postponed ${harm}: ${without}, but ${describeDisplacement(attempt.evidence)}`;
     case 'moved':
-      return `only moved the problem: ${without}, but it brings ${describeContrast(attempt.evidence)}`;
+      return `only moved the problem: ${without}, but ${describeDisplacement(attempt.evidence)}`;
     case 'late':
-      return `came too late, because ${isLevel(outcome) ? 'the peak had passed' : `${name} had already happened`}`;
+      return isLevel(outcome) ? 'came too late, after the peak' : `came too late, after ${harm}`;
     case 'worsened':
-      return `made it worse: ${without}`;
-    case 'unclear': {
-      const purpose = action.row && !isAimedAt(action.option, outcome) ? `. It’s meant for ${action.row.against}` : '';
-      return `${amount === other ? 'didn’t change that figure' : `made no clear difference: ${without}`}${purpose}`;
-    }
+      return `made this worse: ${without}${purpose}`;
+    case 'unclear':
+      return `${amount === other ? `didn’t reduce ${harm}` : `made no clear difference: ${without}`}${purpose}`;
   }
 }
 
-function describeCure(replays: Replays, outcome: Outcome, cure: Cure, attempt: Attempt | undefined): string {
-  const { move, replay } = cure;
-  const { amount, end } = replays.measure(outcome, replay);
-  const isSame = move.setting !== undefined && move.setting.option === attempt?.action.option;
-  const subject = isSame ? 'From the start, it' : `The fix “${move.name}”`;
-  const lowered = amount === 0 ? 'prevented that' : `cut that to ${formatOutcome(outcome, amount)}`;
-  const result = cure.verdict === 'cleared' ? `left ${describeAmount(outcome, end)} at the end` : lowered;
-  return `${subject} would have ${result}${describeCost(cure)}.`;
+function describeCure(replays: Replays, findings: HarmFindings): string | undefined {
+  const { outcome, cause, attempts, cures, falseCure, isComplete } = findings;
+  const own = replays.measure(outcome, replays.actual);
+  const harm = nameHarm(outcome, own.amount);
+  const [cure] = cures;
+  if (cure) {
+    const { move, replay } = cure;
+    const { amount, end } = replays.measure(outcome, replay);
+    const isSame = move.setting !== undefined && move.setting.option === attempts[0]?.action.option;
+    const subject = isSame ? 'From the start, it' : `${attempts.length > 0 ? '' : 'The fix '}“${move.name}”`;
+    const lowered = amount === 0 ? `prevented ${harm}` : `cut ${harm} to ${formatOutcome(outcome, amount)}`;
+    const result = cure.verdict === 'cleared' ? `left ${describeAmount(outcome, end)} at the end` : lowered;
+    return `${subject} would have ${result}${describeCost(cure)}.`;
+  }
+  const { row, replaced } = cause.actions.length === 1 ? cause.actions[0]! : {};
+  if (row && replaced) return `Before that change, “${row.label}” was “${replaced.label}”.`;
+  const { cleanupButton } = replays.run.playground;
+  const cleanup = cleanupButton && outcome.describeRemaining && own.end > 0 && cleanupButton;
+  return joinSentences(
+    falseCure
+      ? `“${falseCure.move.name}” would mostly have ${falseCure.verdict === 'moved' ? 'moved the problem' : `postponed ${harm}`}.`
+      : isComplete && `We replayed the run with each fix, and none clearly reduces ${harm}.`,
+    cleanup && `“${cleanup.label}” ${uncapitalize(cleanup.sentence)}`,
+  );
 }
 
 function summarizePrevention(replays: Replays, findings: PreventionFindings): Summary {
   const { outcome, fixes, replay, cause, otherHarms } = findings;
-  const [amount, other] = [replays.actual, replay].map((of) => replays.measure(outcome, of).amount) as [number, number];
-  const fixNames = [...new Set(fixes.map((fix) => nameFix(replays, fix)))];
-  const subject = fixNames.length > 2 ? `${fixNames.length} fixes` : capitalize(formatList(fixNames));
-  const emphasis = `prevented ${describeHarm(outcome, other)}`;
-  const faults = cause.kind === 'caused' || cause.kind === 'raised' ? findNames(replays, cause.actions) : undefined;
-  const added =
-    fixes.length === 1 ? `The fix was added at ${formatMoment(fixes[0]!.atMicros)}, and with it` : 'With the fixes,';
+  const names = [...new Set(fixes.map((fix) => nameFix(replays, fix)))];
+  const faults = cause.actions.length > 0 ? findNames(replays, cause.actions) : undefined;
+  const emphasis = `no ${nameTrouble(outcome).replace(/^a /, '')}`;
+  const subject = faults ? `${capitalize(faults)} caused` : 'This run had';
+  const without = describeHarm(outcome, replays.measure(outcome, replay).amount);
+  const added = fixes.length === 1 ? `The fix was added at ${formatMoment(fixes[0]!.atMicros)}. Without it,` : 'Without those fixes,';
   return {
-    headline: `${subject} ${emphasis}${faults ? ` after ${faults}` : ''}.`,
+    headline: `${subject} ${emphasis}, thanks to ${names.length > 2 ? `${names.length} fixes` : formatList(names)}.`,
     emphasis,
     detail: otherHarms.length > 0 ? `The run still had ${describeHarms(otherHarms)}.` : undefined,
-    fix: `${added} the run had ${describeHarm(outcome, amount)}${describeCost(findings)}.`,
+    fix: `${added} the run has ${without}${describeCost(findings)}.`,
   };
 }
 
 function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summary {
   const { outcome, faults, replay, isSlowed, harmAhead } = findings;
   const done = describeAmount(outcome, replays.measure(outcome, replays.actual).amount);
-  const warning = harmAhead && `But if nothing changes, the next moments would bring ${describeHarmAhead(harmAhead)}.`;
+  const warning = harmAhead && `But it won’t last: ${nameTrouble(harmAhead)} would follow if nothing changed.`;
   if (faults.length === 0)
     return {
       headline: 'Nothing went wrong in this run.',
@@ -134,7 +154,7 @@ function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summar
     return {
       headline: `After ${names}, the run had ${done} instead of ${other}.`,
       emphasis: done,
-      detail: joinSentences('Nothing has failed or been lost so far.', warning),
+      detail: joinSentences('No other meter shows any trouble so far.', warning),
       fix: undefined,
     };
   return {
@@ -145,8 +165,3 @@ function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summar
   };
 }
 
-/** "timeouts", "a backlog". */
-export function describeHarmAhead(outcome: Outcome): string {
-  if (!isLevel(outcome)) return getOutcomeName(outcome);
-  return outcome.unit ? `long ${outcome.noun}s` : 'a backlog';
-}

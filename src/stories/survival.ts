@@ -26,39 +26,35 @@ export function explainSurvival(replays: Replays, faults: readonly Action[]): Su
     const target = findTarget(replays, fault);
     return target && replays.viewBefore(fault.atMicros).process(target)?.kind;
   });
-  const isLeaderKept =
-    leaderBefore !== undefined && leaderBefore === findLeader(replays, replays.read(replays.actual.last).view);
+  const terms = replays.actual.samples.filter(({ atMicros }) => atMicros >= faults[0]!.atMicros - 1).map(({ values }) => values.get('highestTerm'));
+  const leaderAfter = findLeader(replays, replays.read(replays.actual.last).view);
+  const isLeaderKept = leaderBefore !== undefined && leaderBefore === leaderAfter && terms[0] === terms.at(-1);
   const atMicros = replays.times.find((micros) => micros > last.atMicros) ?? replays.endMicros;
   const view = replays.viewAt(atMicros);
   const name = (addresses: readonly string[]) => withDisplayNames(world, addresses.join(', '));
 
-  if (isLeaderKept)
-    return { atMicros, subject: name([leaderBefore]), text: explainLeader(view, leaderBefore, name([leaderBefore])) };
+  if (isLeaderKept) {
+    const subject = name([leaderBefore]);
+    return { atMicros, subject, text: `${capitalize(subject)} ${explainLeader(view, leaderBefore)}.` };
+  }
   const kind = POOLED_KINDS.find((pooled) => getProcesses(view, pooled).length > 0);
   if (kind === undefined || leaderBefore !== undefined) return undefined;
   const pool = getProcesses(view, kind);
-  const healthy = pool.filter(({ status, slowFactor }) => status === 'up' && slowFactor === 1);
-  const subject = name(healthy.map(({ address }) => address));
-  if (hitKinds.includes(kind) && healthy.length > 0 && healthy.length < pool.length)
-    return {
-      atMicros,
-      subject,
-      text: `The other ${healthy.length > 1 ? formatCounted(healthy.length, kind) : kind} had enough spare capacity to keep up.`,
-    };
-  if (faults.every(({ slider }) => slider && !slider.isChance))
-    return {
-      atMicros,
-      subject,
-      text: `The ${healthy.length > 1 ? formatCounted(healthy.length, kind) : kind} had enough spare capacity to keep up.`,
-    };
-  return undefined;
+  const running = pool.filter(({ status }) => status === 'up');
+  const isAboutCapacity = faults.every(({ slider }, index) => (slider ? !slider.isChance : hitKinds[index] === kind));
+  if (!isAboutCapacity || running.length === 0) return undefined;
+  const who = `${running.length < pool.length ? 'other ' : ''}${running.length > 1 ? formatCounted(running.length, kind) : kind}`;
+  const subject = name(running.map(({ address }) => address));
+  return { atMicros, subject, text: `The ${who} still had enough capacity to keep up with the load.` };
 }
 
-function explainLeader(view: WorldView, leader: string, name: string): string {
+function explainLeader(view: WorldView, leader: string): string {
   const servers = getProcesses(view, 'server');
-  if (servers.length === 0) return `${capitalize(name)} kept leading, and only the leader assigns jobs.`;
-  const reached = servers.filter(
-    ({ address, status }) => status === 'up' && (address === leader || areConnected(view.rules(), leader, address)),
+  if (servers.length === 0) return 'stayed the leader, so it could keep assigning jobs';
+  const healthy = servers.filter(
+    ({ address, status, slowFactor }) => status === 'up' && slowFactor === 1 && areConnected(view.rules(), leader, address),
   );
-  return `${capitalize(name)} kept leading, because Raft needs only a majority, and ${reached.length} of the ${servers.length} servers could still work together.`;
+  const hasSpareServers = healthy.length < servers.length && 2 * healthy.length > servers.length;
+  if (!hasSpareServers) return 'stayed the leader, because enough of its heartbeats still arrived in time';
+  return `stayed the leader, because Raft needs only a majority, and ${healthy.length} of the ${servers.length} servers were still healthy`;
 }

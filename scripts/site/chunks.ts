@@ -110,7 +110,12 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'worlds/shared/picture/album.ts',
   ],
   ...Object.fromEntries(WORLD_IDS.map((id) => [id, [`worlds/${id}/play.ts`]])),
+  // Tours and stories share these, and neither should load the other.
+  screens: ['features/screens/', 'tours/hideParts.ts'],
   tour: ['features/tour/TourPage.tsx', 'tours/'],
+  // *Share* and *Why?* draft a story too, and must not load its page for that.
+  'story-draft': ['stories/storyRequest.ts', 'features/session/analysis/useStory.ts'],
+  story: ['features/story/StoryPage.tsx', 'features/story/WatchSteps.tsx'],
   ...Object.fromEntries(TOURS.map(({ world }) => [`tour-${world}`, [`worlds/${world}/teaching/tour/`]])),
   drawing: ['features/stage/drawing.ts'],
   scoreboard: ['features/player/readout/scoreboardParts.ts'],

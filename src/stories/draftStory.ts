@@ -38,7 +38,7 @@ export function tellStory(replays: Replays, findings: Findings): Story {
   const isCleared = end < amount;
   const reword = <Text extends string | undefined>(text: Text) => (text && applyTerms(world, text)) as Text;
   return {
-    kind: findings.kind === 'survival' && findings.faults.length === 0 ? 'calm' : findings.kind,
+    kind: getKind(findings),
     outcomeId: findings.outcome.id,
     headline: reword(headline),
     emphasis: reword(emphasis),
@@ -55,6 +55,12 @@ export function tellStory(replays: Replays, findings: Findings): Story {
     },
     actions: replays.actions.map((action) => reword(describeAction(replays, action))),
   };
+}
+
+function getKind(findings: Findings): Story['kind'] {
+  if (findings.kind !== 'survival') return findings.kind;
+  if (findings.faults.length === 0) return 'calm';
+  return findings.isSlowed ? 'slowdown' : 'survival';
 }
 
 /** The moment at which the figure is reached, so that the picture's own counters agree with the headline. */

@@ -42,7 +42,7 @@ export type Comparison = {
 
 /** A story as plain data, so that a worker can draft it. */
 export type Story = {
-  readonly kind: 'harm' | 'prevention' | 'survival' | 'calm';
+  readonly kind: 'harm' | 'prevention' | 'slowdown' | 'survival' | 'calm';
   /** The meter that the story is about. */
   readonly outcomeId: string;
   readonly headline: string;

@@ -12,7 +12,7 @@ export type DialogProps = {
   readonly actions?: ReactNode;
   /** A square picture. In a wide window, it takes the whole height, and everything else stands beside it. */
   readonly figure?: ReactNode;
-  readonly size?: 'small' | 'normal' | 'wide' | 'full';
+  readonly size?: 'small' | 'normal' | 'wide' | 'full' | 'screen';
 };
 
 /**

@@ -2,6 +2,7 @@ import type { CSSProperties } from 'react';
 import { type Phrase, parseSentence } from '../../tours/sentence.ts';
 import type { Tour } from '../../tours/tour.ts';
 import { cx, useIsTouchScreen } from '../../ui/index.ts';
+import { keepNumbersAttached } from '../screens/screenParts.ts';
 import styles from './Sentence.module.css';
 
 /** Words a tour's "tap" for this device. */
@@ -9,13 +10,6 @@ export function usePointerWording(): (text: string) => string {
   const isTouchScreen = useIsTouchScreen();
   return (text) => (isTouchScreen ? text : text.replace(/\bTap\b/g, 'Click').replace(/\btap\b/g, 'click'));
 }
-
-const NAME_BEFORE_NUMBER =
-  /\b(app|client|consumer|coordinator|job|offset|partition|record|server|term|token|worker) (?=\d|$)/gi;
-const NUMBER_BEFORE_UNIT = /(\d) (?=m?s\b)/g;
-
-const keepNumbersAttached = (words: string): string =>
-  words.replace(NAME_BEFORE_NUMBER, '$1\u00a0').replace(NUMBER_BEFORE_UNIT, '$1\u00a0');
 
 export function Sentence({ text, tour }: { readonly text: string; readonly tour: Tour }) {
   const reword = usePointerWording();

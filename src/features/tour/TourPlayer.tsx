@@ -1,21 +1,31 @@
-import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { startFrameLoop } from '../../playback/frameLoop.ts';
 import { saveFinishedTour } from '../../state/finishedTours.ts';
 import { getTargetName } from '../../tours/picture.ts';
 import { isLastScreen, type Screen } from '../../tours/screen.ts';
 import type { Tour } from '../../tours/tour.ts';
-import { Button, cx, VisuallyHidden } from '../../ui/index.ts';
+import { Button, cx, type HelpSection, useHelpSection, VisuallyHidden } from '../../ui/index.ts';
 import { formatList } from '../../utils/text.ts';
 import type { TourListing } from '../../worlds/registry/tours.ts';
+import { useFocusRecovery } from '../screens/screenParts.ts';
+import { useDoubleTapGuard } from '../screens/useDoubleTapGuard.ts';
+import { useScreenKeys } from '../screens/useScreenKeys.ts';
 import { NextSteps } from './NextSteps.tsx';
 import { Sentence } from './Sentence.tsx';
 import styles from './TourPlayer.module.css';
 import { TourStage } from './TourStage.tsx';
 import { readPath, syncWithHistory } from './tourHistory.ts';
 import { createTourStore, isWatching, type TourState, type TourStore } from './tourStore.ts';
-import { useDoubleTapGuard } from './useDoubleTapGuard.ts';
-import { useTourKeys } from './useTourKeys.ts';
+
+const HELP: HelpSection = {
+  title: 'Tour',
+  rows: [
+    { keys: ['→', 'Page Down'], description: 'Go on, or have the step done for you' },
+    { keys: ['←', 'Page Up'], description: 'Go back one screen' },
+    { keys: ['1', '2', '3'], description: 'Answer a bet' },
+  ],
+};
 
 type Props = { readonly tour: Tour; readonly listing: TourListing; readonly siteMenu: ReactNode };
 
@@ -32,8 +42,16 @@ export function TourPlayer({ tour, listing, siteMenu }: Props) {
   useEffect(() => startFrameLoop(store.playable).destroy, [store]);
   useLayoutEffect(() => syncWithHistory(tour, listing.name, store), [tour, listing, store]);
   useSaveWhenFinished(tour, listing.name, store);
-  useTourKeys(store);
-  const guardClick = useDoubleTapGuard(store);
+  useHelpSection(HELP);
+  useScreenKeys({
+    next: store.next,
+    back: store.back,
+    findOtherAction(key) {
+      const answer = store.getState().path.at(-1)!.answers[Number(key) - 1];
+      return answer === undefined ? undefined : () => store.choose(answer);
+    },
+  });
+  const guardClick = useDoubleTapGuard(store.subscribeToControls);
   const controls = useFocusRecovery(state);
 
   return (
@@ -108,17 +126,6 @@ function useSaveWhenFinished(tour: Tour, name: string, store: TourStore): void {
       }),
     [tour, name, store],
   );
-}
-
-/** A button that disappears takes the focus with it. The group of controls gets it, so that one more Enter places no bet. */
-function useFocusRecovery(state: TourState) {
-  const controls = useRef<HTMLDivElement>(null);
-  const firstState = useRef(state);
-  useLayoutEffect(() => {
-    if (state !== firstState.current && document.activeElement === document.body)
-      controls.current!.focus({ preventScroll: true });
-  }, [state]);
-  return controls;
 }
 
 /** The reader's bet in this beat, and at the end their score. */

@@ -1,4 +1,4 @@
-import { type CSSProperties, type MouseEvent, useLayoutEffect, useMemo, useState } from 'react';
+import { type CSSProperties, type MouseEvent, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { type Box, getCentre } from '../../scene/parts/box.ts';
 import type { SceneNode } from '../../scene/scene.ts';
@@ -8,7 +8,7 @@ import type { Screen } from '../../tours/screen.ts';
 import type { Patch, Tour } from '../../tours/tour.ts';
 import { cx } from '../../ui/index.ts';
 import { capitalize, formatList } from '../../utils/text.ts';
-import { highlightStore } from '../session/highlightStore.ts';
+import { useHighlight } from '../screens/screenParts.ts';
 import { SessionContext } from '../session/useSession.ts';
 import { AccessibleNodeTable } from '../stage/AccessibleNodeTable.tsx';
 import type { SceneController } from '../stage/index.ts';
@@ -74,14 +74,6 @@ export function TourStage({ tour, state: { path, clip, session }, elsewhere, onC
       )}
     </div>
   );
-}
-
-/** Highlights what a text names, as a caption does. */
-function useHighlight(text: string): void {
-  useLayoutEffect(() => {
-    highlightStore.setState({ caption: text });
-    return () => highlightStore.setState({ caption: undefined });
-  }, [text]);
 }
 
 /** How far a patch reaches around its processes, in their diameters. */

@@ -95,7 +95,13 @@ export function createTourStore(tour: Tour, firstPath: Path) {
     subscribe: (listener) => store.subscribe((state, before) => listener(toMotion(state), toMotion(before))),
   };
 
-  return { ...store, open, choose, next, back, playable };
+  /** The controls change their meaning with the screen, and at a clip's end. */
+  const subscribeToControls = (onChange: () => void) =>
+    store.subscribe((state, before) => {
+      if (state.path !== before.path || isWatching(before)) onChange();
+    });
+
+  return { ...store, open, choose, next, back, playable, subscribeToControls };
 }
 
 export type TourStore = ReturnType<typeof createTourStore>;

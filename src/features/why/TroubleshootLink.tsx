@@ -1,9 +1,6 @@
-import { useEffect, useState } from 'react';
-import type { TroubleshootPage } from '../../analysis/troubleshootPage.ts';
 import { getPageAddress } from '../../failures/pageId.ts';
-import { getSideScenario } from '../../simulation/scenarios/compare.ts';
 import type { WhyQuery } from '../../state/sidePanel/whyQuery.ts';
-import { requestDedicatedAnalysis } from '../session/analysis/analysisClient.ts';
+import { useTroubleshootPage } from '../session/analysis/useTroubleshootPage.ts';
 import styles from './TroubleshootLink.module.css';
 
 type TroubleshootLinkProps = {
@@ -15,7 +12,7 @@ type TroubleshootLinkProps = {
 
 /** The last line of *Why?* in a playground. It is absent unless exactly one named failure fits. */
 export function TroubleshootLink({ query, fixIds, opensNewTab }: TroubleshootLinkProps) {
-  const page = useTroubleshootPage(query, fixIds);
+  const page = useTroubleshootPage(query.scenario, query.about, query.knownMicros, fixIds);
   if (page === undefined) return null;
   return (
     <p className={styles.line}>
@@ -25,24 +22,4 @@ export function TroubleshootLink({ query, fixIds, opensNewTab }: TroubleshootLin
       </a>
     </p>
   );
-}
-
-function useTroubleshootPage({ scenario, side, about, knownMicros }: WhyQuery, fixIds: readonly string[]) {
-  const [page, setPage] = useState<TroubleshootPage>();
-  // Compared by value, so that a new array with the same ids doesn't start another worker.
-  const joinedIds = fixIds.join();
-  useEffect(() => {
-    if (joinedIds === '') return;
-    const question = { about, knownMicros, fixIds: joinedIds.split(',') };
-    // It replays the whole run, which would hold up the shared worker's captions.
-    const cancel = requestDedicatedAnalysis(
-      { kind: 'troubleshoot', scenario: getSideScenario(scenario, side), question },
-      (message) => setPage(message.kind === 'troubleshoot' ? message.page : undefined),
-    );
-    return () => {
-      cancel();
-      setPage(undefined);
-    };
-  }, [scenario, side, about, knownMicros, joinedIds]);
-  return page;
 }

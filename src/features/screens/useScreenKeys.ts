@@ -1,0 +1,41 @@
+import { useEffect, useEffectEvent } from 'react';
+import { isTyping } from '../../ui/index.ts';
+
+/** A clicker sends one of these. */
+const NEXT_KEYS = ['ArrowRight', 'ArrowDown', 'PageDown'];
+const BACK_KEYS = ['ArrowLeft', 'ArrowUp', 'PageUp'];
+/** These belong to the control that has the focus, if one has. */
+const PRESS_KEYS = [' ', 'Enter'];
+
+type Action = (() => void) | undefined;
+
+export type ScreenKeys = {
+  readonly next: Action;
+  readonly back: Action;
+  findOtherAction?(key: string): Action;
+  /** The screens are in a dialog, and take its keys. */
+  readonly isInDialog?: boolean;
+};
+
+/** Moves between screens with a keyboard or a clicker. */
+export function useScreenKeys({ next, back, findOtherAction, isInDialog = false }: ScreenKeys): void {
+  function findAction({ key, target }: KeyboardEvent): Action {
+    const isOnControl = target instanceof Element && target.closest('button, a, summary') !== null;
+    if (NEXT_KEYS.includes(key) || (PRESS_KEYS.includes(key) && !isOnControl)) return next;
+    return BACK_KEYS.includes(key) ? back : findOtherAction?.(key);
+  }
+  const onKeyDown = useEffectEvent((event: KeyboardEvent) => {
+    const { target } = event;
+    const isInOverlay = !isInDialog && target instanceof Element && target.closest('dialog, [role="menu"]') !== null;
+    const isModified = event.ctrlKey || event.metaKey || event.altKey;
+    if (event.defaultPrevented || isModified || isInOverlay || isTyping(target)) return;
+    const action = findAction(event);
+    // A key that is held down would race through the screens, also on a button.
+    if (action !== undefined || (event.repeat && event.key === 'Enter')) event.preventDefault();
+    if (!event.repeat) action?.();
+  });
+  useEffect(() => {
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
+  }, []);
+}

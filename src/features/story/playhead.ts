@@ -1,0 +1,61 @@
+import { createStore } from 'zustand/vanilla';
+import { toEditableScenario } from '../../playback/editableScenario.ts';
+import type { Playable } from '../../playback/frameLoop.ts';
+import { viewingToMicros } from '../../playback/playground.ts';
+import { createSession } from '../../playback/session.ts';
+import type { Micros } from '../../simulation/kernel/types.ts';
+import type { World } from '../../simulation/scenarios/types.ts';
+import type { StoryRequest } from '../../stories/storyRequest.ts';
+
+/** In viewing time. The run jumps over whatever comes earlier. */
+const LEAD_IN_MS = 2_000;
+/** A long seek goes on in the next task, so that the page stays responsive. */
+const SLICE_MS = 12;
+
+/** `micros` is the moment in view, or the one that a seek is heading for. The run plays until it's `targetMicros`. */
+type Position = { readonly micros: Micros; readonly targetMicros: Micros; readonly isSeeking: boolean };
+
+export const isPlaying = ({ micros, targetMicros }: Position): boolean => micros < targetMicros;
+
+/** Keeps a session of its own at the moment that a story shows. */
+export function createPlayhead(world: World, { scenario }: StoryRequest, firstMicros: Micros) {
+  const session = createSession({ world, scenario, viewMicros: 0, isPlayground: true });
+  const editable = { ...toEditableScenario(scenario), isPlayground: true };
+  const store = createStore<Position>(() => ({ micros: firstMicros, targetMicros: firstMicros, isSeeking: false }));
+
+  function move(micros: Micros, targetMicros: Micros, wallMs = 0): void {
+    const state = { viewMicros: micros, playing: micros < targetMicros };
+    session.follow({ getEditableScenario: () => editable, getState: () => state }, SLICE_MS, wallMs);
+    store.setState({ micros, targetMicros, isSeeking: session.getState().pendingSeekMicros !== undefined });
+  }
+
+  const show = (micros: Micros): void => move(micros, micros);
+
+  /** Plays the last moments before `targetMicros`, and stops there. */
+  function playTo(targetMicros: Micros): void {
+    const { targetMicros: previous } = store.getState();
+    const leadInMicros = Math.max(0, targetMicros - viewingToMicros(scenario, LEAD_IN_MS));
+    move(previous <= targetMicros ? Math.max(previous, leadInMicros) : leadInMicros, targetMicros);
+  }
+
+  function advance(wallMs: number): void {
+    const { micros, targetMicros, isSeeking } = store.getState();
+    const passedMicros = isSeeking ? 0 : viewingToMicros(scenario, wallMs);
+    move(Math.min(targetMicros, micros + passedMicros), targetMicros, wallMs);
+  }
+
+  const toMotion = (position: Position) => ({
+    playing: isPlaying(position),
+    pendingSeekMicros: position.isSeeking ? position.micros : undefined,
+  });
+  // The frame loop calls `setState` only after an error.
+  const stop = () => store.setState(({ micros }) => ({ targetMicros: micros, isSeeking: false }));
+  const playable: Playable = {
+    getState: () => ({ ...toMotion(store.getState()), isPlayground: true, advance, pause: stop }),
+    setState: stop,
+    subscribe: (listener) => store.subscribe((state, before) => listener(toMotion(state), toMotion(before))),
+  };
+
+  show(firstMicros);
+  return { store, session, playable, show, playTo };
+}

@@ -5,6 +5,7 @@ import type { PlaygroundRun } from '../forks/playgroundRun.ts';
 import type { Task } from '../forks/task.ts';
 import { getSampleMicros } from '../playback/alarms.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
+import type { Scenario } from '../simulation/scenarios/types.ts';
 import { sumBy } from '../utils/math.ts';
 import type { DareStage } from '../worlds/shared/picture/dare.ts';
 import type { DareTracker } from './dareTracker.ts';
@@ -13,7 +14,7 @@ import type { DareProgress } from './judge.ts';
 /** An offer gets this many times a trial's length to meet the step. */
 const PATIENCE = 3;
 
-/** `undone`: the offer goes back in time, and prevents a step that the run has already met. */
+/** `undone`: the fix goes back in time, and prevents a step that the run has already met. */
 export type MissedStep = { readonly kind: 'unmet' | 'undone'; readonly stage: DareStage };
 
 export type MissedSteps = ReadonlyMap<Offer, MissedStep>;
@@ -30,15 +31,15 @@ export function* findMissedSteps(run: PlaygroundRun, help: Help, dare: OpenDare,
   const { stages } = run.playground.dares[dare.index]!;
   const tracker = dare.tracker.fork();
   const missed = new Map<Offer, MissedStep>();
-  const offers = help.groups.flatMap((group) => group.offers);
+  const { offers, untouched } = help;
   const present = offers.length > 0 ? yield* readProgress(tracker, run, dare.index, nowMicros) : undefined;
   const stage = present && stages[present.metCount];
   if (present === undefined || stage === undefined) return missed;
   const { metCount } = present;
-  const trialMicros = help.endMicros - nowMicros;
+  const trialMicros = untouched.to.atMicros - nowMicros;
 
   function* attempt(offer: Offer | undefined, trialCount: number): Task<Attempt> {
-    const copy = withMoves(run, offer?.moves ?? [], { fromMicros: offer?.from.atMicros ?? nowMicros, nowMicros });
+    const copy = withMoves(run, offer?.moves ?? [], nowMicros);
     const copyTracker = tracker.fork();
     const samples: DareProgress[] = [];
     const endMicros = nowMicros + trialCount * trialMicros;
@@ -48,10 +49,7 @@ export function* findMissedSteps(run: PlaygroundRun, help: Help, dare: OpenDare,
       if (progress.metCount > metCount) return { kind: 'met' };
       samples.push(progress);
     }
-    const reached = samples.at(-1)!.metCount;
-    if (reached < metCount) return { kind: 'undone', stage: stages[reached]! };
-    const ofStage = samples.filter((sample) => sample.metCount === metCount);
-    return isClosingIn(stage!, ofStage) ? { kind: 'unknown' } : { kind: 'unmet', stage: stage! };
+    return isClosingIn(stage!, samples) ? { kind: 'unknown' } : { kind: 'unmet', stage: stage! };
   }
 
   const attempts = new Map<Offer, Attempt>();
@@ -66,9 +64,23 @@ export function* findMissedSteps(run: PlaygroundRun, help: Help, dare: OpenDare,
   }
 
   const isUnmetNews = [...attempts.values()].some(({ kind }) => kind === 'unmet') && (yield* waitsForHelpfulMove());
-  for (const [offer, result] of attempts)
-    if (result.kind === 'undone' || (result.kind === 'unmet' && isUnmetNews)) missed.set(offer, result);
+  for (const [offer, result] of attempts) if (result.kind === 'unmet' && isUnmetNews) missed.set(offer, result);
   return missed;
+}
+
+/** The step that the run has met by a moment, but wouldn't have with another script. */
+export function* findUndoneStep(
+  run: PlaygroundRun,
+  script: Scenario['script'],
+  { tracker, index }: OpenDare,
+  nowMicros: Micros,
+): Task<MissedStep | undefined> {
+  const present = yield* readProgress(tracker.fork(), run, index, nowMicros);
+  if (!present?.metCount) return undefined;
+  const copy = { ...run, scenario: { ...run.scenario, script }, own: script.map(() => true) };
+  const other = yield* readProgress(tracker.fork(), copy, index, nowMicros);
+  if (other === undefined || other.metCount >= present.metCount) return undefined;
+  return { kind: 'undone', stage: run.playground.dares[index]!.stages[other.metCount]! };
 }
 
 /** Undefined if the copy throws, or reaches its event limit. */

@@ -63,6 +63,7 @@ export function withRemoteControl(local: SessionActions, getRemote: () => Remote
     removeEntry: guard(local.removeEntry),
     enableEntry: guard(local.enableEntry),
     editEntry: guard(local.editEntry),
+    tryScript: guard(local.tryScript),
     undo: guard(local.undo),
     redo: guard(local.redo),
     swapRunA: guard(local.swapRunA),

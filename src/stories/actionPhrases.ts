@@ -179,7 +179,9 @@ export function findNames(replays: Replays, actions: readonly Action[]): string 
   const verb = /^(killing|freezing|slowing down|losing) /.exec(phrases[0]!)?.[0];
   const isShared = verb !== undefined && phrases.every((phrase) => phrase.startsWith(verb));
   const names = isShared ? verb + formatList(phrases.map((phrase) => phrase.slice(verb.length))) : formatList(phrases);
-  return names.length <= (actions.length > 2 ? MAX_NAMES_LENGTH : MAX_PAIR_LENGTH) || phrases.length === 1 ? names : undefined;
+  return names.length <= (actions.length > 2 ? MAX_NAMES_LENGTH : MAX_PAIR_LENGTH) || phrases.length === 1
+    ? names
+    : undefined;
 }
 
 /** Their names, or else their number. */

@@ -39,7 +39,9 @@ export function listActions(run: Run): readonly Action[] {
     if (entry.do === 'set') parameters = { ...before, [name]: entry.value! };
     if (liftsJobLimit(entry) || (!gesture && sortedJson(before[name]) === sortedJson(entry.value))) continue;
     const known = gesture && drafts.get(gesture);
-    latest = known ?? (latest && joins(latest, entry, gesture) ? latest : { gestures: [], entries: [], before, after: before });
+    latest =
+      known ??
+      (latest && joins(latest, entry, gesture) ? latest : { gestures: [], entries: [], before, after: before });
     if (gesture && !known) latest.gestures.push(gesture);
     latest.entries.push(entry);
     latest.after = parameters;

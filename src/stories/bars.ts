@@ -71,7 +71,8 @@ function toAttemptBar(replays: Replays, attempt: Attempt): ReplayBar {
   const isDisplaced = attempt.verdict === 'postponed' || attempt.verdict === 'moved';
   const contrast = 'evidence' in attempt ? attempt.evidence : attempt.cost;
   const note =
-    contrast && (isDisplaced ? `But ${describeDisplacement(contrast)}.` : `With it, the run has ${describeContrast(contrast)}.`);
+    contrast &&
+    (isDisplaced ? `But ${describeDisplacement(contrast)}.` : `With it, the run has ${describeContrast(contrast)}.`);
   return { kind: 'withoutFix', label: `Without ${nameFix(replays, attempt.action)}`, replay: attempt.replay, note };
 }
 
@@ -83,7 +84,7 @@ const toFalseCureBar = (cure: Cure): ReplayBar => ({
 });
 
 function toCureBar(replays: Replays, cure: Cure, troubleMicros: number): ReplayBar {
-  const { move, commands, replay, cost } = cure;
+  const { move, replay, cost } = cure;
   const { run, openingMicros } = replays;
   const known = move.slider ? `more ${uncapitalize(move.slider.label)} to pay for.` : findKnownCost(move, run.world.id);
   const price = cost ? `${describeContrast(cost)}.` : known;
@@ -96,7 +97,7 @@ function toCureBar(replays: Replays, cure: Cure, troubleMicros: number): ReplayB
     note: joinSentences(ending, price && joinLabel('The cost', price)),
     trial: {
       script: replay.script,
-      commands,
+      rowId: move.setting?.row.id,
       atMicros: openingMicros + 1,
       watchMicros: Math.max(openingMicros + 1, troubleMicros - viewingToMicros(run.scenario, LEAD_IN_MS)),
       fixIds: move.setting?.option.fixIds ?? [],

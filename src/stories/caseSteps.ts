@@ -1,7 +1,7 @@
 import { explain } from '../analysis/explain.ts';
 import { recordRunCached } from '../analysis/recordRunCached.ts';
 import { listCaseSteps } from '../narration/caseSteps.ts';
-import { plainText, splitTimeLinks } from '../narration/wording.ts';
+import { splitTimeLinks } from '../narration/wording.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
@@ -12,6 +12,7 @@ import type { HarmFindings } from './findings.ts';
 import { hasHelped } from './fixes.ts';
 import type { Replays } from './replays.ts';
 import type { StoryStep } from './story.ts';
+import { toStorySteps } from './storySteps.ts';
 import { isLevel } from './thresholds.ts';
 
 /** One example of a harm, as *Why?* traces it. */
@@ -50,12 +51,7 @@ function askWhy(replays: Replays, outcome: Outcome, askedMicros: Micros): Case {
   const linked = traced.flatMap(({ text }) => splitTimeLinks(text).flatMap(({ atMicros }) => atMicros ?? []));
   const isTold = ({ entries: own }: Action) =>
     own.some(({ atMs }) => linked.some((micros) => microsToMs(micros) === atMs));
-  let latestMicros = 0;
-  const steps = traced.map(({ text, atMicros = askedMicros }): StoryStep => {
-    // A step may look back, but the picture never does.
-    latestMicros = Math.max(latestMicros, atMicros);
-    return { kind: 'case', text, subject: plainText(text), atMicros: latestMicros };
-  });
+  const steps = toStorySteps(traced, askedMicros);
   return { question: kind === 'case' ? answer?.question : undefined, steps, askedMicros, told: actions.filter(isTold) };
 }
 

@@ -7,6 +7,7 @@ import { listActions } from './actions.ts';
 import { compareReplays } from './bars.ts';
 import { type Case, traceCase } from './caseSteps.ts';
 import { type Findings, investigate } from './findings.ts';
+import { listHiddenParts } from './parts.ts';
 import { Replays } from './replays.ts';
 import { listSteps } from './steps.ts';
 import type { Still, Story, StoryStep } from './story.ts';
@@ -46,6 +47,7 @@ export function tellStory(replays: Replays, findings: Findings): Story {
     fix: reword(fix),
     system: playground.matchesSummary(scenario.parameters) ? reword(playground.summary) : '',
     still: findStill(replays, findings, steps, example),
+    hiddenParts: listHiddenParts(world.id, [headline, detail, ...steps.map(({ text }) => text)]),
     question: isCleared ? undefined : example?.question,
     steps: steps.map((step) => ({ ...step, text: reword(step.text) })),
     comparison: {

@@ -53,5 +53,7 @@ export function describeDisplacement(evidence: Contrast): string {
   const { outcome, amount, other } = evidence;
   if (outcome.kind !== 'done') return `the fix brings ${describeContrast(evidence)}`;
   if (amount < other) return `the fix gets less done: ${describeContrast(evidence)}`;
-  return amount === other ? 'the fix gets no more done' : `the fix gets hardly more done: ${describeContrast(evidence)}`;
+  return amount === other
+    ? 'the fix gets no more done'
+    : `the fix gets hardly more done: ${describeContrast(evidence)}`;
 }

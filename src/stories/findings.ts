@@ -2,7 +2,16 @@ import { WEIGHTS } from '../playback/scoreboard.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import type { Action } from './actions.ts';
 import { type CauseFindings, findCause } from './causes.ts';
-import { type Attempt, type Cures, type Effect, findCures, isAimedAt, judgeFix, listAttempts, listRepairsThatMatter } from './fixes.ts';
+import {
+  type Attempt,
+  type Cures,
+  type Effect,
+  findCures,
+  isAimedAt,
+  judgeFix,
+  listAttempts,
+  listRepairsThatMatter,
+} from './fixes.ts';
 import type { Replay, Replays } from './replays.ts';
 import { getSeverity, isClearlySmaller, isHarm, isLevel, isTrouble } from './thresholds.ts';
 

@@ -2,7 +2,6 @@ import { listMoves, type Move } from '../forks/help/moves.ts';
 import { weakensSafeguard } from '../forks/help/offers.ts';
 import { withLogReplayEnded } from '../playback/logReplay.ts';
 import { isFelt, WEIGHTS } from '../playback/scoreboard.ts';
-import type { Command } from '../simulation/kernel/types.ts';
 import { type FixOption, getStrength } from '../simulation/scenarios/fixRows.ts';
 import { sumBy } from '../utils/math.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
@@ -23,7 +22,7 @@ export type Effect = { readonly cost: Contrast | undefined } & (
   | { readonly verdict: 'prevented' | 'reduced' | 'late' | 'unclear' | 'worsened' }
   /** The total is about the same, but trouble that would have lasted is gone at the end. */
   | { readonly verdict: 'cleared'; readonly evidence: Contrast }
-  /** The total is smaller, but no more work got done, or the jobs met a harm that is as bad. */
+  /** The total is smaller, but the harm comes later instead, or the jobs meet one that is as bad. */
   | { readonly verdict: 'postponed' | 'moved'; readonly evidence: Contrast }
 );
 
@@ -31,7 +30,7 @@ export type Effect = { readonly cost: Contrast | undefined } & (
 export type Attempt = Effect & { readonly action: Action; readonly replay: Replay };
 
 /** A fix from the start. `replay` is the run with it. */
-export type Cure = Effect & { readonly move: Move; readonly commands: readonly Command[]; readonly replay: Replay };
+export type Cure = Effect & { readonly move: Move; readonly replay: Replay };
 
 const MAX_ATTEMPTS = 2;
 const MAX_JUDGED_ATTEMPTS = 6;
@@ -68,7 +67,13 @@ function findCost(replays: Replays, told: Outcome, fixed: Replay, unfixed: Repla
 }
 
 /** Where a smaller count has gone, if not to finished work or a milder harm. */
-function findDisplacement(replays: Replays, told: Outcome, fixed: Replay, unfixed: Replay, option: FixOption | undefined) {
+function findDisplacement(
+  replays: Replays,
+  told: Outcome,
+  fixed: Replay,
+  unfixed: Replay,
+  option: FixOption | undefined,
+) {
   const all = replays.run.playground.outcomes.map((outcome) => contrast(replays, outcome, fixed, unfixed, true));
   const getRise = ({ amount, other }: Contrast) => amount - other;
   const largest = (contrasts: readonly Contrast[]) => contrasts.toSorted((a, b) => getRise(b) - getRise(a))[0]!;
@@ -90,8 +95,9 @@ function findDisplacement(replays: Replays, told: Outcome, fixed: Replay, unfixe
   // Avoiding a wrong result finishes no more jobs.
   if (told.kind === 'wrong' || moreDone + sumBy(counts, getRise) >= displaced) return undefined;
   const hasBacklog = harms.some((harm) => isLevel(harm.outcome) && getRise(harm) >= displaced);
-  const evidence = hasBacklog || option?.mayOnlyDelayHarm ? done[0] : undefined;
-  return evidence && ({ verdict: 'postponed', evidence } as const);
+  const ahead = hasBacklog || option?.mayOnlyDelayHarm ? replays.lookAhead(fixed) : undefined;
+  const returns = ahead !== undefined && replays.measure(told, ahead).end - own.amount >= displaced;
+  return returns ? ({ verdict: 'postponed', evidence: done[0]! } as const) : undefined;
 }
 
 /** `fixed` is the run with the fix, and `unfixed` the one without. */
@@ -132,7 +138,8 @@ export function listAttempts(replays: Replays, outcome: Outcome, causes: readonl
       const replay = replays.without([action]);
       if (replay === undefined) return [];
       const effect = judgeFix(replays, outcome, replays.actual, replay, action.option);
-      const isLate = isAimed(action) === 1 && action.atMicros > peakMicros && replays.measure(outcome, replay).amount === amount;
+      const isLate =
+        isAimed(action) === 1 && action.atMicros > peakMicros && replays.measure(outcome, replay).amount === amount;
       return [{ ...effect, ...(effect.verdict === 'unclear' && isLate && { verdict: 'late' }), action, replay }];
     });
   const rank = (attempt: Attempt) =>
@@ -180,9 +187,9 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
     if (replay === undefined) isComplete = false;
     const effect = replay && judgeFix(replays, outcome, replay, actual, move.setting?.option);
     if (effect && hasHelped(effect) && !(effect.verdict === 'cleared' && effect.evidence.outcome !== outcome))
-      cures.push({ ...effect, move, commands, replay });
+      cures.push({ ...effect, move, replay });
     else if (effect && ['postponed', 'moved'].includes(effect.verdict) && ownUses.length === 0)
-      falseCure ??= { ...effect, move, commands, replay };
+      falseCure ??= { ...effect, move, replay };
   }
 
   const { amount } = replays.measure(outcome, actual);
@@ -196,7 +203,11 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
   const firsts = ranked.filter(
     (cure) => cure === ranked.find(({ move }) => getControl(move) === getControl(cure.move)),
   );
-  return { cures: [...new Set([...firsts, ...ranked])].slice(0, MAX_CURES), falseCure: cures.length > 0 ? undefined : falseCure, isComplete };
+  return {
+    cures: [...new Set([...firsts, ...ranked])].slice(0, MAX_CURES),
+    falseCure: cures.length > 0 ? undefined : falseCure,
+    isComplete,
+  };
 }
 
 const MAX_JUDGED_REPAIRS = 3;
@@ -210,6 +221,8 @@ export function listRepairsThatMatter(replays: Replays, outcome: Outcome, sinceM
     .filter((repair) => {
       const replay = replays.without([repair]);
       const other = replay && replays.measure(outcome, replay);
-      return other && (isClearlySmaller(outcome, own.amount, other.amount) || isClearlySmaller(outcome, own.end, other.end));
+      return (
+        other && (isClearlySmaller(outcome, own.amount, other.amount) || isClearlySmaller(outcome, own.end, other.end))
+      );
     });
 }

@@ -1,7 +1,8 @@
 import type { SceneDescription } from '../scene/sceneDescription.ts';
-import type { Scenario } from '../simulation/scenarios/types.ts';
-import { withoutRoutineMessages } from '../tours/hideParts.ts';
+import { hideParts, withoutRoutineMessages } from '../tours/hideParts.ts';
 
-export function drawStory(stage: SceneDescription, scenario: Scenario, outcomeId: string | undefined, isStill: boolean): SceneDescription {
-  return isStill ? withoutRoutineMessages(stage) : stage;
+/** The world's picture, without the parts that a story isn't about. */
+export function drawStory(stage: SceneDescription, hiddenParts: readonly string[], isStill: boolean): SceneDescription {
+  const picture = hideParts(stage, { others: { names: hiddenParts } })(new Set());
+  return isStill ? withoutRoutineMessages(picture) : picture;
 }

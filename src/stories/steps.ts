@@ -25,7 +25,9 @@ const MAX_REMAINING_FAULTS = 2;
 
 /** What caused it, an example, the fixes and the ending, in time order. */
 export function listSteps(replays: Replays, findings: Findings, example: Case | undefined): readonly StoryStep[] {
-  const faults = [...selectFaults(findings), ...selectRepairs(replays, findings)].filter((action) => !example?.told.includes(action));
+  const faults = [...selectFaults(findings), ...selectRepairs(replays, findings)].filter(
+    (action) => !example?.told.includes(action),
+  );
   const fixes = listFixes(replays, findings).filter((action) => !faults.includes(action));
   const isUnharmed =
     findings.kind === 'survival' && findings.faults.length > 0 && !findings.isSlowed && !findings.harmAhead;
@@ -104,7 +106,8 @@ function getEnding(replays: Replays, findings: Findings): StoryStep {
   const faults = listRepairs(view, world, playground.harmRules).map(({ fault }) =>
     fault.replace(/ (is|are) /, ' $1 still '),
   );
-  const cleared = findings.kind === 'harm' ? findings.attempts.flatMap((fix) => (fix.verdict === 'cleared' ? fix.evidence : [])) : [];
+  const cleared =
+    findings.kind === 'harm' ? findings.attempts.flatMap((fix) => (fix.verdict === 'cleared' ? fix.evidence : [])) : [];
   const meters = new Set([outcome, ...[...otherHarms, ...cleared].map((other) => other.outcome)]);
   const figures = [...meters].map((meter) => describeAmount(meter, replays.measure(meter, actual).end));
   const state = [
@@ -141,5 +144,7 @@ function describeHarmOutlook(
   const { end, amount } = replays.measure(outcome, replays.actual);
   if (isTrouble(outcome, end)) return undefined;
   const harm = nameHarm(outcome, amount);
-  return continues ? `If nothing changes, ${harm} would grow again in ${period}.` : `${capitalize(harm)} is back to normal, and would stay so for ${period}.`;
+  return continues
+    ? `If nothing changes, ${harm} would grow again in ${period}.`
+    : `${capitalize(harm)} is back to normal, and would stay so for ${period}.`;
 }

@@ -1,4 +1,4 @@
-import type { Command, Micros } from '../simulation/kernel/types.ts';
+import type { Micros } from '../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
 
 /** A moment of the run, and a text that names what the picture highlights there. */
@@ -14,9 +14,10 @@ export type StoryStep = Still & {
 export type FixTrial = {
   /** The whole script of the replay. */
   readonly script: readonly ScenarioEntry[];
-  /** The fix itself, which the script has at `atMicros`. */
-  readonly commands: readonly Command[];
+  /** When the script has the fix. */
   readonly atMicros: Micros;
+  /** Its control under *Fix it*. */
+  readonly rowId: string | undefined;
   /** Shortly before the trouble. */
   readonly watchMicros: Micros;
   /** The fixes of the world's catalogue that it is a form of. */
@@ -56,6 +57,8 @@ export type Story = {
   readonly system: string;
   /** The summary's picture. */
   readonly still: Still;
+  /** What the picture leaves out. */
+  readonly hiddenParts: readonly string[];
   /** The question that the `case` steps answer. */
   readonly question: string | undefined;
   /** In time order. */

@@ -3,7 +3,16 @@ import { formatOutcome } from '../playback/scoreboard.ts';
 import { capitalize, formatList, uncapitalize } from '../utils/text.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import { findNames, nameAction, nameActions, nameFix } from './actionPhrases.ts';
-import { describeAmount, describeContrast, describeDisplacement, describeHarm, describeHarms, formatOther, nameHarm, nameTrouble } from './figurePhrases.ts';
+import {
+  describeAmount,
+  describeContrast,
+  describeDisplacement,
+  describeHarm,
+  describeHarms,
+  formatOther,
+  nameHarm,
+  nameTrouble,
+} from './figurePhrases.ts';
 import type { Findings, HarmFindings, PreventionFindings, SurvivalFindings } from './findings.ts';
 import { type Attempt, type Effect, hasHelped, isAimedAt } from './fixes.ts';
 import type { Replay, Replays } from './replays.ts';
@@ -116,7 +125,10 @@ function describeCure(replays: Replays, findings: HarmFindings): string | undefi
   return joinSentences(
     falseCure
       ? `“${falseCure.move.name}” would mostly have ${falseCure.verdict === 'moved' ? 'moved the problem' : `postponed ${harm}`}.`
-      : isComplete && `We replayed the run with each fix, and none clearly reduces ${harm}.`,
+      : isComplete &&
+          (attempts.length > 0
+            ? 'No other fix clearly helps either.'
+            : `We replayed the run with each fix, and none clearly reduces ${harm}.`),
     cleanup && `“${cleanup.label}” ${uncapitalize(cleanup.sentence)}`,
   );
 }
@@ -128,7 +140,10 @@ function summarizePrevention(replays: Replays, findings: PreventionFindings): Su
   const emphasis = `no ${nameTrouble(outcome).replace(/^a /, '')}`;
   const subject = faults ? `${capitalize(faults)} caused` : 'This run had';
   const without = describeHarm(outcome, replays.measure(outcome, replay).amount);
-  const added = fixes.length === 1 ? `The fix was added at ${formatMoment(fixes[0]!.atMicros)}. Without it,` : 'Without those fixes,';
+  const added =
+    fixes.length === 1
+      ? `The fix was added at ${formatMoment(fixes[0]!.atMicros)}. Without it,`
+      : 'Without those fixes,';
   return {
     headline: `${subject} ${emphasis}, thanks to ${names.length > 2 ? `${names.length} fixes` : formatList(names)}.`,
     emphasis,
@@ -164,4 +179,3 @@ function summarizeSurvival(replays: Replays, findings: SurvivalFindings): Summar
     fix: undefined,
   };
 }
-

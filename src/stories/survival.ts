@@ -26,7 +26,9 @@ export function explainSurvival(replays: Replays, faults: readonly Action[]): Su
     const target = findTarget(replays, fault);
     return target && replays.viewBefore(fault.atMicros).process(target)?.kind;
   });
-  const terms = replays.actual.samples.filter(({ atMicros }) => atMicros >= faults[0]!.atMicros - 1).map(({ values }) => values.get('highestTerm'));
+  const terms = replays.actual.samples
+    .filter(({ atMicros }) => atMicros >= faults[0]!.atMicros - 1)
+    .map(({ values }) => values.get('highestTerm'));
   const leaderAfter = findLeader(replays, replays.read(replays.actual.last).view);
   const isLeaderKept = leaderBefore !== undefined && leaderBefore === leaderAfter && terms[0] === terms.at(-1);
   const atMicros = replays.times.find((micros) => micros > last.atMicros) ?? replays.endMicros;
@@ -52,7 +54,8 @@ function explainLeader(view: WorldView, leader: string): string {
   const servers = getProcesses(view, 'server');
   if (servers.length === 0) return 'stayed the leader, so it could keep assigning jobs';
   const healthy = servers.filter(
-    ({ address, status, slowFactor }) => status === 'up' && slowFactor === 1 && areConnected(view.rules(), leader, address),
+    ({ address, status, slowFactor }) =>
+      status === 'up' && slowFactor === 1 && areConnected(view.rules(), leader, address),
   );
   const hasSpareServers = healthy.length < servers.length && 2 * healthy.length > servers.length;
   if (!hasSpareServers) return 'stayed the leader, because enough of its heartbeats still arrived in time';

@@ -1,14 +1,13 @@
 import { expect, it } from 'vitest';
 import { DareTracker } from '../../src/dares/dareTracker.ts';
-import { findMissedSteps } from '../../src/dares/missedSteps.ts';
+import { findMissedSteps, findUndoneStep } from '../../src/dares/missedSteps.ts';
 import { complete } from '../../src/forks/task.ts';
-import { askWhatHelps, getRun } from '../forks/support.ts';
+import { askStory, askWhatHelps, getRun } from '../forks/support.ts';
 import { PlaygroundDriver } from '../support/playground/driver.ts';
 import { readCases } from './cases.ts';
 import { playSetup } from './playSetup.ts';
 
-/** Asks just before the last move of a dare's solution. By each offer's title, how it misses the step. */
-function askBeforeLastMove(preset: string, dareId: string) {
+function openBeforeLastMove(preset: string, dareId: string) {
   const { solution } = readCases(preset).dares[dareId]!;
   const [second] = solution.at(-1)!;
   const { scenario, endMicros } = playSetup(
@@ -17,8 +16,14 @@ function askBeforeLastMove(preset: string, dareId: string) {
     second,
   );
   const player = new PlaygroundDriver(scenario, endMicros);
-  const { help, offers, titles } = askWhatHelps(player);
   const dare = { tracker: new DareTracker(), index: player.playground.dares.findIndex(({ id }) => id === dareId) };
+  return { player, dare, endMicros };
+}
+
+/** Asks just before the last move of a dare's solution. By each offer's title, how it misses the step. */
+function askBeforeLastMove(preset: string, dareId: string) {
+  const { player, dare, endMicros } = openBeforeLastMove(preset, dareId);
+  const { help, offers, titles } = askWhatHelps(player);
   const missed = complete(findMissedSteps(getRun(player), help!, dare, endMicros));
   return offers.map((offer, index) => ({ title: titles[index]!, kind: missed.get(offer)?.kind }));
 }
@@ -44,8 +49,9 @@ it.each([
   expect(offers.filter(({ kind }) => kind)).toEqual([]);
 });
 
-it('says that a fix in hindsight would undo an earlier step', () => {
-  expect(askBeforeLastMove('sandbox-retries', 'redrive').find(({ title }) => /Backoff/.test(title))!.kind).toBe(
-    'undone',
-  );
+it('says that a fix from the start would undo an earlier step', () => {
+  const { player, dare, endMicros } = openBeforeLastMove('sandbox-retries', 'redrive');
+  const { trial } = askStory(player, 'deadLetters').cures.find(({ label }) => /Backoff/.test(label))!;
+  expect(complete(findUndoneStep(getRun(player), trial!.script, dare, endMicros))).toMatchObject({ kind: 'undone' });
+  expect(complete(findUndoneStep(getRun(player), player.state.scenario.script, dare, endMicros))).toBeUndefined();
 });

@@ -6,7 +6,7 @@ import { complete } from '../../src/forks/task.ts';
 import type { Outcome } from '../../src/worlds/shared/picture/outcome.ts';
 import type { PlaygroundAlarm } from '../../src/worlds/shared/picture/playground.ts';
 import { createFakeRun, type Formula, SECOND, USUAL } from '../support/playground/fakeRun.ts';
-import { BACKLOG, DONE, LATE, LOST, PARKED, SPLIT, STALLED } from '../support/playground/sampleOutcomes.ts';
+import { BACKLOG, DONE, LATE, LOST, PARKED, SPLIT } from '../support/playground/sampleOutcomes.ts';
 
 type Subject = Outcome | PlaygroundAlarm;
 
@@ -19,14 +19,10 @@ function ask(subject: Subject, script: string, formula: Formula, playground = {}
 
 const formatMove = ({ commands: [command] }: Move) => command!.target ?? `${command!.parameter}=${command!.value}`;
 
-/** The offers' commands. Those in the past have the second at which they are tried. */
+/** The offers' commands. */
 const listOffers = (...question: Parameters<typeof ask>): string =>
   ask(...question)
-    .groups.flatMap(({ kind, offers }) =>
-      offers.map(
-        ({ moves, from }) => moves.map(formatMove).join('+') + (kind === 'ahead' ? '' : `@${from.atMicros / SECOND}`),
-      ),
-    )
+    .offers.map(({ moves }) => moves.map(formatMove).join('+'))
     .join(' ');
 
 const at = (t: number, ...seconds: number[]) => Number(seconds.includes(t));
@@ -35,7 +31,7 @@ const failing = (): never => {
 };
 const KILLS = 'crash:worker-1@100 crash:worker-2@100';
 /** One burst of losses at 110 s, which retries prevent. */
-const burst: Formula = ({ t, retries }) => ({ lost: retries ? 0 : 9 * at(t, 110) });
+const _burst: Formula = ({ t, retries }) => ({ lost: retries ? 0 : 9 * at(t, 110) });
 
 it.each<[Move['kind'], string, string]>([
   ['fix', 'keys=1@1 limit=1@1', 'Switch on “retries” and set “limit” to “hard”'],
@@ -110,42 +106,6 @@ describe('What helps offers', () => {
   });
 });
 
-describe('hindsight', () => {
-  const parks: Formula = (s) => ({ parked: burst(s).lost });
-  const postpones: Formula = ({ t, retries }) => ({ lost: 9 * at(t, retries ? 140 : 110) });
-  const isLate: Formula = ({ t, limit }) => ({ late: at(t, 110) * [90, 9, 0][limit]! });
-  const staysLate: Formula = (s) => (s.t > 150 ? { late: s.bug } : isLate(s));
-
-  it.each<[string, Subject, string, Formula, string]>([
-    ['begins 3 s before the first fault', LOST, 'outage@50 keys=1@60 outage@100', burst, 'retries=1@47'],
-    ['begins after the action before that', LOST, 'keys=1@99 outage@100', burst, 'retries=1@99'],
-    ['looks back less than two minutes', LOST, 'outage@10 outage@11', burst, 'retries=1@10'],
-    ['needs a fault', LOST, 'keys=1@100', burst, ''],
-    [
-      'falls back on the latest faults',
-      LOST,
-      'outage@20 retries=1@30 retries=0@40 outage@80 recover@90 outage@100',
-      burst,
-      'retries=1@77',
-    ],
-    ['comes before a repair that is too late', LOST, 'bug=1@100', burst, 'retries=1@97 bug=0'],
-    ['offers each fix', LATE, 'outage@100', isLate, 'limit=2@97 limit=1@97'],
-    ['gets one place after a repair that helps', LATE, 'bug=1@100', staysLate, 'bug=0 limit=2@97'],
-    ['tries only the harm’s own fixes', LOST, 'outage@100', (s) => burst({ ...s, retries: s.keys }), ''],
-    ['drops a fix that only postpones', LOST, 'outage@100', postpones, ''],
-    ['omits a fix that came too late', LOST, 'outage@100 retries=1@120 outage@125', burst, ''],
-    ['offers it while the harm remains', PARKED, 'outage@100 retries=1@120', parks, 'retries=1@97'],
-    ['is needless once a fix has ended the harm', LATE, 'outage@100 keys=1@120 recover@125', isLate, ''],
-    ['is needed if that fix came before the harm', LATE, 'outage@100 keys=1@105', isLate, 'limit=2@97 limit=1@97'],
-    ['is needed if the harm returns', LATE, 'bug=1@100 keys=1@120', staysLate, 'bug=0 limit=2@97'],
-    ['is needed after another harm’s fix', LATE, 'outage@100 retries=1@120', isLate, 'limit=2@97 limit=1@97'],
-    ['prevents what a state has cost', STALLED, 'outage@100', burst, 'retries=1@97'],
-    ['prevents no loss for a backlog', BACKLOG, 'outage@100', burst, ''],
-  ])('%s', (_, subject, script, formula, expected) => {
-    expect(listOffers(subject, script, formula)).toBe(expected);
-  });
-});
-
 it.each<[string, Formula, RegExp | undefined]>([
   ['a harm that nothing helps', () => ({ lost: 1 }), /none would clearly help/],
   ['a trial that had to be dropped', ({ keys }) => (keys ? failing() : {}), /too busy/],
@@ -193,28 +153,9 @@ describe('a harm that ends by itself', () => {
   });
 });
 
-it('has at most three offers, also with hindsight', () => {
-  const formula: Formula = ({ t, limit, keys, bug }) => ({
-    late: t > 150 ? bug : 90 * at(t, 110) * Number(!limit && !keys),
-  });
-  expect(ask(LATE, 'bug=1@100', formula).groups.flatMap(({ offers }) => offers).length).toBeLessThanOrEqual(3);
-});
-
 it('tries a capacity only up to its useful maximum', () => {
   const { world, playground, history } = createFakeRun('');
   const sliders = [{ ...playground.sliders[0]!, getMaxUseful: () => 3 }];
   const moves = listMoves({ world, playground: { ...playground, fixes: [], sliders } }, history.frontier.view, USUAL);
   expect(moves.map(formatMove)).toEqual(['workers=3']);
-});
-
-it('ends hindsight with the forecast if the gain is still to come', () => {
-  // The loss is decided at 110 s, and happens at 140 s.
-  let isDoomed = false;
-  const { groups } = ask(LOST, 'outage@100', ({ t, retries }) => {
-    if (t === 110) isDoomed = !retries;
-    return { lost: isDoomed ? at(t, 140) : 0 };
-  });
-  expect(groups).toMatchObject([
-    { kind: 'rerun', untouched: { from: { atMicros: 97 * SECOND }, to: { atMicros: 160 * SECOND } } },
-  ]);
 });

@@ -7,7 +7,7 @@ import type { Offer } from '../../src/forks/help/offers.ts';
 import { tryOffer } from '../../src/forks/help/tryOffer.ts';
 import { getEntryMicros } from '../../src/playback/editableScenario.ts';
 import { canBePlayground, toPlayground } from '../../src/playback/playground.ts';
-import { formatOutcome, readFigure, takeSample } from '../../src/playback/scoreboard.ts';
+import { formatOutcome, takeSample } from '../../src/playback/scoreboard.ts';
 import type { Parameters } from '../../src/simulation/kernel/types.ts';
 import { type FixRow, getStrength, readOption } from '../../src/simulation/scenarios/fixRows.ts';
 import { readLink, writeLink } from '../../src/simulation/scenarios/link.ts';
@@ -81,46 +81,33 @@ function checkOffers(player: PlaygroundDriver, checksCounterfactual = false): nu
   const { offers, help, question } = askWhatHelps(player);
   const link = toLink(player);
   expect(offers.length, `at most three offers: ${link}`).toBeLessThanOrEqual(3);
-  for (const { kind, untouched, offers: tried } of help?.groups ?? []) {
-    if (kind === 'hindsight')
-      for (const { outcome, line } of readScore(player).meters)
-        expect(
-          readFigure(outcome, { from: reading.periods.all.from, to: untouched.to }),
-          `the run without an offer equals the meters: ${link}`,
-        ).toBe(line.at(-1)![1]);
-    for (const offer of tried) {
-      const asked = offer.differences.find(({ outcome }) => outcome === question.asked);
-      expect(asked?.gain ?? 0, `no offer worsens the asked outcome: ${link}`).toBeGreaterThanOrEqual(0);
-      tryOffer(player.session, offer, viewMicros);
-      const fresh = freshUncheckedRun(world, player.state.scenario, offer.to.atMicros);
+  for (const offer of offers) {
+    const asked = offer.differences.find(({ outcome }) => outcome === question.asked);
+    expect(asked?.gain ?? 0, `no offer worsens the asked outcome: ${link}`).toBeGreaterThanOrEqual(0);
+    tryOffer(player.session, offer);
+    const fresh = freshUncheckedRun(world, player.state.scenario, offer.to.atMicros);
+    expect(takeSample(world, player.playground.outcomes, fresh).values, `Try it reproduces its offer: ${link}`).toEqual(
+      offer.to.values,
+    );
+    const after = freshUncheckedRun(world, player.state.scenario, offer.from.atMicros + 1_000).view.parameters;
+    expect(listWeakenedRows(player, offer, after), `no offer weakens a safeguard: ${link}`).toEqual([]);
+    if (offer === offers[0] && checksCounterfactual) {
+      while (player.state.untilMicros < offer.to.atMicros) player.wait(5);
+      player.state.seek(offer.to.atMicros);
+      const counterfactual = readCounterfactual(player);
+      checkWin(player);
       expect(
-        takeSample(world, player.playground.outcomes, fresh).values,
-        `Try it reproduces its offer: ${link}`,
-      ).toEqual(offer.to.values);
-      const after = freshUncheckedRun(world, player.state.scenario, offer.from.atMicros + 1_000).view.parameters;
-      expect(listWeakenedRows(player, offer, after), `no offer weakens a safeguard: ${link}`).toEqual([]);
-      if (offer === offers[0] && checksCounterfactual) {
-        while (player.state.untilMicros < offer.to.atMicros) player.wait(5);
-        player.state.seek(offer.to.atMicros);
-        const counterfactual = readCounterfactual(player);
-        checkWin(player);
-        // The exception: in hindsight, a later fault goes to its address, but in the counterfactual to the process with the same role.
-        const mayTranslate = kind !== 'ahead' && player.metric('leadersNow') + player.metric('leaderlessMs') > 0;
-        if (!mayTranslate) {
-          expect(
-            counterfactual?.counterfactualSamples.at(-1)?.values,
-            `the counterfactual equals the run without the offer: ${link}`,
-          ).toEqual(untouched.to.values);
-          // Undoing the fault is offered even without a gain. An offer's `effect` may leave out an internal gain.
-          expect(
-            selectEffect(counterfactual!.differences).gain !== undefined,
-            `the first offer earns its gain: ${link}`,
-          ).toBe(selectEffect(offer.differences).gain !== undefined);
-        }
-      }
-      player.state.undo();
-      player.state.seek(viewMicros);
+        counterfactual?.counterfactualSamples.at(-1)?.values,
+        `the counterfactual equals the run without the offer: ${link}`,
+      ).toEqual(help!.untouched.to.values);
+      // Undoing the fault is offered even without a gain. An offer's `effect` may leave out an internal gain.
+      expect(
+        selectEffect(counterfactual!.differences).gain !== undefined,
+        `the first offer earns its gain: ${link}`,
+      ).toBe(selectEffect(offer.differences).gain !== undefined);
     }
+    player.state.undo();
+    player.state.seek(viewMicros);
   }
   return offers.length;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readQuestion } from '../../src/features/session/score/scoreQuestion.ts';
 import cases from './scoreboardCases.json' with { type: 'json' };
-import { askWhatHelps, openLink, readCounterfactual, readScore } from './support.ts';
+import { askStory, askWhatHelps, openLink, readCounterfactual, readScore } from './support.ts';
 
 /** Moments of free play at which the page once misled. What it must show instead is model-labelled. */
 type Expected = {
@@ -16,10 +16,12 @@ type Expected = {
   readonly first?: string;
   readonly offered?: string;
   readonly never?: string;
+  /** Patterns for the fixes from the start, in their order. */
+  readonly cures?: readonly string[];
 };
 
 it.each(cases)('%#: no longer: $mistake', ({ link, expected }) => {
-  const { meters = {}, askAt, offerCost, fact, first, offered, never, ...facts } = expected as Expected;
+  const { meters = {}, askAt, offerCost, fact, first, offered, never, cures, ...facts } = expected as Expected;
   const player = openLink(link);
   const score = readScore(player);
   const { win } = score;
@@ -45,7 +47,7 @@ it.each(cases)('%#: no longer: $mistake', ({ link, expected }) => {
     leftover: win?.gain?.amount === 0 && win.gain.leftover,
     hasLeftover: counterfactual?.differences.some(({ leftover }) => leftover > 0),
     hasTroubleAhead: help!.hasTroubleAhead,
-    group: help!.groups[0]?.kind,
+    hasOffers: offers.length > 0,
   }).toMatchObject(facts);
   for (const [id, figures] of Object.entries(meters)) {
     const { line, counterfactualLine, gain } = score.meters.find(({ outcome }) => outcome.id === id)!;
@@ -58,6 +60,10 @@ it.each(cases)('%#: no longer: $mistake', ({ link, expected }) => {
     const offer = offers[titles.findIndex((title) => title.match(offerCost[0]!))];
     expect(offer?.effect.cost?.outcome.id).toBe(offerCost[1]);
   }
+  if (cures)
+    expect(askStory(player, askAt).cures.slice(0, cures.length)).toMatchObject(
+      cures.map((cure) => ({ label: expect.stringMatching(cure) })),
+    );
   if (first) expect(titles[0]).toMatch(new RegExp(first));
   if (offered) expect(titles).toContainEqual(expect.stringMatching(offered));
   if (never) expect(titles).not.toContainEqual(expect.stringMatching(never));

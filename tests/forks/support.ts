@@ -7,6 +7,8 @@ import { findWhatHelps } from '../../src/forks/help/whatHelps.ts';
 import { toPlaygroundRun } from '../../src/forks/playgroundRun.ts';
 import { complete } from '../../src/forks/task.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
+import { draftStory } from '../../src/stories/draftStory.ts';
+import { cutRun } from '../../src/stories/storyRequest.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { PlaygroundDriver } from '../support/playground/driver.ts';
 
@@ -57,7 +59,7 @@ export function askWhatHelps(player: PlaygroundDriver, outcomeId?: string, usual
     playground.outcomes.find(({ id }) => id === outcomeId),
   );
   const help = complete(findWhatHelps(getRun(player), { ...question, nowMicros: state.viewMicros, usual }));
-  const offers = help?.groups.flatMap((group) => group.offers) ?? [];
+  const offers = help?.offers ?? [];
   return {
     question,
     help,
@@ -65,6 +67,17 @@ export function askWhatHelps(player: PlaygroundDriver, outcomeId?: string, usual
     titles: offers.map(({ moves }) => describeMoves(moves)),
     lines: toLines(help, state.world),
   };
+}
+
+/** The story with which *Why?* leads, at an outcome's meter or else at the status line. */
+export function askStory({ session, playground, state }: PlaygroundDriver, outcomeId?: string) {
+  const { asked } = readQuestion(
+    session,
+    playground,
+    playground.outcomes.find(({ id }) => id === outcomeId),
+  );
+  const story = draftStory({ ...cutRun(state.scenario, state.viewMicros), outcomeId: asked?.id });
+  return { ...story, cures: story.comparison.bars.filter(({ kind }) => kind === 'cure') };
 }
 
 /** Lowers the event limit of the forks whose script matches. */

@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
 import { describeMoves } from '../../src/forks/help/moves.ts';
-import { tryOffer } from '../../src/forks/help/tryOffer.ts';
 import moments from './moments.json' with { type: 'json' };
-import { askWhatHelps, limitForks, openLink, readScore } from './support.ts';
+import { askStory, askWhatHelps, limitForks, openLink, readScore } from './support.ts';
 
 const FAILURES = '#/play?s=sandbox-queue&r=3&do=set:failureProbability=0.5@9000&t=20000&e=6';
 
 // What helps at each moment, and what doesn't, is model-labelled.
 it.each(moments)('offers the right moves: $name', ({ hash, meter, helps, never }) => {
-  const { offers, help } = askWhatHelps(openLink(hash), meter);
+  const { offers } = askWhatHelps(openLink(hash), meter);
   const titles = offers.filter(({ effect }) => effect.gain).map(({ moves }) => describeMoves(moves));
+  const cures = () => askStory(openLink(hash), meter).cures.map(({ label }) => label);
   if (helps === null) expect(titles).toEqual([]);
-  else expect(titles).toContainEqual(expect.stringMatching(helps));
-  // A move that does nothing now may still have helped earlier, which a second group says.
-  expect(titles.slice(0, help!.groups[0]?.offers.length)).not.toContainEqual(expect.stringMatching(never));
+  else expect([...titles, ...cures()]).toContainEqual(expect.stringMatching(helps));
+  // A move that does nothing now may still have helped from the start.
+  expect(titles).not.toContainEqual(expect.stringMatching(never));
 });
 
 it('gives each offer’s gain and cost, and offers to undo the fault', () => {
@@ -43,10 +43,12 @@ it.each([
 
 it('inserts an earlier fix before the actions that follow it, and Undo takes it back', () => {
   const player = openLink('#/play?s=sandbox-queue&r=3&do=crash:worker-1@11500.001&t=16500.001&e=6');
-  const { scenario, viewMicros } = player.state;
-  tryOffer(player.session, askWhatHelps(player).offers[0]!, viewMicros);
+  const { scenario } = player.state;
+  const { script, atMicros, watchMicros } = askStory(player).cures[0]!.trial!;
+  player.state.tryScript(script, atMicros, watchMicros);
+  player.state.play();
   expect(player.state.scenario.script).toEqual([
-    { atMs: 8500.002, do: 'set', parameter: 'idempotent', value: true },
+    { atMs: 6000.001, do: 'set', parameter: 'idempotent', value: true },
     ...scenario.script,
   ]);
   expect(readScore(player.wait(10)).win!.gain).toMatchObject({ outcome: { id: 'duplicates' }, amount: 0, other: 1 });

@@ -17,8 +17,11 @@ const REPAIR = { do: 'restart', target: 'worker-1' };
 
 function tryAt(seconds: number, command: Command = FIX): PlaygroundDriver {
   const player = openLink(LINK);
-  player.state.seek(seconds * 1e6);
-  player.state.performAll([command], { isTried: true, keepsActionsUntilMicros: 25e6 });
+  const atMicros = seconds * 1e6 + 1;
+  const script = [...player.state.scenario.script, { atMs: atMicros / 1e3, ...command }].sort(
+    (a, b) => a.atMs - b.atMs,
+  );
+  player.state.tryScript(script, atMicros, atMicros);
   return player;
 }
 

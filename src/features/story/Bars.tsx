@@ -1,24 +1,23 @@
 import { type CSSProperties, type ReactNode, useId } from 'react';
-import type { Bar, Comparison } from '../../stories/story.ts';
+import type { FixTrial, Story } from '../../stories/story.ts';
 import { maxOf } from '../../utils/math.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import styles from './Bars.module.css';
 
 type Props = {
-  readonly comparison: Comparison;
-  /** The actual run has none of the harm. */
-  readonly isUnharmed: boolean;
-  /** What follows a fix's bar. `labelId` names the fix. */
-  renderActions(bar: Bar, labelId: string): ReactNode;
+  readonly story: Story;
+  /** A fix's button, and any paragraphs below its bar. `labelId` names the fix. */
+  renderActions(trial: FixTrial, labelId: string): ReactNode;
 };
 
 /** One figure in several replays of the same period. */
-export function Bars({ comparison: { bars, note }, isUnharmed, renderActions }: Props) {
+export function Bars({ story: { kind, comparison }, renderActions }: Props) {
+  const { bars, note } = comparison;
   const id = useId();
   const max = maxOf([1, ...bars.map(({ amount }) => amount)]);
   return (
     <>
-      <ul className={styles.bars} data-unharmed={isUnharmed || undefined}>
+      <ul className={styles.bars} data-unharmed={(kind !== 'harm' && kind !== 'slowdown') || undefined}>
         {bars.map((bar, index) => (
           <li key={index} data-bar={bar.kind}>
             <span id={`${id}-${index}`}>{keepNumbersAttached(bar.label)}</span>{' '}
@@ -26,7 +25,7 @@ export function Bars({ comparison: { bars, note }, isUnharmed, renderActions }: 
               <b>{keepNumbersAttached(bar.figure)}</b>
             </div>{' '}
             {bar.note && <p>{keepNumbersAttached(bar.note)}</p>}
-            {bar.trial && <div className={styles.actions}>{renderActions(bar, `${id}-${index}`)}</div>}
+            {bar.trial && renderActions(bar.trial, `${id}-${index}`)}
           </li>
         ))}
       </ul>

@@ -20,7 +20,8 @@ export function StepList({ steps, question, atMicros }: Props) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each moment has other current steps.
   useLayoutEffect(() => {
     // The last call wins, so the first current step stays in view if they don't all fit.
-    for (const step of [...list.current!.querySelectorAll('[aria-current]')].reverse()) step.scrollIntoView?.({ block: 'nearest' });
+    for (const step of [...list.current!.querySelectorAll('[aria-current]')].reverse())
+      step.scrollIntoView?.({ block: 'nearest' });
   }, [atMicros]);
   const firstCase = steps.find(({ kind }) => kind === 'case');
   return (

@@ -23,8 +23,7 @@ type Props = {
   /** The run plays to the moment of `steps`, and jumps to any other. */
   readonly screen: 'summary' | 'steps' | 'comparison';
   readonly still: Still;
-  /** The meter that the picture must show. */
-  readonly outcomeId: string | undefined;
+  readonly hiddenParts?: readonly string[] | undefined;
   readonly progress: { readonly value: number; readonly max: number };
   readonly title?: ReactNode;
   readonly controls: ReactNode;
@@ -33,15 +32,27 @@ type Props = {
 };
 
 /** The picture at a screen's moment, beside its text and its buttons. */
-export function StoryFrame({ request, screen, still, outcomeId, progress, title, controls, children, ...rest }: Props) {
+export function StoryFrame({
+  request,
+  screen,
+  still,
+  hiddenParts,
+  progress,
+  title,
+  controls,
+  children,
+  ...rest
+}: Props) {
   const { scenario, endMicros } = request;
   const { atMicros } = still;
-  const [playhead] = useState(() => createPlayhead(withTerms(getLoadedWorld(scenario.world)!, scenario), request, atMicros));
+  const [playhead] = useState(() =>
+    createPlayhead(withTerms(getLoadedWorld(scenario.world)!, scenario), request, atMicros),
+  );
   const isStill = !useStore(playhead.store, isPlaying);
   const [controller, setController] = useState<SceneController>();
   const picture = useMemo(
-    () => drawStory(getWorldModule(scenario.world).get()!.drawing, scenario, outcomeId, isStill),
-    [scenario, outcomeId, isStill],
+    () => drawStory(getWorldModule(scenario.world).get()!.drawing, hiddenParts ?? [], isStill),
+    [scenario, hiddenParts, isStill],
   );
   const group = useFocusRecovery(progress.value);
 
@@ -65,14 +76,14 @@ export function StoryFrame({ request, screen, still, outcomeId, progress, title,
         {controls}
       </div>
       <div className={styles.picture}>
-        <div className={styles.stage} inert>
-          <SessionContext value={playhead.session}>
+        <SessionContext value={playhead.session}>
+          <div className={styles.stage} inert>
             <CanInjectFaultsContext value={false}>
               <WorldStage world={picture} isIllustration onController={setController} />
             </CanInjectFaultsContext>
-          </SessionContext>
-        </div>
-        {controller && isStill && <NodeTable controller={controller} />}
+          </div>
+          {controller && isStill && <NodeTable controller={controller} />}
+        </SessionContext>
       </div>
     </div>
   );

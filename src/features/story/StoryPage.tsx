@@ -14,7 +14,13 @@ import { StoryPlayer } from './StoryPlayer.tsx';
 type Props = { readonly link: string; readonly siteMenu: ReactNode };
 
 /** `#/story?…`, with the keys of `#/play`. */
-export default function StoryPage({ query, siteMenu }: { readonly query: URLSearchParams; readonly siteMenu: ReactNode }) {
+export default function StoryPage({
+  query,
+  siteMenu,
+}: {
+  readonly query: URLSearchParams;
+  readonly siteMenu: ReactNode;
+}) {
   const link = queryToLink(query);
   const opening = useMemo(() => openLink(link), [link]);
   if (opening.ok !== undefined) return <LoadedStory key={link} link={link} siteMenu={siteMenu} />;

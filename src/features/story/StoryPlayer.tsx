@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { getPageAddress } from '../../failures/pageId.ts';
 import { formatMoment } from '../../format/clock.ts';
 import { plainText } from '../../narration/wording.ts';
 import { microsToMs } from '../../simulation/kernel/time.ts';
@@ -11,7 +12,6 @@ import { parseRoute, to } from '../../state/route.ts';
 import type { FixTrial, Story } from '../../stories/story.ts';
 import type { StoryRequest } from '../../stories/storyRequest.ts';
 import { Button, type HelpSection, LinkButton, useHelpSection } from '../../ui/index.ts';
-import { getPageAddress } from '../../failures/pageId.ts';
 import { createScreenHistory, readScreenState } from '../screens/screenHistory.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import { useDoubleTapGuard } from '../screens/useDoubleTapGuard.ts';
@@ -113,7 +113,11 @@ export function StoryPlayer({ request, story, hasFailed, view, isEmbedded, siteM
         </Button>
       )}
       {screen !== 'steps' && (
-        <LinkButton kind={screen === 'comparison' || hasFailed ? 'primary' : 'quiet'} href={createLink(scenario, view)!} {...linkProps}>
+        <LinkButton
+          kind={screen === 'comparison' || hasFailed ? 'primary' : 'quiet'}
+          href={createLink(scenario, view)!}
+          {...linkProps}
+        >
           Take over
         </LinkButton>
       )}
@@ -122,7 +126,7 @@ export function StoryPlayer({ request, story, hasFailed, view, isEmbedded, siteM
   return (
     <StoryFrame
       {...{ request, screen, still, title, controls }}
-      outcomeId={story?.outcomeId}
+      hiddenParts={story?.hiddenParts}
       progress={{ value: index, max: Math.max(1, lastIndex) }}
       onClickCapture={guardClick}
     >
@@ -143,9 +147,8 @@ export function StoryPlayer({ request, story, hasFailed, view, isEmbedded, siteM
               {keepNumbersAttached(`Each bar is a replay of the same ${formatMoment(endMicros)}.`)}
             </p>
             <Bars
-              comparison={story.comparison}
-              isUnharmed={story.kind !== 'harm'}
-              renderActions={({ trial }, labelId) => <FixLinks {...{ request, view, labelId, linkProps }} trial={trial!} />}
+              story={story}
+              renderActions={(trial, labelId) => <FixLinks {...{ request, view, trial, labelId, linkProps }} />}
             />
             <Actions actions={story.actions} />
           </>
@@ -171,10 +174,10 @@ function Summary({ story: { kind, headline, emphasis, detail, fix, system } }: {
         )}
       </h2>
       {[detail, fix].map(
-        (text) =>
+        (text, index) =>
           text && (
             <p key={text}>
-              <StoryText text={text} />
+              <StoryText text={text} earlier={[headline, detail].slice(0, index + 1).join(' ')} />
             </p>
           ),
       )}
@@ -191,9 +194,19 @@ type FixLinksProps = Pick<Props, 'request' | 'view'> & {
   readonly linkProps: Partial<typeof NEW_TAB>;
 };
 
-function FixLinks({ request: { scenario, endMicros }, view: { panel, theme }, trial, labelId, linkProps }: FixLinksProps) {
+function FixLinks({
+  request: { scenario, endMicros },
+  view: { panel, theme },
+  trial,
+  labelId,
+  linkProps,
+}: FixLinksProps) {
   const page = useTroubleshootPage(scenario, WHOLE_RUN, endMicros, trial.fixIds);
-  const link = createLink({ ...scenario, script: trial.script }, { panel, theme, viewMs: microsToMs(trial.watchMicros) });
+  const tried = { atMs: microsToMs(trial.atMicros), keptUntilMs: trial.script.at(-1)!.atMs };
+  const link = createLink(
+    { ...scenario, script: trial.script },
+    { panel, theme, tried, viewMs: microsToMs(trial.watchMicros) },
+  );
   return (
     <>
       {link && (
@@ -201,9 +214,11 @@ function FixLinks({ request: { scenario, endMicros }, view: { panel, theme }, tr
           Try it
         </LinkButton>
       )}
-      <a href={page ? getPageAddress(page.pageId) : to.failures(scenario.world)} {...linkProps}>
-        {page ? `Troubleshoot: ${page.name}` : 'Troubleshoot'}
-      </a>
+      <p>
+        <a href={page ? getPageAddress(page.pageId) : to.failures(scenario.world)} {...linkProps}>
+          {page ? `Troubleshoot: ${page.name}` : 'Troubleshoot'}
+        </a>
+      </p>
     </>
   );
 }

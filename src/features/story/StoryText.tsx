@@ -7,12 +7,12 @@ import { splitTerms } from './terms.ts';
 
 const TermPopover = lazyComponent('the definition', () => import('./TermPopover.tsx'), { silent: true });
 
-/** A story's sentences. A technical term opens its definition. */
-export function StoryText({ text }: { readonly text: string }) {
+/** A story's sentences. A technical term opens its definition, unless the `earlier` text on the screen has it. */
+export function StoryText({ text, earlier = '' }: { readonly text: string; readonly earlier?: string }) {
   return (
     // A new element for each text gives a translator a whole sentence.
     <span key={text}>
-      {splitTerms(plainText(text)).map(({ words, term }, index) =>
+      {splitTerms(plainText(text), earlier).map(({ words, term }, index) =>
         term ? <Term key={index} term={term} words={words} /> : keepNumbersAttached(words),
       )}
     </span>

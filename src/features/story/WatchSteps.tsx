@@ -41,7 +41,6 @@ export default function WatchSteps({ request, title, question, steps, onClose }:
         request={request}
         screen="steps"
         still={{ atMicros, subject: getSubjectAt(steps, atMicros) }}
-        outcomeId={request.outcomeId}
         progress={{ value: index + 1, max: moments.length }}
         controls={controls}
       >

@@ -50,13 +50,14 @@ const ANY_TERM = new RegExp(`\\b(?:${NAMES.map((name) => `(${TERM_PATTERNS[name]
 
 export type TextPart = { readonly words: string; readonly term?: string };
 
-/** Splits a text at its terms. Only a term's first use is marked. */
-export function splitTerms(text: string): readonly TextPart[] {
+/** Splits a text at its terms. Only a term's first use is marked, counting those in an earlier text. */
+export function splitTerms(text: string, earlier = ''): readonly TextPart[] {
+  const known = earlier === '' ? [] : splitTerms(earlier);
   const parts: TextPart[] = [];
   let end = 0;
   for (const match of text.matchAll(ANY_TERM)) {
     const term = NAMES[match.slice(1).findIndex((group) => group !== undefined)]!;
-    if (parts.some((part) => part.term === term)) continue;
+    if ([...known, ...parts].some((part) => part.term === term)) continue;
     parts.push({ words: text.slice(end, match.index) }, { words: match[0], term });
     end = match.index + match[0].length;
   }

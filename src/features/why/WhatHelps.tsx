@@ -1,10 +1,10 @@
 import { type MouseEvent, useEffect, useId, useState } from 'react';
 import { describeMissedStep } from '../../dares/missedSteps.ts';
-import { describeGroup, describeMissingOffers, describeOffer } from '../../forks/help/describeHelp.ts';
+import { describeForecast, describeMissingOffers, describeOffer } from '../../forks/help/describeHelp.ts';
 import { nameMoves } from '../../forks/help/moves.ts';
 import type { Offer } from '../../forks/help/offers.ts';
 import { tryOffer } from '../../forks/help/tryOffer.ts';
-import type { OfferGroup } from '../../forks/help/whatHelps.ts';
+import type { Help } from '../../forks/help/whatHelps.ts';
 import { formatDuration } from '../../format/duration.ts';
 import { LIVE_LIMITS } from '../../live-protocol/limits.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
@@ -25,18 +25,15 @@ import styles from './WhatHelps.module.css';
 type WhatHelpsProps = HelpSearch & {
   readonly query: WhyQuery;
   readonly isEmbedded: boolean;
+  /** The standard fixes that the best fix from the start stands for. */
+  readonly pastFixIds?: readonly string[] | undefined;
 };
 
-/** What follows the steps of *Why?* in a playground: the best moves, as tried on forks of the run. */
-export function WhatHelps({ query, isPending, help, missedSteps, isEmbedded }: WhatHelpsProps) {
+/** The forecast of *Why?* in a playground: the best moves, as tried on forks of the run. */
+export function WhatHelps({ query, isPending, help, missedSteps, isEmbedded, pastFixIds }: WhatHelpsProps) {
   const { isFollowing } = useFollowing();
-  const groups = help?.groups ?? [];
-  // A following phone can't rewind the room's run, so what it can try comes first.
-  const ordered = isFollowing
-    ? groups.toSorted((a, b) => Number(b.kind === 'ahead') - Number(a.kind === 'ahead'))
-    : groups;
-  const moves = groups.flatMap(({ offers }) => offers).flatMap((offer) => offer.moves);
-  const fixIds = moves.find(({ kind }) => kind === 'fix')?.setting?.option.fixIds;
+  const moves = help?.offers.flatMap((offer) => offer.moves) ?? [];
+  const fixIds = moves.find(({ kind }) => kind === 'fix')?.setting?.option.fixIds ?? pastFixIds;
   const notice = isPending ? 'Trying the controls …' : describeMissingOffers(help);
   return (
     <>
@@ -44,28 +41,28 @@ export function WhatHelps({ query, isPending, help, missedSteps, isEmbedded }: W
         {notice && (
           <p className={help?.recoveryMicros === undefined && !help?.isOver ? styles.muted : undefined}>{notice}</p>
         )}
-        {ordered.map((group) => (
-          <Offers key={group.kind} group={group} askedMicros={query.askedMicros} missedSteps={missedSteps} />
-        ))}
+        {help && help.offers.length > 0 && (
+          <Offers help={help} askedMicros={query.askedMicros} missedSteps={missedSteps} />
+        )}
       </div>
       {fixIds && <TroubleshootLink query={query} fixIds={fixIds} opensNewTab={isEmbedded || isFollowing} />}
     </>
   );
 }
 
-type OffersProps = Pick<HelpSearch, 'missedSteps'> & { readonly group: OfferGroup; readonly askedMicros: Micros };
+type OffersProps = Pick<HelpSearch, 'missedSteps'> & { readonly help: Help; readonly askedMicros: Micros };
 
 function Offers(props: OffersProps) {
-  const { group, askedMicros } = props;
+  const { help, askedMicros } = props;
   const { isFollowing } = useFollowing();
-  const { title, period } = describeGroup(group);
+  const { title, period } = describeForecast(help);
   const remark = [period, isFollowing && `tried at ${formatDuration(askedMicros)}`].filter(Boolean).join(', ');
   return (
     <div>
       <h3>
         {title} {remark && <span className={styles.muted}>{`(${remark})`}</span>}
       </h3>
-      {group.offers.map((offer) => (
+      {help.offers.map((offer) => (
         <OfferRow key={nameMoves(offer.moves)} offer={offer} {...props} />
       ))}
     </div>
@@ -74,11 +71,11 @@ function Offers(props: OffersProps) {
 
 type OfferRowProps = OffersProps & { readonly offer: Offer };
 
-function OfferRow({ offer, group, askedMicros, missedSteps }: OfferRowProps) {
+function OfferRow({ offer, missedSteps }: OfferRowProps) {
   const titleId = useId();
   const world = useSession((state) => state.world);
-  const onTry = useTry(offer, askedMicros);
-  const { gain, cost } = describeOffer(offer, group, world.id);
+  const onTry = useTry(offer);
+  const { gain, cost } = describeOffer(offer, world.id);
   const purpose = offer.moves.map(({ setting }) => setting?.option.purpose).find(Boolean);
   const missedStep = missedSteps?.get(offer);
   return (
@@ -100,7 +97,7 @@ function OfferRow({ offer, group, askedMicros, missedSteps }: OfferRowProps) {
 }
 
 /** The handler of *Try it*. A following phone sends a request, and has no handler if the presenter would refuse that. */
-function useTry(offer: Offer, askedMicros: Micros): ((event: MouseEvent) => void) | undefined {
+function useTry(offer: Offer): ((event: MouseEvent) => void) | undefined {
   const session = useSessionStore();
   const playground = usePlayground();
   const { isFollowing, canAct } = useFollowing();
@@ -109,15 +106,14 @@ function useTry(offer: Offer, askedMicros: Micros): ((event: MouseEvent) => void
   const [request, setRequest] = useState<{ readonly isByKeyboard: boolean }>();
   // The answer stays until the request has taken effect, so that one which came too soon can be repeated.
   useEffect(() => {
-    if (request !== undefined && isOutdated) returnToControls(offer, request.isByKeyboard);
+    if (request !== undefined && isOutdated) returnToControls(offer.moves[0]?.setting?.row.id, request.isByKeyboard);
   }, [request, isOutdated, offer]);
   if (!isFollowing)
     return ({ detail }) => {
-      tryOffer(session, offer, askedMicros);
-      returnToControls(offer, detail === 0);
+      tryOffer(session, offer);
+      returnToControls(offer.moves[0]?.setting?.row.id, detail === 0);
     };
-  if (!canAct || offer.from.atMicros < askedMicros || isOutdated || commands.length > LIVE_LIMITS.maxGestureCommands)
-    return undefined;
+  if (!canAct || isOutdated || commands.length > LIVE_LIMITS.maxGestureCommands) return undefined;
   return ({ detail }) => {
     session.getState().performAll(commands);
     setRequest({ isByKeyboard: detail === 0 });
@@ -125,12 +121,11 @@ function useTry(offer: Offer, askedMicros: Micros): ((event: MouseEvent) => void
 }
 
 /** After a click, no control takes the focus, because Space would then undo the fix instead of pausing. */
-function returnToControls({ moves }: Offer, isByKeyboard: boolean): void {
+export function returnToControls(rowId: string | undefined, isByKeyboard: boolean): void {
   closeWhy();
   // A card that was open beneath the answer would hide the fix's control, and the dare.
   discardCard();
   if (!isByKeyboard) return;
-  const rowId = moves[0]?.setting?.row.id;
   const find = (selector: string) => document.querySelector<HTMLElement>(selector);
   const focusControl = () => {
     const control = rowId === undefined ? null : find(`[data-fix="${rowId}"] :is(input, button)`);

@@ -1,34 +1,23 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import type { ShrunkRun } from '../../analysis/worker.ts';
-import { toPlaygroundRun } from '../../forks/playgroundRun.ts';
-import { listCaseSteps } from '../../narration/caseSteps.ts';
-import type { Answer } from '../../narration/why.ts';
-import { plainText, timeLink } from '../../narration/wording.ts';
-import { findMentions } from '../../scene/mentions.ts';
+import { timeLink } from '../../narration/wording.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { StageChoice } from '../../simulation/scenarios/linkFormat.ts';
 import type { Scenario, SideName } from '../../simulation/scenarios/types.ts';
-import { getLoadedPreset } from '../../state/catalogues.ts';
 import { isRound } from '../../state/gameRound.ts';
 import { closeWhy } from '../../state/sidePanel/sidePanel.ts';
-import type { AskedScore, WhyQuery } from '../../state/sidePanel/whyQuery.ts';
+import type { WhyQuery } from '../../state/sidePanel/whyQuery.ts';
 import { Button, CloseIcon, cx, IconButton, useEscape } from '../../ui/index.ts';
-import { getUsualParameters } from '../controls/playgroundMoves.ts';
-import { usePlayground } from '../controls/usePlayground.ts';
 import { requestAnalysis } from '../session/analysis/analysisClient.ts';
 import { askWhy } from '../session/askWhy.ts';
-import { highlightStore } from '../session/highlightStore.ts';
 import { SideSwitch } from '../session/parts/SideSwitch.tsx';
 import { getSideSession, isViolated } from '../session/sides.ts';
 import { useSession, useSessionStore } from '../session/useSession.ts';
 import type { SceneController } from '../stage/index.ts';
-import { findCaseQuestion } from './caseQuestion.ts';
+import { CaseAnswer, ScoreAnswer } from './PlaygroundAnswer.tsx';
 import { positionOverlay } from './positionOverlay.ts';
-import { describeActions, describeLead, listSteps } from './scoreSteps.ts';
+import { Steps } from './Steps.tsx';
 import { TimedText } from './TimedText.tsx';
-import { TraceButton } from './TraceButton.tsx';
-import { useWhatHelps } from './useWhatHelps.ts';
-import { WhatHelps } from './WhatHelps.tsx';
 import styles from './Why.module.css';
 import { WhyDiagnosis } from './WhyDiagnosis.tsx';
 import { WhyFailure } from './WhyFailure.tsx';
@@ -122,109 +111,6 @@ export function Why({ query, sceneController, place, onOpen }: WhyProps) {
         {hasFailed && <WhyFailure query={query} />}
       </div>
     </section>
-  );
-}
-
-type AnswerProps = { readonly query: WhyQuery; readonly isEmbedded: boolean };
-type ScoreAnswerProps = AnswerProps & { readonly score: AskedScore };
-
-/** The answer about a playground's status line, or about a meter. */
-function ScoreAnswer(props: ScoreAnswerProps) {
-  const { query, score } = props;
-  const { answer, isLoading, side } = query;
-  const session = useSessionStore();
-  const playground = usePlayground();
-  const search = useWhatHelps(score, query.askedMicros);
-  const [actions] = useState(() => {
-    const { opened } = session.getState();
-    const authored = getLoadedPreset(opened.preset)?.script;
-    return describeActions(
-      toPlaygroundRun(session, playground),
-      query.askedMicros,
-      getUsualParameters(opened),
-      authored,
-    );
-  });
-  const steps = listSteps(score, answer, playground.fixes);
-  const question = score.meter.kind === 'case' ? answer?.question : undefined;
-  const lead = describeLead(score, actions, steps);
-  return (
-    <>
-      {!isLoading && lead && (
-        <p className={styles.lead}>
-          <TimedText text={lead} />
-        </p>
-      )}
-      {isLoading && <p className={styles.case}>Looking for the reason …</p>}
-      {question && <h3 className={styles.case}>{question}</h3>}
-      {!isLoading && steps.length > 0 && <Steps steps={steps} side={side} question={question} subject={question} />}
-      <WhatHelps {...props} {...search} />
-    </>
-  );
-}
-
-/** The answer about a job, an event or a guarantee. It has offers if that is a case of a current harm. */
-function CaseAnswer({ answer, ...props }: AnswerProps & { readonly answer: Answer }) {
-  const session = useSessionStore();
-  const playground = usePlayground();
-  const { about, side } = props.query;
-  const [score] = useState(() => findCaseQuestion(session, playground, about, answer.invariantId));
-  return (
-    <>
-      <Steps steps={listCaseSteps(answer, playground.fixes)} side={side} subject={answer.question} />
-      {score && <CaseHelp {...props} score={score} />}
-    </>
-  );
-}
-
-function CaseHelp(props: ScoreAnswerProps) {
-  const search = useWhatHelps(props.score, props.query.askedMicros);
-  return <WhatHelps {...props} {...search} />;
-}
-
-type StepsProps = Pick<Answer, 'steps'> & {
-  readonly side: SideName;
-  /** It names the job that the steps follow. */
-  readonly question?: string | undefined;
-  /** The steps link to the trace of the job that this question names, or else of the only job that they name. */
-  readonly subject: string | undefined;
-};
-
-/** The answer's steps. The stage highlights what the selected step mentions, or else what `question` does. */
-function Steps({ steps, side, question, subject = '' }: StepsProps) {
-  const world = useSession((state) => state.world);
-  const inSteps = findMentions(steps.map(({ text }) => plainText(text)).join(' '), world);
-  const job = findMentions(subject, world).firstJob ?? (inSteps.jobCount === 1 ? inSteps.firstJob : undefined);
-  const [chosen, setChosen] = useState<string>();
-  const selected = steps.find(({ text }) => text === chosen)?.text;
-  const highlighted = selected ?? question;
-  useLayoutEffect(() => {
-    if (highlighted === undefined) return;
-    highlightStore.setState({ step: { text: plainText(highlighted), side } });
-    return () => highlightStore.setState({ step: undefined });
-  }, [highlighted, side]);
-  return (
-    <>
-      <ol className={styles.steps}>
-        {steps.map(({ text }, index) => (
-          <li key={text}>
-            <button
-              type="button"
-              className={styles.selectStep}
-              aria-label={`Highlight step ${index + 1} in the picture`}
-              aria-pressed={text === selected}
-              onClick={() => setChosen(text === selected ? undefined : text)}
-            />
-            <TimedText text={text} onSeek={() => setChosen(text)} />
-          </li>
-        ))}
-      </ol>
-      {job !== undefined && (
-        <div className={styles.next}>
-          <TraceButton job={job} side={side} />
-        </div>
-      )}
-    </>
   );
 }
 

@@ -1,11 +1,13 @@
 import { useEffect, useState } from 'react';
-import { findMissedSteps, type MissedSteps } from '../../dares/missedSteps.ts';
+import { findMissedSteps, findUndoneStep, type MissedStep, type MissedSteps } from '../../dares/missedSteps.ts';
 import type { Topic } from '../../forks/help/offers.ts';
 import { findWhatHelps, type Help } from '../../forks/help/whatHelps.ts';
 import { toPlaygroundRun } from '../../forks/playgroundRun.ts';
 import type { Task } from '../../forks/task.ts';
+import type { Session } from '../../playback/session.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import { listDareIds } from '../../state/viewLink.ts';
+import type { FixTrial } from '../../stories/story.ts';
 import { runInSlices } from '../../ui/runInSlices.ts';
 import { getUsualParameters } from '../controls/playgroundMoves.ts';
 import { usePlayground } from '../controls/usePlayground.ts';
@@ -21,6 +23,27 @@ export type HelpSearch = {
   readonly missedSteps?: MissedSteps | undefined;
 };
 
+function findOpenDare(session: Session) {
+  const { scenario, dareIndex: index } = session.getState();
+  const tracker = listDareIds(scenario).length > 0 ? dareTrackers.get(session) : undefined;
+  return tracker && index !== undefined ? { tracker, index } : undefined;
+}
+
+/** The dare's step that a fix from the start would undo. */
+export function useUndoneStep({ script }: FixTrial, nowMicros: Micros): MissedStep | undefined {
+  const session = useSessionStore();
+  const playground = usePlayground();
+  const [step, setStep] = useState<MissedStep>();
+  useEffect(() => {
+    const dare = findOpenDare(session);
+    return (
+      dare &&
+      runInSlices(findUndoneStep(toPlaygroundRun(session, playground), script, dare, nowMicros), SLICE_MS, setStep)
+    );
+  }, [session, playground, script, nowMicros]);
+  return step;
+}
+
 /** Runs the trials of one question between the frames. */
 export function useWhatHelps(topic: Topic, nowMicros: Micros): HelpSearch {
   const session = useSessionStore();
@@ -31,10 +54,9 @@ export function useWhatHelps(topic: Topic, nowMicros: Micros): HelpSearch {
     const run = toPlaygroundRun(session, playground);
     function* findOffers(): Task<HelpSearch> {
       const help = yield* findWhatHelps(run, { ...topic, nowMicros, usual: getUsualParameters(state.opened) });
-      const tracker = listDareIds(run.scenario).length > 0 ? dareTrackers.get(session) : undefined;
-      const index = session.getState().dareIndex;
-      if (!help || !tracker || index === undefined) return { isPending: false, help };
-      return { isPending: false, help, missedSteps: yield* findMissedSteps(run, help, { tracker, index }, nowMicros) };
+      const dare = findOpenDare(session);
+      if (!help || !dare) return { isPending: false, help };
+      return { isPending: false, help, missedSteps: yield* findMissedSteps(run, help, dare, nowMicros) };
     }
     return runInSlices(findOffers(), SLICE_MS, setSearch);
   }, [session, playground, topic, nowMicros]);

@@ -24,25 +24,19 @@ export type Trial = ForkPeriod & {
 
 export type TrialTimes = {
   readonly fromMicros: Micros;
-  /** The user's actions up to here stay. */
-  readonly nowMicros: Micros;
   /** In ascending order. The last is the trial's end. */
   readonly sampleMicros: readonly Micros[];
 };
 
 /** The run, edited as *Try it* will edit it. */
-export function withMoves(
-  run: PlaygroundRun,
-  moves: readonly Move[],
-  { fromMicros, nowMicros }: Omit<TrialTimes, 'sampleMicros'>,
-): PlaygroundRun {
+export function withMoves(run: PlaygroundRun, moves: readonly Move[], fromMicros: Micros): PlaygroundRun {
   const { parameters } = run.history.peek(fromMicros).view;
   const commands = withLogReplayEnded(
     moves.flatMap((move) => move.commands),
     run.world,
     parameters,
   );
-  return { ...run, ...withActions(run, fromMicros + 1, commands, nowMicros) };
+  return { ...run, ...withActions(run, fromMicros + 1, commands) };
 }
 
 /** Undefined if the fork throws, or reaches its event limit. */
@@ -50,7 +44,7 @@ export function* playTrial(run: PlaygroundRun, moves: readonly Move[], times: Tr
   const { world, playground } = run;
   const { fromMicros, sampleMicros } = times;
   try {
-    const { scenario } = withMoves(run, moves, times);
+    const { scenario } = withMoves(run, moves, fromMicros);
     const script = toKernelScript(scenario, world).filter(({ atMicros }) => atMicros > fromMicros);
     const fork = createFork(run, fromMicros, script, MAX_TRIAL_EVENTS);
     const samples: TrialSample[] = [];

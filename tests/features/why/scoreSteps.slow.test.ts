@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { describeActions, listSteps } from '../../../src/features/why/scoreSteps.ts';
+import { listSteps } from '../../../src/features/why/scoreSteps.ts';
 import { groupWaits } from '../../../src/narration/waits.ts';
-import { splitTimeLinks } from '../../../src/narration/wording.ts';
-import { getRun, openLink } from '../../forks/support.ts';
+import { openLink } from '../../forks/support.ts';
 import { openPlayground, type PlaygroundDriver, SETUP_IDS } from '../../support/playground/driver.ts';
 import links from './stepLinks.json' with { type: 'json' };
 import { listWaits, readSteps } from './support.ts';
@@ -127,37 +126,11 @@ describe('a fault', () => {
   });
 });
 
-describe('the lead', () => {
-  const killBalancer = () => openPlayground('sandbox-uneven').perform({ do: 'crash', target: 'dispatcher' }).wait(3);
-
-  it('is empty if the steps tell every action', () => {
-    expect(readSteps(killBalancer())).toMatchObject({ lead: '', text: expect.stringMatching(/crashed at 7 s/) });
-  });
-
-  it('names all actions if the steps leave one out', () => {
-    const { lead, text } = readSteps(killBalancer().slide('load', 1).wait(3));
-    expect(text).not.toMatch(/at 10 s/);
-    expect(lead).toMatch(/^You killed the load balancer at 7 s and set “Load” to 1 job\S* at 10 s\.$/);
-  });
-
-  it('doesn’t blame the user for a scenario’s own script', () => {
-    expect(readSteps(openLink('#/play?s=be-the-dispatcher&t=10000')).lead).toMatch(
-      /^Right now, worker 3 is \d+× slower/,
-    );
-    expect(readSteps(openLink('#/play?s=rebalance-loop&t=40000')).lead).not.toMatch(/You/);
-  });
-
-  it('names the faults in force after many actions', () => {
-    expect(readSteps(openLink(links.autoscaler)).lead).toMatch(/^Right now, worker 1 is 4× slower and “Load” is 6/);
-  });
-});
-
 it.each(SETUP_IDS)('explains no ordinary wait while %s is healthy', (id) => {
   const player = openPlayground(id, 5);
   for (let count = 0; count < 3; count++)
     expect(readSteps(player.wait(0.7))).toMatchObject({
       question: { isHarm: false, asked: undefined, meter: { kind: 'faults' } },
-      lead: '',
       texts: [],
     });
 });
@@ -187,15 +160,6 @@ it('explains Raft’s term by the latest election if no candidate is cut off', (
   );
   expect(question.about).toBeUndefined();
   expect(text).toMatch(/crashed.*timed out/);
-});
-
-it('names a repeated action once, with each of its times', () => {
-  const kill = { do: 'crash', target: 'leader' };
-  const player = openPlayground('sandbox-raft').wait(5).perform(kill).wait(10).perform(kill).wait(2);
-  const { parameters } = player.state.scenario;
-  const actions = describeActions(getRun(player), player.state.viewMicros, parameters);
-  expect(actions.match(/leader/g)).toHaveLength(1);
-  expect(splitTimeLinks(actions).filter(({ atMicros }) => atMicros !== undefined)).toHaveLength(2);
 });
 
 it('shows a step’s background after its text', () => {

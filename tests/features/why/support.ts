@@ -1,27 +1,23 @@
 import { recordRunCached } from '../../../src/analysis/recordRunCached.ts';
 import { readQuestion } from '../../../src/features/session/score/scoreQuestion.ts';
-import { describeActions, describeLead, listSteps } from '../../../src/features/why/scoreSteps.ts';
+import { listSteps } from '../../../src/features/why/scoreSteps.ts';
 import { RunHistory } from '../../../src/narration/runHistory.ts';
 import type { MeterQuestion, Wait } from '../../../src/narration/waits.ts';
 import { plainText } from '../../../src/narration/wording.ts';
 import { microsToMs } from '../../../src/simulation/kernel/time.ts';
 import { getExplanations } from '../../../src/worlds/registry/explanations.ts';
-import { getRun, readCounterfactual } from '../../forks/support.ts';
-import { getPlaygroundPreset, type PlaygroundDriver } from '../../support/playground/driver.ts';
+import { readCounterfactual } from '../../forks/support.ts';
+import type { PlaygroundDriver } from '../../support/playground/driver.ts';
 
-/** The lead and the steps as the page shows them, at an outcome's meter or else at the status line. */
+/** The steps as the page shows them, at an outcome's meter or else at the status line. */
 export function readSteps(player: PlaygroundDriver, outcomeId?: string) {
-  const { session, playground, state } = player;
+  const { session, playground } = player;
   const outcome = playground.outcomes.find(({ id }) => id === outcomeId);
   const counterfactual = readCounterfactual(player);
   const question = readQuestion(session, playground, outcome, counterfactual?.end ? undefined : counterfactual);
-  const { parameters, script } = getPlaygroundPreset(state.scenario.preset!);
   const steps = listSteps(question, player.askWhy(undefined, outcome), playground.fixes);
-  const lead = plainText(
-    describeLead(question, describeActions(getRun(player), state.viewMicros, parameters, script), steps),
-  );
   const texts = steps.map(({ text }) => plainText(text));
-  return { question, lead, texts, text: texts.join(' ') };
+  return { question, texts, text: texts.join(' ') };
 }
 
 /** What each unfinished job waits for, as its world classifies it for a question. */

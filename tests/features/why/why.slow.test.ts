@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { WORLD_IDS, type WorldId } from '../../../src/worlds/registry/ids.ts';
+import { askStory } from '../../forks/support.ts';
 import { openPlayground, type PlaygroundDriver } from '../../support/playground/driver.ts';
 import { listWaits, readSteps } from './support.ts';
 
@@ -60,8 +61,7 @@ it('names what the user did to the network, while a client retries on another se
     .flip('check-quorum');
   for (let seconds = 0; seconds < 20; seconds++)
     if (/A client has had to wait/.test(player.wait(1).status)) {
-      const { lead, text } = readSteps(player);
-      expect(`${lead} ${text}`).toMatch(/network split|partition/);
+      expect(`${askStory(player).headline} ${readSteps(player).text}`).toMatch(/network split|partition|cutting off/i);
     }
   expect.hasAssertions();
 });

@@ -3,7 +3,7 @@ import { explain } from '../../../../src/analysis/explain.ts';
 import { toPlayground } from '../../../../src/playback/playground.ts';
 import { createSession } from '../../../../src/playback/session.ts';
 import { getWorld } from '../../../../src/worlds/registry/worlds.ts';
-import { askWhatHelps, readScore } from '../../../forks/support.ts';
+import { askStory, askWhatHelps, readScore } from '../../../forks/support.ts';
 import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../../../support/playground/driver.ts';
 import { checkStatus } from '../../../support/playground/statusOracle.ts';
 
@@ -19,8 +19,7 @@ it.each(MOMENTS)('a kill right after the choice of the outbox at %d s harms only
 
 it('offers the outbox first after a dual write', () => {
   const player = openPlayground('sandbox-outbox').pressAndWait('kill-web-app').wait(1);
-  expect(askWhatHelps(player).help!.groups[0]!.kind).toBe('hindsight');
-  expect(askWhatHelps(player).offers[0]!.moves).toMatchObject([{ setting: { option: { id: 'outbox' } } }]);
+  expect(askStory(player).cures[0]!.trial!.script[0]).toMatchObject({ parameter: 'publishing', value: 'outbox' });
 });
 
 it('names a stopped relay, and does not charge its duplicate to the restart', () => {

@@ -1,0 +1,92 @@
+import { useState } from 'react';
+import { listCaseSteps } from '../../narration/caseSteps.ts';
+import type { Answer } from '../../narration/why.ts';
+import type { AskedScore, WhyQuery } from '../../state/sidePanel/whyQuery.ts';
+import type { Story } from '../../stories/story.ts';
+import { cutRun } from '../../stories/storyRequest.ts';
+import { usePlayground } from '../controls/usePlayground.ts';
+import { useStory } from '../session/analysis/useStory.ts';
+import { useSessionStore } from '../session/useSession.ts';
+import { findCaseQuestion } from './caseQuestion.ts';
+import { RunSoFar } from './RunSoFar.tsx';
+import { Steps } from './Steps.tsx';
+import { listSteps } from './scoreSteps.ts';
+import { useWhatHelps } from './useWhatHelps.ts';
+import { WatchButton } from './WatchButton.tsx';
+import { WhatHelps } from './WhatHelps.tsx';
+import styles from './Why.module.css';
+
+/** The forecast waits for the story, so that its buttons don't move away under a finger. */
+const DRAFTING = 'Replaying the run to compare …';
+
+type AnswerProps = { readonly query: WhyQuery; readonly isEmbedded: boolean };
+type ScoreAnswerProps = AnswerProps & { readonly score: AskedScore };
+
+/** The answer about a playground's status line, or about a meter. It leads with the story of the run so far. */
+export function ScoreAnswer(props: ScoreAnswerProps) {
+  const { query, score } = props;
+  const { answer, isLoading, side, scenario, askedMicros } = query;
+  const playground = usePlayground();
+  const search = useWhatHelps(score, askedMicros);
+  const [request] = useState(() => ({ ...cutRun(scenario, askedMicros), outcomeId: score.asked?.id }));
+  const draft = useStory(request);
+  const isOtherMeter = score.meterId !== undefined && score.meterId !== draft.story?.outcomeId;
+  const story = draft.story?.kind === 'calm' || isOtherMeter ? undefined : draft.story;
+  const traced = listSteps(score, answer, playground.fixes);
+  // The trace explains what goes on now. Trouble that is over, or that never came, has only the story's steps.
+  const isPast = traced.length === 0 && story !== undefined;
+  const steps = isPast ? story.steps : traced;
+  const question = isPast ? story.question : score.meter.kind === 'case' ? answer?.question : undefined;
+  const isDrafting = !draft.story && !draft.hasFailed;
+  const lead = [story?.headline, story?.detail, story?.fix, score.fixNote?.text].filter(Boolean).join(' ');
+  return (
+    <>
+      <div className={styles.lead} aria-live="polite" data-lead="">
+        {isDrafting ? <p className={styles.case}>{DRAFTING}</p> : lead && <p>{lead}</p>}
+      </div>
+      {isLoading && <p className={styles.case}>Looking for the reason …</p>}
+      {question && !isPast && <h3 className={styles.case}>{question}</h3>}
+      {!isLoading && steps.length > 0 && (
+        <Steps steps={steps} side={side} question={isPast ? undefined : question} subject={question}>
+          <WatchButton request={request} title={score.fact} question={question} steps={steps} />
+        </Steps>
+      )}
+      {story && <RunSoFar story={story} askedMicros={askedMicros} />}
+      {!isDrafting && <WhatHelps {...props} {...search} pastFixIds={findPastFixIds(story)} />}
+    </>
+  );
+}
+
+/** The answer about a job, an event or a guarantee. It has offers if that is a case of a current harm. */
+export function CaseAnswer({ answer, ...props }: AnswerProps & { readonly answer: Answer }) {
+  const session = useSessionStore();
+  const playground = usePlayground();
+  const { about, side, scenario, knownMicros } = props.query;
+  const [score] = useState(() => findCaseQuestion(session, playground, about, answer.invariantId));
+  const [request] = useState(() => ({ ...cutRun(scenario, knownMicros), outcomeId: score?.asked?.id }));
+  const steps = listCaseSteps(answer, playground.fixes);
+  return (
+    <>
+      <Steps steps={steps} side={side} subject={answer.question}>
+        <WatchButton request={request} title={answer.question} question={undefined} steps={steps} />
+      </Steps>
+      {score && <CaseHelp {...props} score={score} />}
+    </>
+  );
+}
+
+function CaseHelp(props: ScoreAnswerProps) {
+  const { score, query } = props;
+  const search = useWhatHelps(score, query.askedMicros);
+  const [request] = useState(() => ({ ...cutRun(query.scenario, query.askedMicros), outcomeId: score.asked?.id }));
+  const { story, hasFailed } = useStory(request);
+  if (!story && !hasFailed) return <p className={styles.case}>{DRAFTING}</p>;
+  return (
+    <>
+      {story && story.outcomeId === score.asked?.id && <RunSoFar story={story} askedMicros={query.askedMicros} />}
+      <WhatHelps {...props} {...search} pastFixIds={findPastFixIds(story)} />
+    </>
+  );
+}
+
+const findPastFixIds = (story: Story | undefined) => story?.comparison.bars.find(({ trial }) => trial)?.trial?.fixIds;

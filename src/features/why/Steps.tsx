@@ -1,0 +1,57 @@
+import { type ReactNode, useLayoutEffect, useState } from 'react';
+import { plainText } from '../../narration/wording.ts';
+import { findMentions } from '../../scene/mentions.ts';
+import type { SideName } from '../../simulation/scenarios/types.ts';
+import { highlightStore } from '../session/highlightStore.ts';
+import { useSession } from '../session/useSession.ts';
+import { TimedText } from './TimedText.tsx';
+import { TraceButton } from './TraceButton.tsx';
+import styles from './Why.module.css';
+
+type StepsProps = {
+  readonly steps: readonly { readonly text: string }[];
+  /** Further buttons about the steps. */
+  readonly children?: ReactNode;
+  readonly side: SideName;
+  /** It names the job that the steps follow. */
+  readonly question?: string | undefined;
+  /** The steps link to the trace of the job that this question names, or else of the only job that they name. */
+  readonly subject: string | undefined;
+};
+
+/** The answer's steps. The stage highlights what the selected step mentions, or else what `question` does. */
+export function Steps({ steps, side, question, subject = '', children }: StepsProps) {
+  const world = useSession((state) => state.world);
+  const inSteps = findMentions(steps.map(({ text }) => plainText(text)).join(' '), world);
+  const job = findMentions(subject, world).firstJob ?? (inSteps.jobCount === 1 ? inSteps.firstJob : undefined);
+  const [chosen, setChosen] = useState<string>();
+  const selected = steps.find(({ text }) => text === chosen)?.text;
+  const highlighted = selected ?? question;
+  useLayoutEffect(() => {
+    if (highlighted === undefined) return;
+    highlightStore.setState({ step: { text: plainText(highlighted), side } });
+    return () => highlightStore.setState({ step: undefined });
+  }, [highlighted, side]);
+  return (
+    <>
+      <ol className={styles.steps}>
+        {steps.map(({ text }, index) => (
+          <li key={text}>
+            <button
+              type="button"
+              className={styles.selectStep}
+              aria-label={`Highlight step ${index + 1} in the picture`}
+              aria-pressed={text === selected}
+              onClick={() => setChosen(text === selected ? undefined : text)}
+            />
+            <TimedText text={text} onSeek={() => setChosen(text)} />
+          </li>
+        ))}
+      </ol>
+      <div className={styles.next}>
+        {children}
+        {job !== undefined && <TraceButton job={job} side={side} />}
+      </div>
+    </>
+  );
+}

@@ -1,12 +1,13 @@
 import { explain } from '../../src/analysis/explain.ts';
 import { readQuestion } from '../../src/features/session/score/scoreQuestion.ts';
-import { describeActions, describeLead, listSteps } from '../../src/features/why/scoreSteps.ts';
+import { listSteps } from '../../src/features/why/scoreSteps.ts';
 import { findWhatHelps } from '../../src/forks/help/whatHelps.ts';
 import { toPlaygroundRun } from '../../src/forks/playgroundRun.ts';
 import { complete } from '../../src/forks/task.ts';
-import { plainText } from '../../src/narration/wording.ts';
 import { microsToMs } from '../../src/simulation/kernel/time.ts';
 import { linkTo } from '../../src/simulation/scenarios/linkPacking.ts';
+import { draftStory } from '../../src/stories/draftStory.ts';
+import { cutRun } from '../../src/stories/storyRequest.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { toLines } from './forkAnswers.ts';
 import type { PlaygroundCase } from './playgroundCases.ts';
@@ -27,12 +28,12 @@ export function probePlayground({ session, playground, status }: PlaygroundCase)
   const run = toPlaygroundRun(session, playground);
   const help = complete(findWhatHelps(run, { ...question, nowMicros: viewMicros, usual: opened.parameters }));
   const steps = listSteps(question, answer);
-  const lead = describeLead(question, describeActions(run, viewMicros, opened.parameters), steps);
+  const { headline, detail, fix } = draftStory({ ...cutRun(scenario, viewMicros), outcomeId: question.asked?.id });
   return {
     link: linkTo(scenario, { viewMs: microsToMs(viewMicros) }, catalogue)!,
     status,
     answer: [
-      ...(lead ? [plainText(lead)] : []),
+      [headline, detail, fix].filter(Boolean).join(' '),
       ...describeAnswer(answer && { ...answer, steps }).answer,
       ...toLines(help, world),
     ],

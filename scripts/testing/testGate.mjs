@@ -51,6 +51,7 @@ const JOURNEYS = [
   'embed',
   'firstLoad',
   'firstMinute',
+  'story',
   'phone',
   'frontPage',
   'goalsAndChoices',

@@ -39,7 +39,6 @@ const ask = (asked: Outcome | undefined, untouched: Values, topic: Partial<Topic
   asked,
   state: undefined,
   isHarm: true,
-  isConfounded: false,
   ...topic,
 });
 const offer = (made: Move, values: Values, baseline: Baseline) =>
@@ -198,11 +197,7 @@ it.each<[string, object | undefined, object, boolean]>([
 
 it('gives a backlog’s forecast with and without the move', () => {
   const tried = offer(move('capacity', { slider: { label: 'Workers' } }), { backlog: 5 }, QUEUEING);
-  const { gain } = describeOffer(
-    tried,
-    { kind: 'ahead', untouched: QUEUEING.untouched, offers: [tried] },
-    'leader-election',
-  );
+  const { gain } = describeOffer(tried, 'leader-election');
   expect(gain!.match(/\d+/g)).toEqual(['5', '80']);
 });
 
@@ -222,11 +217,7 @@ describe('an offer’s cost', () => {
     ['is the added capacity', WORKERS, {}, /more workers/],
   ])('%s', (_, made, values, expected) => {
     const tried = offer(made, values, LOSING);
-    const { cost } = describeOffer(
-      tried,
-      { kind: 'ahead', untouched: LOSING.untouched, offers: [tried] },
-      'leader-election',
-    );
+    const { cost } = describeOffer(tried, 'leader-election');
     expect(cost).toEqual(expected && expect.stringMatching(expected));
   });
 });

@@ -30,8 +30,7 @@ describe.each(SETUP_IDS)('in %s', (preset) => {
     expect(fixes).not.toEqual([]);
     for (const move of fixes) {
       const offer = { moves: [move], effect: {}, endsState: true } as unknown as Offer;
-      const group = { kind: 'ahead', untouched: offer, offers: [offer] } as const;
-      expect(describeOffer(offer, group, world.id).cost, move.name).toBeTruthy();
+      expect(describeOffer(offer, world.id).cost, move.name).toBeTruthy();
     }
   });
 

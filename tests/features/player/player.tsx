@@ -16,6 +16,7 @@ import { tabRuns } from '../../../src/state/playgroundTabs.ts';
 import buttonStyles from '../../../src/ui/Button.module.css';
 import { getWorld } from '../../../src/worlds/registry/worlds.ts';
 import { mockElementSize } from '../../support/elementSize.ts';
+import { useInlineStoryWorker } from '../../support/storyWorker.ts';
 
 let session: Session;
 
@@ -50,6 +51,7 @@ export function setUpPlayer(): void {
         },
       };
     });
+    useInlineStoryWorker();
     vi.spyOn(Date, 'now').mockReturnValue(Date.now());
     vi.stubGlobal('requestAnimationFrame', (callback: FrameRequestCallback) => setTimeout(callback, 16, 0));
     vi.stubGlobal('cancelAnimationFrame', clearTimeout);

@@ -1,0 +1,118 @@
+import type { Page } from 'playwright';
+import {
+  button,
+  expect,
+  expectAbsent,
+  expectInView,
+  findAccessibilityViolations,
+  getHorizontalOverflow,
+  getPositionMicros,
+  LAPTOP,
+  PHONE,
+  test,
+  waitForPlayer,
+} from '../../support/journey.ts';
+import { SHARED_LINKS } from '../../support/sharedLinks.ts';
+
+const STORY = SHARED_LINKS['two-workers'].replace('#/play', '#/story');
+
+const headline = (page: Page) => page.getByRole('heading', { name: /89.timeouts/ });
+const screen = (page: Page, name: string) => page.locator(`[data-story="${name}"]`);
+const steps = (page: Page) => screen(page, 'steps').locator('ol > li');
+const takeOver = (page: Page) => page.getByRole('link', { name: 'Take over' });
+
+async function pressUntilComparison(page: Page): Promise<void> {
+  for (let count = 0; count < 6; count++) await page.keyboard.press('PageDown');
+  await screen(page, 'comparison').waitFor();
+}
+
+test.for([LAPTOP, PHONE])(
+  'a story has a summary, steps and a comparison, with Back and a reload',
+  async (device, { open }) => {
+    const { page } = await open(STORY, device);
+    await expectInView(headline(page));
+    await expectInView(takeOver(page));
+    expect(await findAccessibilityViolations(page)).toEqual([]);
+
+    await button(page, 'Watch it').click();
+    await steps(page).first().waitFor();
+    const firstCount = await steps(page).count();
+    await page.keyboard.press('PageDown');
+    await expect.poll(() => steps(page).count()).toBeGreaterThan(firstCount);
+    const secondCount = await steps(page).count();
+    await page.reload();
+    await expect.poll(() => steps(page).count(), { timeout: 30_000 }).toBe(secondCount);
+    await page.goBack();
+    await expect.poll(() => steps(page).count()).toBe(firstCount);
+    expect(await findAccessibilityViolations(page)).toEqual([]);
+
+    await pressUntilComparison(page);
+    expect(await page.locator('[data-bar] b').allInnerTexts()).toEqual(['89', '0', '89', '10', '62']);
+    await page.getByText(/^Everything that was done/).click();
+    expect(await page.locator('details li').count()).toBe(2);
+    expect(await getHorizontalOverflow(page)).toBe(0);
+    expect(await findAccessibilityViolations(page)).toEqual([]);
+
+    await takeOver(page).click();
+    await waitForPlayer(page);
+    await expect.poll(() => getPositionMicros(page)).toBe(44_000_000);
+    await page.goBack();
+    await screen(page, 'comparison').waitFor();
+  },
+);
+
+test('a term opens its definition, and Try it plays the run with the fix', async ({ open }) => {
+  const { page } = await open(STORY, LAPTOP);
+  await page.getByRole('button', { name: 'Retry budget' }).press('Enter');
+  await page.getByRole('dialog', { name: 'Retry budgets' }).waitFor();
+  await page.keyboard.press('Escape');
+  await screen(page, 'summary').waitFor();
+
+  await pressUntilComparison(page);
+  await page
+    .locator('[data-bar="cure"]')
+    .getByRole('link', { name: /^Troubleshoot/ })
+    .first()
+    .waitFor();
+  await page.getByRole('link', { name: 'Try it' }).first().click();
+  await waitForPlayer(page);
+  expect(await page.getByRole('switch', { name: /Autoscaling/ }).isChecked()).toBe(true);
+  await button(page, 'Pause').waitFor();
+});
+
+test('an embedded story leaves its page’s history alone', async ({ open }) => {
+  const { page } = await open(`${STORY}&ui=stage`, { viewport: { width: 700, height: 430 } });
+  await expectInView(headline(page));
+  const length = await page.evaluate(() => history.length);
+  await pressUntilComparison(page);
+  expect(await page.evaluate(() => history.length)).toBe(length);
+  await expectAbsent(button(page, 'Lockstep'));
+  expect(await takeOver(page).getAttribute('target')).toBe('_blank');
+  expect(await takeOver(page).getAttribute('href')).not.toContain('ui=');
+});
+
+test.for([
+  ['has no story', '#/story?s=naive', /#\/play\?s=naive/],
+  ['is damaged', '#/story?s=sandbox-raft&do=nonsense', /#\/play\?/],
+] as const)('a link that %s goes on to the player', async ([, link, address], { open }) => {
+  const { page } = await open(link, LAPTOP);
+  await page.waitForURL(address);
+  await expectAbsent(page.locator('[data-story]'));
+});
+
+test('on a phone, Why? explains trouble that is over, and plays its steps beside the picture', async ({ open }) => {
+  const { page } = await open(SHARED_LINKS['claim-timeout'], PHONE);
+  await button(page, 'Why\\?').tap();
+  await page
+    .locator('[data-lead]')
+    .getByText(/orphaned job/)
+    .waitFor();
+  await button(page, 'Watch the steps').tap();
+  const dialog = page.getByRole('dialog');
+  await expectInView(dialog.locator('[data-story] svg').first());
+  await expectInView(dialog.locator('[aria-current]').first());
+  for (let count = 0; count < 5; count++) await page.keyboard.press('PageDown');
+  await button(page, 'Done').tap();
+  await expectAbsent(dialog);
+  await page.locator('[data-why]').waitFor();
+});

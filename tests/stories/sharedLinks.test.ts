@@ -1,0 +1,152 @@
+import { describe, expect, it } from 'vitest';
+import { openReplays, tellStory } from '../../src/stories/draftStory.ts';
+import { investigate } from '../../src/stories/findings.ts';
+import type { Replay } from '../../src/stories/replays.ts';
+import { SHARED_LINKS } from '../support/sharedLinks.ts';
+import { requestLink } from './support.ts';
+
+/** A story's findings as plain values. An action goes by its last command's verb or parameter. */
+function find(link: string) {
+  const replays = openReplays(requestLink(link));
+  const findings = investigate(replays) as any;
+  const getAmount = (replay: Replay) => replays.measure(findings.outcome, replay).amount;
+  const name = ({ entries }: any) => entries.at(-1).parameter ?? entries.at(-1).do;
+  const toFix = ({ verdict, replay, evidence, cost, move, action }: any) => ({
+    id: (action ?? move.setting)?.option?.id,
+    row: (action ?? move.setting)?.row?.label,
+    verdict,
+    amount: getAmount(replay),
+    evidence: evidence && [evidence.outcome.id, Math.round(evidence.amount), Math.round(evidence.other)],
+    cost: cost && [cost.outcome.id, cost.amount, cost.other],
+  });
+  return {
+    kind: findings.kind,
+    outcome: findings.outcome.id,
+    amount: getAmount(replays.actual),
+    claim: findings.cause?.kind,
+    causes: findings.cause?.actions.map(name),
+    rest: findings.cause?.replay && getAmount(findings.cause.replay),
+    shares: Object.fromEntries(
+      findings.shares?.map((share: any) => [name(share.action), getAmount(share.replay)]) ?? [],
+    ),
+    others: Object.fromEntries(findings.otherHarms.map(({ outcome, amount }: any) => [outcome.id, amount])),
+    attempt: findings.attempts?.map(toFix)[0],
+    cures: findings.cures?.map(toFix),
+    falseCure: findings.falseCure && toFix(findings.falseCure),
+    continues: findings.continues,
+    story: tellStory(replays, findings),
+  };
+}
+
+// What each story must hold is model-labelled, from replays.
+it.each<[keyof typeof SHARED_LINKS, object]>([
+  [
+    'claim-timeout',
+    { outcome: 'forgotten', causes: ['crash'], attempt: { verdict: 'cleared', evidence: ['forgotten', 0, 1] } },
+  ],
+  ['breaker', { amount: 14, attempt: { verdict: 'reduced', amount: 27 }, continues: true }],
+  ['slow-consumer', { outcome: 'lag', amount: 13, claim: 'raised', causes: ['slow'], rest: 7 }],
+  [
+    'backoff-postpones',
+    {
+      amount: 10,
+      cures: [],
+      falseCure: { id: 'backoff', verdict: 'postponed', amount: 5, evidence: ['completions', 44, 48] },
+    },
+  ],
+  [
+    'late-autoscaling',
+    {
+      attempt: {
+        verdict: 'cleared',
+        evidence: ['oldestWaitMs', expect.closeTo(1_000, -2), expect.closeTo(18_700, -2)],
+      },
+    },
+  ],
+  ['late-session', { amount: 2, attempt: { verdict: 'late', amount: 2 } }],
+  ['two-workers', { amount: 89, claim: 'caused', causes: ['workers'], attempt: { verdict: 'unclear', amount: 89 } }],
+  ['lossy-election', { outcome: 'jobsDoneTwice', amount: 18, others: { openJobs: 49 } }],
+  ['outbox', { outcome: 'forgotten', amount: 1, causes: ['crash'], cures: [{ id: 'outbox', amount: 0 }] }],
+  ['many-workers', { outcome: 'gaveUp', amount: 17, causes: ['crash', 'slow'], others: { lost: 11 } }],
+  ['many-raft-faults', { outcome: 'operationsUnknown', amount: 70, shares: { messageLossProbability: 37 } }],
+  ['frozen-worker', { amount: 15, causes: ['pause'] }],
+])('tells %s rightly', (name, expected) => {
+  const found = find(SHARED_LINKS[name]);
+  expect(found).toMatchObject(expected);
+  const times = found.story.steps.map(({ atMicros }) => atMicros);
+  expect(times).toEqual(times.toSorted((a, b) => a - b));
+});
+
+it('blames several faults if no single one explains the harm', () => {
+  expect(find(SHARED_LINKS['many-raft-faults']).causes.length).toBeGreaterThan(1);
+});
+
+it('doesn’t call a fix a postponement if the harm never returns', () => {
+  expect(find(SHARED_LINKS['late-session']).cures[0]).toMatchObject({ row: 'Delivery', verdict: 'prevented' });
+  expect(find(SHARED_LINKS['late-session']).story.comparison.bars).toContainEqual(
+    expect.objectContaining({ kind: 'cure', label: expect.stringContaining('session') }),
+  );
+});
+
+const play = (setup: string, actions: string, seconds: number) =>
+  find(`#/play?s=sandbox-${setup}&r=7&do=${actions}&t=${seconds * 1_000}&e=7`);
+
+describe('the cause', () => {
+  it('is not the latest action', () => {
+    expect(play('uneven', 'pause:worker-4@9000,set:arrivalRatePerSecond=2@20000', 35).causes).toEqual(['pause']);
+  });
+
+  it('is both faults if either is enough', () => {
+    const found = play('outbox', 'crash:worker@9000,set:processingMs=6000@9001', 55);
+    expect(found).toMatchObject({ causes: ['crash', 'processingMs'] });
+  });
+
+  it('is both faults if the harm needs both', () => {
+    const actions = 'set:retryStrategy=none@8000,set:failureProbability=0.45@12000,set:failureProbability=0.4@20000';
+    expect(play('retries', actions, 36)).toMatchObject({
+      claim: 'caused',
+      causes: ['retryStrategy', 'failureProbability'],
+    });
+  });
+
+  it.each([
+    ['slow-worker', 'uneven', 'slow:worker-3;2@9000,slow:worker-3;5@9100,slow:worker-3;8@9200'],
+    ['partition', 'leader', 'partition:coordinator-1|rest@9000,partition:coordinator-1+coordinator-2|rest@9100'],
+  ])('counts a drag of the %s slider as one action', (_, setup, actions) => {
+    expect(play(setup, actions, 30).story.actions).toHaveLength(1);
+  });
+
+  it('is nobody’s if the setup has the harm anyway', () => {
+    expect(find('#/play?s=sandbox-counter&set=apps:2&t=30000&e=7')).toMatchObject({ claim: 'setup', causes: [] });
+  });
+});
+
+it('is about the overload, and not about the rejections of its fix', () => {
+  const found = play('overload', 'set:arrivalRatePerSecond=8@8000,set:openJobsLimit=8@14000', 50);
+  expect(found).toMatchObject({
+    outcome: 'gaveUp',
+    attempt: { verdict: 'reduced', cost: ['turnedAway', expect.any(Number), 0] },
+  });
+});
+
+it('credits a fix that came before the fault', () => {
+  const found = play('database', 'set:claiming=skipLocked@9000,set:apps=3@12000', 40);
+  expect(found).toMatchObject({ kind: 'prevention', outcome: 'duplicates', amount: 0, causes: ['apps'] });
+});
+
+it.each([
+  ['survival', 'crash:server-1@900'],
+  ['calm', 'set:preVote=true@900'],
+])('tells a run without a harm as %s', (kind, actions) => {
+  const { story } = play('raft', actions, 2);
+  expect(story.kind).toBe(kind);
+  expect(story.steps.some((step) => step.kind === 'survival')).toBe(kind === 'survival');
+});
+
+it.each([
+  ['at the link’s moment', '&t=30000', 30e6],
+  ['20 s after the last action if the link has no moment', '', 29e6],
+  ['20 s after the last action if the moment is earlier', '&t=8000', 29e6],
+])('ends %s', (_, key, endMicros) => {
+  expect(requestLink(`#/play?s=sandbox-uneven&do=pause:worker-4@9000${key}&e=7`).endMicros).toBe(endMicros);
+});

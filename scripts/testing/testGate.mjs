@@ -102,6 +102,7 @@ const FEATURES = [
   'tests/features/views/violationWindow.',
   'tests/features/why/decidingSettings.',
   'tests/forks/tradeOffs.',
+  'tests/stories/sharedLinks.',
   'tests/grader/endlessLoops.',
   'tests/log-parser/errorAnswers.',
   'tests/programs/raftReplies.',

@@ -8,10 +8,10 @@ import { requestLink } from './support.ts';
 /** A story's findings as plain values. An action goes by its last command's verb or parameter. */
 function find(link: string) {
   const replays = openReplays(requestLink(link));
-  const findings = investigate(replays) as any;
+  const findings = investigate(replays);
   const getAmount = (replay: Replay) => replays.measure(findings.outcome, replay).amount;
-  const name = ({ entries }: any) => entries.at(-1).parameter ?? entries.at(-1).do;
-  const toFix = ({ verdict, replay, evidence, cost, move, action }: any) => ({
+  const name = ({ entries }) => entries.at(-1).parameter ?? entries.at(-1).do;
+  const toFix = ({ verdict, replay, evidence, cost, move, action }) => ({
     id: (action ?? move.setting)?.option?.id,
     row: (action ?? move.setting)?.row?.label,
     verdict,
@@ -27,9 +27,9 @@ function find(link: string) {
     causes: findings.cause?.actions.map(name),
     rest: findings.cause?.replay && getAmount(findings.cause.replay),
     shares: Object.fromEntries(
-      findings.shares?.map((share: any) => [name(share.action), getAmount(share.replay)]) ?? [],
+      findings.shares?.map((share) => [name(share.action), getAmount(share.replay)]) ?? [],
     ),
-    others: Object.fromEntries(findings.otherHarms.map(({ outcome, amount }: any) => [outcome.id, amount])),
+    others: Object.fromEntries(findings.otherHarms.map(({ outcome, amount }) => [outcome.id, amount])),
     attempt: findings.attempts?.map(toFix)[0],
     cures: findings.cures?.map(toFix),
     falseCure: findings.falseCure && toFix(findings.falseCure),

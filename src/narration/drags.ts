@@ -3,7 +3,7 @@ import type { KernelEntry, Micros, Parameters, TraceEntry } from '../simulation/
 import { listLinkedTimes } from './wording.ts';
 
 /** In viewing time, as for a gesture. */
-const SAME_DRAG_MS = 2_000;
+export const SAME_DRAG_MS = 2_000;
 
 export const SLIDER_CHANGE_KINDS = ['parameterChanged', 'slowed', 'partitioned', 'healed'] as const;
 

@@ -1,6 +1,7 @@
 import { explain } from '../analysis/explain.ts';
 import { recordRunCached } from '../analysis/recordRunCached.ts';
 import { listCaseSteps } from '../narration/caseSteps.ts';
+import type { WhySubject } from '../narration/why.ts';
 import { splitTimeLinks } from '../narration/wording.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
@@ -19,6 +20,7 @@ import { isLevel } from './thresholds.ts';
 export type Case = {
   readonly question: string | undefined;
   readonly steps: readonly StoryStep[];
+  readonly about: WhySubject;
   readonly askedMicros: Micros;
   /** The actions that its steps already tell. */
   readonly told: readonly Action[];
@@ -51,8 +53,14 @@ function askWhy(replays: Replays, outcome: Outcome, askedMicros: Micros): Case {
   const linked = traced.flatMap(({ text }) => splitTimeLinks(text).flatMap(({ atMicros }) => atMicros ?? []));
   const isTold = ({ entries: own }: Action) =>
     own.some(({ atMs }) => linked.some((micros) => microsToMs(micros) === atMs));
-  const steps = toStorySteps(traced, askedMicros);
-  return { question: kind === 'case' ? answer?.question : undefined, steps, askedMicros, told: actions.filter(isTold) };
+  const steps = toStorySteps(traced, { scenario, endMicros: askedMicros });
+  return {
+    question: kind === 'case' ? answer?.question : undefined,
+    steps,
+    about,
+    askedMicros,
+    told: actions.filter(isTold),
+  };
 }
 
 /** A level's peak, the end of a duration's stretches, or some cases that the run without the cause doesn't have. */

@@ -1,5 +1,6 @@
 import { selectPlayground } from '../playback/selectPlayground.ts';
 import { applyTerms, withTerms } from '../simulation/scenarios/terms.ts';
+import { uncapitalize } from '../utils/text.ts';
 import { getPlaygrounds } from '../worlds/registry/setups.ts';
 import { getWorld } from '../worlds/registry/worlds.ts';
 import { describeAction } from './actionPhrases.ts';
@@ -36,6 +37,7 @@ export function tellStory(replays: Replays, findings: Findings): Story {
   const { title, bars, note } = compareReplays(replays, findings);
   // “Why was job 4 never done?” would be false once a fix has got it done.
   const { amount, end } = replays.measure(findings.outcome, replays.actual);
+  const question = example?.question;
   const isCleared = end < amount;
   const reword = <Text extends string | undefined>(text: Text) => (text && applyTerms(world, text)) as Text;
   return {
@@ -48,7 +50,10 @@ export function tellStory(replays: Replays, findings: Findings): Story {
     system: playground.matchesSummary(scenario.parameters) ? reword(playground.summary) : '',
     still: findStill(replays, findings, steps, example),
     hiddenParts: listHiddenParts(world.id, [headline, detail, ...steps.map(({ text }) => text)]),
-    question: isCleared ? undefined : example?.question,
+    question: isCleared
+      ? undefined
+      : question && (amount > 1 && !findings.outcome.unit ? `One example: ${uncapitalize(question)}` : question),
+    example: example && { about: example.about, knownMicros: example.askedMicros },
     steps: steps.map((step) => ({ ...step, text: reword(step.text) })),
     comparison: {
       title: reword(title),

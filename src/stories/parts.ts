@@ -4,7 +4,7 @@ import { type ByWorld, getForWorld } from '../worlds/registry/ids.ts';
 const OPTIONAL_PARTS: ByWorld<{ readonly [name: string]: RegExp }> = {
   'work-queue': { 'photo-store': /photo store|outage/i, floor: /\blost\b/i, 'dead-letter-queue': /dead.letter/i },
   distribution: { policy: /policy|round robin/i },
-  'leader-election': { strategy: /fencing|step down|stepping down/i },
+  'leader-election': { 'lock-service': /lease|lock|lead|coordinator/i },
   'replicated-queue': {},
   streams: { producer: /producer/i, coordinator: /coordinator|rebalanc|crash|froze|consumers/i },
   'shared-state': { producer: /producer/i },

@@ -18,6 +18,7 @@ import { isLevel, isTrouble } from './thresholds.ts';
 
 const MAX_STEPS = 5;
 const SAME_MOMENT_FACTOR = 0.3;
+const SAME_KIND_FACTOR = 0.5;
 /** More would make a list that nobody reads. The comparison has them all. */
 const MAX_TOLD_FAULTS = 3;
 const MAX_TOLD_REPAIRS = 2;
@@ -84,16 +85,24 @@ const getOpeningStep = ({ openingMicros, actions }: Replays): StoryStep => ({
   atMicros: openingMicros,
 });
 
-/** Steps of the same moment go first, and then the shortest. */
+/** Steps of the same moment or kind go first, and then the shortest. */
 function mergeShortestPair(steps: StoryStep[]): void {
   const lengths = steps.slice(1).map((step, index) => {
     const previous = steps[index]!;
-    return (step.text.length + previous.text.length) * (step.atMicros === previous.atMicros ? SAME_MOMENT_FACTOR : 1);
+    return (
+      (step.kind === previous.kind ? SAME_KIND_FACTOR : 1) *
+      (step.text.length + previous.text.length) *
+      (step.atMicros === previous.atMicros ? SAME_MOMENT_FACTOR : 1)
+    );
   });
   const index = lengths.indexOf(Math.min(...lengths));
   const [first, second] = [steps[index]!, steps[index + 1]!];
   const kind = first.kind === 'case' ? first.kind : second.kind;
-  steps.splice(index, 2, { ...second, kind, text: `${first.text} ${second.text}` });
+  steps.splice(index, 2, {
+    ...second,
+    kind,
+    text: `${first.text}${first.kind === second.kind && first.kind === 'case' ? ' ' : '\n'}${second.text}`,
+  });
 }
 
 function getEnding(replays: Replays, findings: Findings): StoryStep {

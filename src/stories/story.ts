@@ -1,3 +1,4 @@
+import type { WhySubject } from '../narration/why.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
 import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
 
@@ -61,7 +62,9 @@ export type Story = {
   readonly hiddenParts: readonly string[];
   /** The question that the `case` steps answer. */
   readonly question: string | undefined;
-  /** In time order. */
+  /** The case that those steps trace, and the moment by which it had happened. */
+  readonly example: { readonly about: WhySubject; readonly knownMicros: Micros } | undefined;
+  /** In time order. Where a step tells several things, each has a line. */
   readonly steps: readonly StoryStep[];
   readonly comparison: Comparison;
   /** Every action, as a sentence with its time. */

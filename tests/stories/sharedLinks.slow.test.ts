@@ -26,9 +26,7 @@ function find(link: string) {
     claim: findings.cause?.kind,
     causes: findings.cause?.actions.map(name),
     rest: findings.cause?.replay && getAmount(findings.cause.replay),
-    shares: Object.fromEntries(
-      findings.shares?.map((share) => [name(share.action), getAmount(share.replay)]) ?? [],
-    ),
+    shares: Object.fromEntries(findings.shares?.map((share) => [name(share.action), getAmount(share.replay)]) ?? []),
     others: Object.fromEntries(findings.otherHarms.map(({ outcome, amount }) => [outcome.id, amount])),
     attempt: findings.attempts?.map(toFix)[0],
     cures: findings.cures?.map(toFix),
@@ -111,7 +109,7 @@ describe('the cause', () => {
 
   it.each([
     ['slow-worker', 'uneven', 'slow:worker-3;2@9000,slow:worker-3;5@9100,slow:worker-3;8@9200'],
-    ['partition', 'leader', 'partition:coordinator-1|rest@9000,partition:coordinator-1+coordinator-2|rest@9100'],
+    ['partition', 'leader', 'partition:coordinator-1/rest@9000,partition:coordinator-1~coordinator-2/rest@9100'],
   ])('counts a drag of the %s slider as one action', (_, setup, actions) => {
     expect(play(setup, actions, 30).story.actions).toHaveLength(1);
   });
@@ -136,7 +134,7 @@ it('credits a fix that came before the fault', () => {
 
 it.each([
   ['survival', 'crash:server-1@900'],
-  ['calm', 'set:preVote=true@900'],
+  ['calm', 'set:checkQuorum=true@900'],
 ])('tells a run without a harm as %s', (kind, actions) => {
   const { story } = play('raft', actions, 2);
   expect(story.kind).toBe(kind);

@@ -1,23 +1,29 @@
 import { type CSSProperties, type ReactNode, useId } from 'react';
 import type { FixTrial, Story } from '../../stories/story.ts';
+import { cx } from '../../ui/index.ts';
 import { maxOf } from '../../utils/math.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import styles from './Bars.module.css';
 
 type Props = {
   readonly story: Story;
+  /** Each bar stands beside its label. */
+  readonly isCompact?: boolean;
   /** A fix's button, and any paragraphs below its bar. `labelId` names the fix. */
   renderActions(trial: FixTrial, labelId: string): ReactNode;
 };
 
 /** One figure in several replays of the same period. */
-export function Bars({ story: { kind, comparison }, renderActions }: Props) {
+export function Bars({ story: { kind, comparison }, isCompact, renderActions }: Props) {
   const { bars, note } = comparison;
   const id = useId();
   const max = maxOf([1, ...bars.map(({ amount }) => amount)]);
   return (
     <>
-      <ul className={styles.bars} data-unharmed={(kind !== 'harm' && kind !== 'slowdown') || undefined}>
+      <ul
+        className={cx(styles.bars, isCompact && styles.compact)}
+        data-unharmed={(kind !== 'harm' && kind !== 'slowdown') || undefined}
+      >
         {bars.map((bar, index) => (
           <li key={index} data-bar={bar.kind}>
             <span id={`${id}-${index}`}>{keepNumbersAttached(bar.label)}</span>{' '}

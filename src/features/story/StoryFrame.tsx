@@ -1,4 +1,4 @@
-import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { type MouseEvent, type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatMoment } from '../../format/clock.ts';
 import { startFrameLoop } from '../../playback/frameLoop.ts';
@@ -54,6 +54,7 @@ export function StoryFrame({
     () => drawStory(getWorldModule(scenario.world).get()!.drawing, hiddenParts ?? [], isStill),
     [scenario, hiddenParts, isStill],
   );
+  const text = useRef<HTMLDivElement>(null);
   const group = useFocusRecovery(progress.value);
 
   useEffect(() => startFrameLoop(playhead.playable).destroy, [playhead]);
@@ -61,6 +62,9 @@ export function StoryFrame({
     const plays = screen === 'steps' && !window.matchMedia?.('(prefers-reduced-motion: reduce)').matches;
     (plays ? playhead.playTo : playhead.show)(atMicros);
   }, [playhead, screen, atMicros]);
+  useLayoutEffect(() => {
+    if (screen !== 'steps') text.current!.scrollTop = 0;
+  }, [screen]);
   useHighlight(still.subject);
 
   return (
@@ -70,7 +74,10 @@ export function StoryFrame({
         {title}
         <span className={styles.clock}>{`${formatMoment(atMicros)} of ${formatMoment(endMicros)}`}</span>
       </header>
-      <div className={styles.text}>{children}</div>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it. */}
+      <div ref={text} className={styles.text} tabIndex={0}>
+        {children}
+      </div>
       {/* biome-ignore lint/a11y/useSemanticElements: these buttons are no form. */}
       <div ref={group} className={styles.controls} role="group" aria-label="Story controls" tabIndex={-1}>
         {controls}

@@ -139,7 +139,14 @@ export function StoryPlayer({ request, story, hasFailed, view, isEmbedded, siteM
           </p>
         )}
         {story && screen === 'summary' && <Summary story={story} />}
-        {story && stepMicros !== undefined && <StepList {...story} atMicros={stepMicros} />}
+        {story && stepMicros !== undefined && (
+          <>
+            <p className={styles.reminder} aria-hidden="true">
+              {keepNumbersAttached(story.headline)}
+            </p>
+            <StepList {...story} atMicros={stepMicros} />
+          </>
+        )}
         {story && screen === 'comparison' && (
           <>
             <h2 className={styles.headline}>{story.comparison.title}</h2>
@@ -148,7 +155,9 @@ export function StoryPlayer({ request, story, hasFailed, view, isEmbedded, siteM
             </p>
             <Bars
               story={story}
-              renderActions={(trial, labelId) => <FixLinks {...{ request, view, trial, labelId, linkProps }} />}
+              renderActions={(trial, labelId) => (
+                <FixLinks {...{ request, view, trial, labelId, linkProps }} example={story.example!} />
+              )}
             />
             <Actions actions={story.actions} />
           </>
@@ -189,19 +198,21 @@ function Summary({ story: { kind, headline, emphasis, detail, fix, system } }: {
 }
 
 type FixLinksProps = Pick<Props, 'request' | 'view'> & {
+  readonly example: NonNullable<Story['example']>;
   readonly trial: FixTrial;
   readonly labelId: string;
   readonly linkProps: Partial<typeof NEW_TAB>;
 };
 
 function FixLinks({
-  request: { scenario, endMicros },
+  request: { scenario },
+  example,
   view: { panel, theme },
   trial,
   labelId,
   linkProps,
 }: FixLinksProps) {
-  const page = useTroubleshootPage(scenario, WHOLE_RUN, endMicros, trial.fixIds);
+  const page = useTroubleshootPage(scenario, example.about, example.knownMicros, trial.fixIds);
   const tried = { atMs: microsToMs(trial.atMicros), keptUntilMs: trial.script.at(-1)!.atMs };
   const link = createLink(
     { ...scenario, script: trial.script },
@@ -222,8 +233,6 @@ function FixLinks({
     </>
   );
 }
-
-const WHOLE_RUN = { kind: 'run' } as const;
 
 function Actions({ actions }: Pick<Story, 'actions'>) {
   if (actions.length === 0) return null;

@@ -5,6 +5,7 @@ import type { AskedScore, WhyQuery } from '../../state/sidePanel/whyQuery.ts';
 import type { Story } from '../../stories/story.ts';
 import { cutRun } from '../../stories/storyRequest.ts';
 import { usePlayground } from '../controls/usePlayground.ts';
+import { keepNumbersAttached } from '../screens/screenParts.ts';
 import { useStory } from '../session/analysis/useStory.ts';
 import { useSessionStore } from '../session/useSession.ts';
 import { findCaseQuestion } from './caseQuestion.ts';
@@ -38,7 +39,11 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
   const steps = isPast ? story.steps : traced;
   const question = isPast ? story.question : score.meter.kind === 'case' ? answer?.question : undefined;
   const isDrafting = !draft.story && !draft.hasFailed;
-  const lead = [story?.headline, story?.detail, story?.fix, score.fixNote?.text].filter(Boolean).join(' ');
+  // The story says what a fix has done, and its bars show the other causes.
+  const note =
+    story?.fix && ['purpose', 'backfired'].includes(score.fixNote?.kind ?? '') ? undefined : score.fixNote?.text;
+  const detail = story?.kind === 'harm' ? undefined : story?.detail;
+  const lead = keepNumbersAttached([story?.headline, detail, story?.fix, note].filter(Boolean).join(' '));
   return (
     <>
       <div className={styles.lead} aria-live="polite" data-lead="">

@@ -24,6 +24,7 @@ export function RunSoFar({ story, askedMicros }: { readonly story: Story; readon
       </h3>
       <Bars
         story={story}
+        isCompact
         renderActions={(trial, labelId) => !isFollowing && <TryButton {...{ trial, labelId, askedMicros }} />}
       />
     </div>

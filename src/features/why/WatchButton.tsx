@@ -21,9 +21,7 @@ export function WatchButton({ steps, ...props }: Props) {
       <Button size="small" onClick={() => setOpen(true)}>
         Watch the steps
       </Button>
-      {isOpen && (
-        <WatchSteps {...props} steps={toStorySteps(steps, props.request.endMicros)} onClose={() => setOpen(false)} />
-      )}
+      {isOpen && <WatchSteps {...props} steps={toStorySteps(steps, props.request)} onClose={() => setOpen(false)} />}
     </>
   );
 }

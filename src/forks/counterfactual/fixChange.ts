@@ -15,7 +15,7 @@ function findLatest(run: Run, remedies: readonly Gesture[]): FixChange | undefin
   return all[first] && { atMicros: all[first].atMicros, gestures: all.slice(first) };
 }
 
-/** The latest fix or repair up to a moment. Hindsight puts the user's latest move before older ones. */
+/** The latest fix or repair up to a moment. A fix from the start puts the user's latest move before older ones. */
 export function findFixChange(run: Run, viewMicros: Micros): FixChange | undefined {
   const gestures = listGestures(run, viewMicros);
   const faultMicros = gestures.findLast(({ kind }) => kind === 'fault')?.atMicros ?? 0;

@@ -24,7 +24,7 @@ export const MAX_LINK_LENGTH = 20_000;
 
 const THEMES = ['light', 'dark', 'projector'] as const;
 
-/** When *Try it* acted, and up to when the later actions are older than it, as they are after hindsight. */
+/** When *Try it* acted, and up to when the later actions are older than it, as they are after a fix from the start. */
 export type TriedMove = { readonly atMs: number; readonly keptUntilMs: number };
 
 /** A link's view state: playhead, card, selection, stage view, sides of a comparison, open panel and theme. */

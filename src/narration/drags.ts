@@ -1,9 +1,7 @@
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { KernelEntry, Micros, Parameters, TraceEntry } from '../simulation/kernel/types.ts';
+import { SAME_CHANGE_MS } from '../simulation/scenarios/sliders.ts';
 import { listLinkedTimes } from './wording.ts';
-
-/** In viewing time, as for a gesture. */
-export const SAME_DRAG_MS = 2_000;
 
 export const SLIDER_CHANGE_KINDS = ['parameterChanged', 'slowed', 'partitioned', 'healed'] as const;
 
@@ -25,7 +23,7 @@ export class Drags {
     commanded: readonly Change[],
     private readonly scenario: { readonly speed: number; readonly parameters: Parameters },
   ) {
-    const maxGapMicros = Math.round(msToMicros(SAME_DRAG_MS) * scenario.speed);
+    const maxGapMicros = Math.round(msToMicros(SAME_CHANGE_MS) * scenario.speed);
     for (const change of commanded.toSorted((a, b) => a.id - b.id)) {
       if (change.kind === 'parameterChanged' && typeof change.data.value !== 'number') continue;
       const drag = this.drags.findLast(({ changes }) => getSlider(changes[0]!) === getSlider(change));

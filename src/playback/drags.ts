@@ -1,11 +1,9 @@
 import type { Command } from '../simulation/kernel/types.ts';
 import { type FixRow, setsRow } from '../simulation/scenarios/fixRows.ts';
+import { SAME_CHANGE_MS } from '../simulation/scenarios/sliders.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import { viewingToMicros } from './playground.ts';
 import type { TimelineMark } from './types.ts';
-
-/** In viewing time. Changes this close together are one, such as a drag, or stepping through a choice. */
-export const SAME_CHANGE_MS = 2_000;
 
 /** A drag has the time of its first entry and the command of its last. `marks` are all its entries. */
 export type MergedMark = TimelineMark & { readonly marks: readonly TimelineMark[] };

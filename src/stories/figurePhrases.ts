@@ -9,11 +9,10 @@ import { isLevel } from './thresholds.ts';
 export const describeAmount = (outcome: Outcome, amount: number): string =>
   amount === 0 ? `no ${getOutcomeName(outcome)}` : describeFigure(outcome, amount);
 
-/** A total, or the peak of a level: "3 duplicates", "up to 39 unfinished jobs", "a wait of up to 3 s". */
+/** A total, or the peak of a level: "3 duplicates", "a backlog of 39 unfinished jobs", "a wait of 3 s". */
 export function describeHarm(outcome: Outcome, amount: number): string {
-  if (!isLevel(outcome) || amount === 0) return describeAmount(outcome, amount);
-  if (outcome.unit === undefined) return `a backlog of up to ${describeFigure(outcome, amount)}`;
-  return `${outcome.noun}s of up to ${formatOutcome(outcome, amount)}`;
+  const isBacklog = isLevel(outcome) && outcome.unit === undefined && amount > 0;
+  return `${isBacklog ? 'a backlog of ' : ''}${describeAmount(outcome, amount)}`;
 }
 
 export const describeHarms = (harms: readonly Harm[]): string =>

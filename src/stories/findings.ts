@@ -34,6 +34,8 @@ export type HarmFindings = Common &
     readonly repairs: readonly Action[];
     /** Whether a look ahead has more of the harm. Undefined if it couldn't be played. */
     readonly continues: boolean | undefined;
+    /** The harm has ended, and would have gone on without the first attempt. */
+    readonly isEndedByFix: boolean;
   };
 
 /** The harm exists only in `replay`, the run without these fixes. Its cause is the one in that replay. */
@@ -111,8 +113,21 @@ export function investigate(replays: Replays, outcomeId?: string): Findings {
   const cures = findCures(replays, outcome);
   const repairs = listRepairsThatMatter(replays, outcome, causes.cause.actions[0]?.atMicros ?? 0);
   const ahead = replays.lookAhead(replays.actual);
-  const continues = ahead && listHarmsAhead(replays, ahead).includes(outcome);
-  return { kind: 'harm', outcome, otherHarms: listOthers(outcome), ...causes, attempts, repairs, ...cures, continues };
+  const continues = ahead && listHarmsAhead(replays, replays.actual, ahead).includes(outcome);
+  const unfixed = continues === false && attempts[0]?.verdict === 'reduced' ? attempts[0].replay : undefined;
+  const unfixedAhead = unfixed && replays.lookAhead(unfixed);
+  const isEndedByFix = unfixedAhead !== undefined && listHarmsAhead(replays, unfixed!, unfixedAhead).includes(outcome);
+  return {
+    kind: 'harm',
+    outcome,
+    otherHarms: listOthers(outcome),
+    ...causes,
+    attempts,
+    repairs,
+    ...cures,
+    continues,
+    isEndedByFix,
+  };
 }
 
 /** The worst other count, and a backlog that is still there at the end. A wait says nothing new beside a backlog. */
@@ -152,10 +167,10 @@ function findPrevention(replays: Replays, outcome: Outcome) {
 }
 
 /** The harms that would grow or last after the story's end, the worst first. */
-function listHarmsAhead(replays: Replays, ahead: Pick<Replay, 'samples'>): readonly Outcome[] {
+function listHarmsAhead(replays: Replays, replay: Replay, ahead: Pick<Replay, 'samples'>): readonly Outcome[] {
   const hasMore = (outcome: Outcome) => {
     const { amount } = replays.measure(outcome, ahead);
-    return isLevel(outcome) ? isTrouble(outcome, amount) : amount > replays.measure(outcome, replays.actual).end;
+    return isLevel(outcome) ? isTrouble(outcome, amount) : amount > replays.measure(outcome, replay).end;
   };
   return replays.run.playground.outcomes
     .filter((outcome) => isHarm(outcome) && hasMore(outcome))
@@ -171,7 +186,7 @@ function investigateSurvival(replays: Replays): SurvivalFindings {
   const slowed =
     replay && done.find((work) => isClearlySmaller(work, getAmount(work, actual), getAmount(work, replay)));
   const ahead = replays.lookAhead(actual);
-  const harmAhead = ahead && listHarmsAhead(replays, ahead)[0];
+  const harmAhead = ahead && listHarmsAhead(replays, replays.actual, ahead)[0];
   const outcome = slowed ?? done[0]!;
   return { kind: 'survival', outcome, otherHarms: [], faults, replay, isSlowed: slowed !== undefined, harmAhead };
 }

@@ -19,7 +19,9 @@ export type Contrast = {
 
 /** What a fix does about a harm, judged by the total, the peak and the state at the end. */
 export type Effect = { readonly cost: Contrast | undefined } & (
-  | { readonly verdict: 'prevented' | 'reduced' | 'late' | 'unclear' | 'worsened' }
+  | { readonly verdict: 'prevented' | 'reduced' | 'late' | 'unclear' }
+  /** The harm may be the price of a gain elsewhere. `relief` is the harm that the fix has lessened instead. */
+  | { readonly verdict: 'worsened'; readonly relief: Contrast | undefined }
   /** The total is about the same, but trouble that would have lasted is gone at the end. */
   | { readonly verdict: 'cleared'; readonly evidence: Contrast }
   /** The total is smaller, but the harm comes later instead, or the jobs meet one that is as bad. */
@@ -64,6 +66,13 @@ function findCost(replays: Replays, told: Outcome, fixed: Replay, unfixed: Repla
     .map((outcome) => contrast(replays, outcome, fixed, unfixed, isLevel(outcome) && !isFelt(outcome)))
     .filter(({ outcome, amount, other }) => isClearlySmaller(outcome, other, amount, isKnown(outcome) ? 1 : 2))
     .sort((a, b) => WEIGHTS[b.outcome.kind] - WEIGHTS[a.outcome.kind])[0];
+}
+
+function findRelief(replays: Replays, fixed: Replay, unfixed: Replay, option: FixOption | undefined) {
+  return replays.run.playground.outcomes
+    .filter((outcome) => isHarm(outcome) && isAimedAt(replays, option, outcome))
+    .map((outcome) => contrast(replays, outcome, fixed, unfixed, false))
+    .find(({ outcome, amount, other }) => isClearlySmaller(outcome, amount, other));
 }
 
 /** Where a smaller count has gone, if not to finished work or a milder harm. */
@@ -116,7 +125,7 @@ export function judgeFix(
     return { cost, ...(displacement ?? { verdict: isTrouble(outcome, amount) ? 'reduced' : 'prevented' }) };
   }
   if (isClearlySmaller(outcome, other, amount, option?.worsens?.includes(outcome.id) ? 1 : 2))
-    return { verdict: 'worsened', cost };
+    return { verdict: 'worsened', cost, relief: findRelief(replays, fixed, unfixed, option) };
   const evidence = [outcome, ...replays.run.playground.outcomes]
     .filter((harm) => isHarm(harm) && (isLevel(harm) || harm.describeRemaining))
     .filter((harm) => option === undefined || isAimedAt(replays, option, harm))
@@ -140,7 +149,9 @@ export function listAttempts(replays: Replays, outcome: Outcome, causes: readonl
       const effect = judgeFix(replays, outcome, replays.actual, replay, action.option);
       const isLate =
         isAimed(action) === 1 && action.atMicros > peakMicros && replays.measure(outcome, replay).amount === amount;
-      return [{ ...effect, ...(effect.verdict === 'unclear' && isLate && { verdict: 'late' }), action, replay }];
+      return [
+        { ...(effect.verdict === 'unclear' && isLate ? { ...effect, verdict: 'late' } : effect), action, replay },
+      ];
     });
   const rank = (attempt: Attempt) =>
     4 * Number(hasHelped(attempt)) + 2 * Number(attempt.verdict !== 'unclear') + isAimed(attempt.action);

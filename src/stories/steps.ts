@@ -8,8 +8,8 @@ import { capitalize, formatList, getFirstSentence } from '../utils/text.ts';
 import { describeAction, findLeader } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import type { Case } from './caseSteps.ts';
-import { describeAmount, nameHarm, nameTrouble } from './figurePhrases.ts';
-import type { Findings, HarmFindings } from './findings.ts';
+import { describeAmount, describeHarm, nameHarm, nameTrouble } from './figurePhrases.ts';
+import type { Findings, HarmFindings, PreventionFindings } from './findings.ts';
 import { LOOK_AHEAD_MS, type Replays } from './replays.ts';
 import type { StoryStep } from './story.ts';
 import { joinSentences } from './summary.ts';
@@ -37,6 +37,7 @@ export function listSteps(replays: Replays, findings: Findings, example: Case | 
     ...faults.map((action) => toStep('action', action, describeAction(replays, action))),
     ...fixes.map((action) => toStep('fix', action, describeFix(replays, action))),
     ...(example?.steps ?? []),
+    ...(findings.kind === 'prevention' ? [getPreventedStep(replays, findings)] : []),
     ...(survival ? [{ kind: 'survival' as const, ...survival }] : []),
   ].sort((a, b) => a.atMicros - b.atMicros);
   if (steps.length === 0) steps.push(getOpeningStep(replays));
@@ -78,6 +79,25 @@ function describeFix(replays: Replays, action: Action): string {
   return joinSentences(describeAction(replays, action), sequel)!;
 }
 
+/** The moment at which the run without the fix goes wrong. */
+function getPreventedStep(replays: Replays, { outcome, replay, fixes }: PreventionFindings): StoryStep {
+  const { series } = replays.measure(outcome, replay);
+  const index = series.findIndex((figure) => isTrouble(outcome, figure));
+  const atMicros = replays.times[index]!;
+  const trouble = describeHarm(outcome, series[index]!);
+  const text = `Without the ${fixes.length > 1 ? 'fixes' : 'fix'}, the run would have had ${trouble} by ${formatMoment(atMicros)}.`;
+  return { kind: 'survival', text, subject: '', atMicros };
+}
+
+/** "worker 1 and worker 2 are still down". */
+function describeRemaining(faults: readonly string[]): readonly string[] {
+  if (faults.length > MAX_REMAINING_FAULTS) return [`${faults.length} faults are still in force`];
+  const parts = faults.map((fault) => fault.split(' is '));
+  const isAlike = parts.length > 1 && parts.every(([, state]) => state !== undefined && state === parts[0]![1]);
+  if (isAlike) return [`${formatList(parts.map(([subject]) => subject!))} are still ${parts[0]![1]}`];
+  return faults.map((fault) => fault.replace(/ (is|are) /, ' $1 still '));
+}
+
 const getOpeningStep = ({ openingMicros, actions }: Replays): StoryStep => ({
   kind: 'action',
   text: actions.length === 0 ? 'The system ran without any change.' : 'The system ran without a fault that mattered.',
@@ -112,15 +132,13 @@ function getEnding(replays: Replays, findings: Findings): StoryStep {
   const leaderBefore = findLeader(replays, replays.viewBefore(replays.openingMicros + 1));
   const { view } = replays.read(actual.last);
   const leader = findLeader(replays, view);
-  const faults = listRepairs(view, world, playground.harmRules).map(({ fault }) =>
-    fault.replace(/ (is|are) /, ' $1 still '),
-  );
+  const faults = listRepairs(view, world, playground.harmRules).map(({ fault }) => fault);
   const cleared =
     findings.kind === 'harm' ? findings.attempts.flatMap((fix) => (fix.verdict === 'cleared' ? fix.evidence : [])) : [];
   const meters = new Set([outcome, ...[...otherHarms, ...cleared].map((other) => other.outcome)]);
   const figures = [...meters].map((meter) => describeAmount(meter, replays.measure(meter, actual).end));
   const state = [
-    ...(faults.length <= MAX_REMAINING_FAULTS ? faults : [`${faults.length} faults are still in force`]),
+    ...describeRemaining(faults),
     ...(leader && leaderBefore && leader !== leaderBefore ? [`${withDisplayNames(world, leader)} now leads`] : []),
   ];
   const text = joinSentences(

@@ -1,8 +1,8 @@
-import { SAME_DRAG_MS } from '../narration/drags.ts';
 import { plainText } from '../narration/wording.ts';
 import { getEntryMicros } from '../playback/editableScenario.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import type { Micros } from '../simulation/kernel/types.ts';
+import { SAME_CHANGE_MS } from '../simulation/scenarios/sliders.ts';
 import type { Scenario } from '../simulation/scenarios/types.ts';
 import type { StoryStep } from './story.ts';
 import type { StoryRequest } from './storyRequest.ts';
@@ -27,7 +27,7 @@ function findDragEnd(scenario: Scenario, startMicros: Micros): Micros {
     .filter((entry) => entry.do === first.do && entry.parameter === first.parameter && entry.target === first.target)
     .map(getEntryMicros)
     .reduce(
-      (end, micros) => (micros > end && micros - end <= viewingToMicros(scenario, SAME_DRAG_MS) ? micros : end),
+      (end, micros) => (micros > end && micros - end <= viewingToMicros(scenario, SAME_CHANGE_MS) ? micros : end),
       startMicros,
     );
 }

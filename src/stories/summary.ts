@@ -1,7 +1,6 @@
 import { formatMoment } from '../format/clock.ts';
 import { formatOutcome } from '../playback/scoreboard.ts';
 import { capitalize, formatList, uncapitalize } from '../utils/text.ts';
-import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import { findNames, nameAction, nameActions, nameFix } from './actionPhrases.ts';
 import {
   describeAmount,
@@ -18,7 +17,7 @@ import { type Attempt, type Effect, hasHelped, isAimedAt } from './fixes.ts';
 import type { Replay, Replays } from './replays.ts';
 import type { Story } from './story.ts';
 import { explainSurvival } from './survival.ts';
-import { isClearlySmaller, isLevel } from './thresholds.ts';
+import { isClearlySmaller, isHarm, isLevel } from './thresholds.ts';
 
 type Summary = Pick<Story, 'headline' | 'emphasis' | 'detail' | 'fix'>;
 
@@ -32,7 +31,11 @@ export function summarize(replays: Replays, findings: Findings): Summary {
 }
 
 function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
-  const { outcome, cause, shares, otherHarms } = findings;
+  const { outcome, cause, shares, attempts } = findings;
+  // The line about the fix names its cost.
+  const [attempt] = attempts;
+  const toldCost = attempt && ['reduced', 'unclear'].includes(attempt.verdict) ? attempt.cost : undefined;
+  const otherHarms = findings.otherHarms.filter((harm) => harm.outcome !== toldCost?.outcome);
   const getAmount = (replay: Replay) => replays.measure(outcome, replay).amount;
   const emphasis = describeHarm(outcome, getAmount(replays.actual));
   const names = capitalize(nameActions(replays, cause.actions));
@@ -53,10 +56,20 @@ function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
       isCounted &&
         isLargestClear &&
         `Without ${nameAction(replays, largest.action)}, the run has ${describeHarm(outcome, getAmount(largest.replay))}.`,
+      hasRecovered(replays, findings) && 'The system then had a working leader again, and nothing was lost.',
       otherHarms.length > 0 && `The run also had ${describeHarms(otherHarms)}.`,
     ),
     fix: describeFixes(replays, findings),
   };
+}
+
+/** Downtime that has ended, and was the run's only harm. */
+function hasRecovered(replays: Replays, { outcome, continues }: HarmFindings): boolean {
+  const counts = replays.run.playground.outcomes.filter((harm) => isHarm(harm) && !isLevel(harm) && harm !== outcome);
+  const isDowntime = outcome.unit === 'ms' && !isLevel(outcome);
+  return (
+    isDowntime && continues === false && counts.every((harm) => replays.measure(harm, replays.actual).amount === 0)
+  );
 }
 
 /** What was tried, when, and with what result. Unless that helped, the best fix follows. */
@@ -67,14 +80,18 @@ function describeFixes(replays: Replays, findings: HarmFindings): string | undef
   const name = capitalize(nameFix(replays, action));
   const when = formatMoment(action.atMicros);
   const subject = action.row ? `${name}, added at ${when},` : name.endsWith(when) ? name : `${name} at ${when}`;
-  const tried = `${subject} ${describeEffect(replays, findings.outcome, attempt)}.`;
+  const tried = `${subject} ${describeEffect(replays, findings, attempt)}.`;
   return joinSentences(tried, !hasHelped(attempt) && describeCure(replays, findings));
 }
 
 const describeCost = ({ cost }: Pick<Effect, 'cost'>): string => (cost ? `. The cost: ${describeContrast(cost)}` : '');
 
 /** It follows the fix's name. */
-function describeEffect(replays: Replays, outcome: Outcome, attempt: Attempt): string {
+function describeEffect(
+  replays: Replays,
+  { outcome, continues, isEndedByFix }: HarmFindings,
+  attempt: Attempt,
+): string {
   const { action, replay } = attempt;
   const [amount, other] = [replays.actual, replay].map((of) => replays.measure(outcome, of).amount) as [number, number];
   const without = `the run has ${describeHarm(outcome, other)} without it`;
@@ -83,8 +100,10 @@ function describeEffect(replays: Replays, outcome: Outcome, attempt: Attempt): s
   const purpose = isMisaimed ? `. It’s meant for ${action.row.against}` : '';
   switch (attempt.verdict) {
     case 'prevented':
-    case 'reduced':
-      return `helped: ${without}${describeCost(attempt)}`;
+    case 'reduced': {
+      const partly = continues && !isLevel(outcome) ? `helped, but didn’t stop ${harm}` : 'helped';
+      return `${isEndedByFix ? `put an end to ${harm}` : partly}: ${without}${describeCost(attempt)}`;
+    }
     case 'cleared': {
       const { outcome: cleared, amount: left, other: otherLeft } = attempt.evidence;
       const ending = `the run ends with ${describeAmount(cleared, left)} instead of ${formatOutcome(cleared, otherLeft)}`;
@@ -98,9 +117,10 @@ function describeEffect(replays: Replays, outcome: Outcome, attempt: Attempt): s
     case 'late':
       return isLevel(outcome) ? 'came too late, after the peak' : `came too late, after ${harm}`;
     case 'worsened':
-      return `made this worse: ${without}${purpose}`;
+      if (attempt.relief === undefined) return `made this worse: ${without}${purpose}`;
+      return `was a trade-off: without it, the run has ${describeHarm(outcome, other)}, but ${describeHarm(attempt.relief.outcome, attempt.relief.other)}`;
     case 'unclear':
-      return `${amount === other ? `didn’t reduce ${harm}` : `made no clear difference: ${without}`}${purpose}`;
+      return `${amount === other ? `didn’t reduce ${harm}` : `made no clear difference: ${without}`}${attempt.cost ? `. It brought ${describeContrast(attempt.cost)}` : purpose}`;
   }
 }
 

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { Action } from '../../src/stories/actions.ts';
 import { openReplays, tellStory } from '../../src/stories/draftStory.ts';
 import { investigate } from '../../src/stories/findings.ts';
+import type { Attempt, Contrast, Cure } from '../../src/stories/fixes.ts';
 import type { Replay } from '../../src/stories/replays.ts';
 import { SHARED_LINKS } from '../support/sharedLinks.ts';
 import { requestLink } from './support.ts';
@@ -10,28 +12,36 @@ function find(link: string) {
   const replays = openReplays(requestLink(link));
   const findings = investigate(replays);
   const getAmount = (replay: Replay) => replays.measure(findings.outcome, replay).amount;
-  const name = ({ entries }) => entries.at(-1).parameter ?? entries.at(-1).do;
-  const toFix = ({ verdict, replay, evidence, cost, move, action }) => ({
-    id: (action ?? move.setting)?.option?.id,
-    row: (action ?? move.setting)?.row?.label,
-    verdict,
-    amount: getAmount(replay),
-    evidence: evidence && [evidence.outcome.id, Math.round(evidence.amount), Math.round(evidence.other)],
-    cost: cost && [cost.outcome.id, cost.amount, cost.other],
-  });
+  const name = ({ entries }: Action) => entries.at(-1)!.parameter ?? entries.at(-1)!.do;
+  const toList = (contrast: Contrast | undefined) =>
+    contrast && [contrast.outcome.id, Math.round(contrast.amount), Math.round(contrast.other)];
+  function toFix(fix: Attempt | Cure) {
+    const { row, option } = ('move' in fix ? fix.move.setting : fix.action) ?? {};
+    const evidence = toList('evidence' in fix ? fix.evidence : undefined);
+    return {
+      id: option?.id,
+      row: row?.label,
+      verdict: fix.verdict,
+      amount: getAmount(fix.replay),
+      evidence,
+      cost: toList(fix.cost),
+    };
+  }
+  const { cause, shares = [] } = findings.kind === 'survival' ? {} : findings;
+  const harm = findings.kind === 'harm' ? findings : undefined;
   return {
     kind: findings.kind,
     outcome: findings.outcome.id,
     amount: getAmount(replays.actual),
-    claim: findings.cause?.kind,
-    causes: findings.cause?.actions.map(name),
-    rest: findings.cause?.replay && getAmount(findings.cause.replay),
-    shares: Object.fromEntries(findings.shares?.map((share) => [name(share.action), getAmount(share.replay)]) ?? []),
+    claim: cause?.kind,
+    causes: cause?.actions.map(name),
+    rest: cause?.replay && getAmount(cause.replay),
+    shares: Object.fromEntries(shares.map((share) => [name(share.action), getAmount(share.replay)])),
     others: Object.fromEntries(findings.otherHarms.map(({ outcome, amount }) => [outcome.id, amount])),
-    attempt: findings.attempts?.map(toFix)[0],
-    cures: findings.cures?.map(toFix),
-    falseCure: findings.falseCure && toFix(findings.falseCure),
-    continues: findings.continues,
+    attempt: harm?.attempts.map(toFix)[0],
+    cures: harm?.cures.map(toFix),
+    falseCure: harm?.falseCure && toFix(harm.falseCure),
+    continues: harm?.continues,
     story: tellStory(replays, findings),
   };
 }
@@ -76,11 +86,11 @@ it.each<[keyof typeof SHARED_LINKS, object]>([
 });
 
 it('blames several faults if no single one explains the harm', () => {
-  expect(find(SHARED_LINKS['many-raft-faults']).causes.length).toBeGreaterThan(1);
+  expect(find(SHARED_LINKS['many-raft-faults']).causes!.length).toBeGreaterThan(1);
 });
 
 it('doesn’t call a fix a postponement if the harm never returns', () => {
-  expect(find(SHARED_LINKS['late-session']).cures[0]).toMatchObject({ row: 'Delivery', verdict: 'prevented' });
+  expect(find(SHARED_LINKS['late-session']).cures![0]).toMatchObject({ row: 'Delivery', verdict: 'prevented' });
   expect(find(SHARED_LINKS['late-session']).story.comparison.bars).toContainEqual(
     expect.objectContaining({ kind: 'cure', label: expect.stringContaining('session') }),
   );

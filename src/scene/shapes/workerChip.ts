@@ -25,7 +25,7 @@ export const workerChip: Shape<WorkerChipProps> = {
     painter.card(job, { x: x - 2 * painter.unit, y }, { scale: CARD_SCALE, isHeld: true });
     if (queueLength === 0) return;
     // One waiting job comes and goes too often for the legend.
-    if (queueLength > 1) painter.explain({ label: '+N: N more jobs waiting', rank: 4 });
+    if (queueLength > 1) painter.explain({ label: '+N: waiting jobs', rank: 5 });
     const countWidth = padding + painter.measureTightly(`+${MAX_QUEUE_LENGTH}`);
     painter.dataArea({ ...body, x: body.x + body.width - countWidth, width: countWidth });
     const queue = queueLength > MAX_QUEUE_LENGTH ? `>${MAX_QUEUE_LENGTH}` : `+${queueLength}`;

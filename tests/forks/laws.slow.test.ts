@@ -64,7 +64,7 @@ function checkWin(player: PlaygroundDriver): number {
     // A count must be exact. Two times are each rounded to milliseconds, so their gap can round either way.
     const roundedGaps = [Math.floor(gap), Math.ceil(gap)].map((rounded) => formatOutcome(outcome, rounded));
     // The change's name can have a number too.
-    const claim = sentence!.replace(/^.* (?:has|have) /, '');
+    const claim = sentence!.replace(/^.* (?:has|have|helped:|backfired:) /, '');
     expect(/\d[\d,.]*(?<![,.])(?: m?s\b)?/.exec(claim)?.[0], `${sentence} ${toLink(player)}`).toBeOneOf(roundedGaps);
   }
   return 1;

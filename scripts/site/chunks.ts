@@ -66,8 +66,6 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   vendors: ['vendors/lookup.ts'],
   // An embed needs these, and must not load the lessons or the programs for them.
   popover: ['ui/Popover.tsx', 'features/cards/FloatingCard.tsx'],
-  // The dares, *Share*, the menu and an embed all link to a story, and none of them should load the others.
-  'story-link': ['features/session/useStoryHref.ts'],
   'qr-code': ['ui/QrCode.tsx'],
   front: ['app/front/FrontPage.tsx'],
   hero: ['app/front/LiveCluster.tsx'],
@@ -115,6 +113,8 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   tour: ['features/tour/TourPage.tsx', 'tours/'],
   // *Share* and *Why?* draft a story too, and must not load its page for that.
   'story-draft': ['stories/storyRequest.ts', 'features/session/analysis/useStory.ts'],
+  // The dares, *Share*, the menu and an embed all link to a story, and none of them should load the others.
+  'story-link': ['features/session/useStoryHref.ts'],
   story: ['features/story/StoryPage.tsx', 'features/story/WatchSteps.tsx'],
   ...Object.fromEntries(TOURS.map(({ world }) => [`tour-${world}`, [`worlds/${world}/teaching/tour/`]])),
   drawing: ['features/stage/drawing.ts'],

@@ -11,7 +11,7 @@ export function listCaseSteps(answer: Answer | undefined, rows: readonly FixRow[
       const option = row && !named.has(row) ? readOption(row, parameters) : undefined;
       if (row === undefined || option === undefined) return [];
       named.add(row);
-      return `“${row.label}” was ${isSwitch(row) && !option.isUnlisted ? option.id : `set to “${option.label}”`}`;
+      return `“${row.label}” was ${isSwitch(row) && !option.isUnlisted ? option.id : `“${option.label}” at the time`}`;
     });
     const decision = clauses.length > 0 ? [`${formatList(clauses)}.`] : [];
     return { ...step, text: [step.text, ...decision, ...background].join(' ') };

@@ -1,9 +1,11 @@
+import type { Move } from '../forks/help/moves.ts';
 import { formatMoment } from '../format/clock.ts';
 import { formatMs } from '../format/duration.ts';
 import { formatProcesses, timeLink } from '../narration/wording.ts';
-import { getCutOffAddresses, isClientAddress } from '../simulation/kernel/partitionSides.ts';
-import type { Json, WorldView } from '../simulation/kernel/types.ts';
-import { getSettingName, isSwitch } from '../simulation/scenarios/fixRows.ts';
+import { getCutOffAddresses } from '../simulation/kernel/partitionSides.ts';
+import { msToMicros } from '../simulation/kernel/time.ts';
+import type { Json, Micros, WorldView } from '../simulation/kernel/types.ts';
+import { type FixSetting, getSettingName, isSwitch } from '../simulation/scenarios/fixRows.ts';
 import { formatCommand, formatTarget } from '../simulation/scenarios/formatCommand.ts';
 import { formatParameterValue } from '../simulation/scenarios/formatParameter.ts';
 import { getJobNoun } from '../simulation/scenarios/names.ts';
@@ -23,7 +25,7 @@ const COMMANDS: { readonly [verb: string]: Phrases } = {
   stop: ['shutting down {target}', '{process} shut down'],
   terminate: ['stopping {target}', '{process} was told to stop'],
   pause: ['freezing {target}', '{process} froze{duration}'],
-  resume: ['waking {target}', '{process} woke up'],
+  resume: ['waking {target}', '{process} woke up, unaware that it had been frozen'],
   slow: ['slowing down {target}', '{process} became {factor} times slower{duration}'],
   unslow: ['restoring the speed of {target}', '{process} returned to normal speed'],
   skew: ['changing the clock of {target}', 'the clock of {target} changed'],
@@ -140,7 +142,7 @@ function getPhrases(replays: Replays, action: Action): Phrases {
       return entry.kind === 'reply' || entry.kind === 'request' ? `a ${entry.kind}` : 'a message';
     if (field !== 'side') return field === 'from' || field === 'to' ? name(entry[field]) : String(entry[field]);
     const cutOff = getCutOffAddresses(resolveSides(entry.sides as string[][], view, leader));
-    const members = cutOff.every(isClientAddress) ? cutOff : cutOff.filter((member) => !isClientAddress(member));
+    const members = cutOff.filter((member) => !member.startsWith('producer'));
     if (members.length === 1 && members[0] === leader) return 'the leader';
     return members.length > 0 ? formatProcesses(members, name) : 'part of the network';
   }
@@ -152,6 +154,21 @@ function getPhrases(replays: Replays, action: Action): Phrases {
 export const describeAction = (replays: Replays, action: Action): string =>
   `${capitalize(timeLink(action))}, ${getPhrases(replays, action)[1]}.`;
 
+/** The end of a freeze that had a duration. */
+export function findWaking(
+  replays: Replays,
+  action: Action,
+): { readonly atMicros: Micros; readonly text: string } | undefined {
+  const { do: verb, forMs } = action.entries.at(-1)!;
+  const target = findTarget(replays, action);
+  const atMicros = action.atMicros + msToMicros(Number(forMs));
+  if (verb !== 'pause' || target === undefined || !(atMicros < replays.endMicros)) return undefined;
+  const getStatus = (micros: Micros) => replays.viewAt(micros).process(target)?.status;
+  if (getStatus(atMicros - 1) !== 'paused' || getStatus(atMicros) !== 'up') return undefined;
+  const event = COMMANDS.resume![1].replace('{process}', formatTarget(target, replays.run.world));
+  return { atMicros, text: `${capitalize(timeLink({ atMicros }))}, ${event}.` };
+}
+
 /** "breaking worker 2", with its time if the run has another action of that name. */
 export function nameAction(replays: Replays, action: Action): string {
   const [name] = getPhrases(replays, action);
@@ -159,18 +176,31 @@ export function nameAction(replays: Replays, action: Action): string {
   return isAmbiguous ? `${name} at ${formatMoment(action.atMicros)}` : name;
 }
 
-/** A fix goes by its control: "“Health checks”". */
-export const nameFix = (replays: Replays, action: Action): string =>
-  action.row && action.option
-    ? `“${getSettingName({ row: action.row, option: action.option })}”`
-    : nameAction(replays, action);
+/** An option goes by its label if that makes sense alone: "“Load shedding”", but "“Lease: 1 s”". */
+export function nameSetting(setting: FixSetting): string {
+  const { row, option } = setting;
+  const { label, subject } = option;
+  const isName =
+    subject === undefined ||
+    label.startsWith(row.label) ||
+    (label.includes(' ') && subject.toLowerCase().includes(label.toLowerCase()));
+  const standsAlone = !isSwitch(row) && isName && !/^\d/.test(label);
+  return `“${standsAlone ? option.label : getSettingName(setting)}”`;
+}
+
+export function nameFix(replays: Replays, action: Action): string {
+  const { row, option } = action;
+  return row && option ? nameSetting({ row, option }) : nameAction(replays, action);
+}
+
+export const nameMove = ({ setting, name }: Move): string => (setting ? nameSetting(setting) : `“${name}”`);
 
 const MAX_NAMES_LENGTH = 70;
 const MAX_PAIR_LENGTH = 100;
 
 /** "killing the leader twice", "killing worker 1 and worker 2". Undefined if that would fill a headline. */
 export function findNames(replays: Replays, actions: readonly Action[]): string | undefined {
-  if (actions.length === 1) return nameAction(replays, actions[0]!);
+  if (actions.length <= 1) return actions[0] && nameAction(replays, actions[0]);
   const all = actions.map((action) => getPhrases(replays, action)[0]);
   const phrases = [...new Set(all)].map((phrase) => {
     const count = all.filter((other) => other === phrase).length;

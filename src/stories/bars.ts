@@ -1,12 +1,18 @@
 import { findKnownCost } from '../forks/help/describeHelp.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import { formatOutcome } from '../playback/scoreboard.ts';
-import { formatList, joinLabel, uncapitalize } from '../utils/text.ts';
-import { nameAction, nameActions, nameFix } from './actionPhrases.ts';
+import { capitalize, formatList, getFirstSentence, joinLabel, uncapitalize } from '../utils/text.ts';
+import { findNames, nameAction, nameActions, nameFix, nameMove } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
-import { describeAmount, describeContrast, describeDisplacement, getFigureTitle } from './figurePhrases.ts';
+import {
+  describeAmount,
+  describeContrast,
+  describeDisplacement,
+  describeHarm,
+  getFigureTitle,
+} from './figurePhrases.ts';
 import type { Findings, HarmFindings } from './findings.ts';
-import type { Attempt, Cure } from './fixes.ts';
+import { type Attempt, type Cure, hasHelped } from './fixes.ts';
 import type { Replay, Replays } from './replays.ts';
 import type { Bar, Comparison } from './story.ts';
 import { joinSentences } from './summary.ts';
@@ -54,14 +60,15 @@ function listFaultBars(replays: Replays, { outcome, cause, shares }: HarmFinding
     replay,
     note: replays.measure(outcome, replay).amount >= amount ? 'The other faults are enough on their own.' : undefined,
   }));
-  const hasOwnBar =
-    cause.replay === undefined ||
-    cause.replay === replays.actual ||
-    shares.some(({ replay }) => replay === cause.replay);
+  const rest = cause.replay && replays.measure(outcome, cause.replay).amount;
+  const isNews =
+    rest !== undefined &&
+    cause.replay !== replays.actual &&
+    shares.every(({ replay }) => replays.measure(outcome, replay).amount > rest);
   const isPair = cause.actions.length === 2 && shares.length === 2;
   const label =
     cause.kind === 'setup' ? 'Without any fault' : isPair ? 'Without both' : labelWithout(replays, cause.actions);
-  return [...singles, ...(hasOwnBar ? [] : [{ label, replay: cause.replay! }])].map((bar) => ({
+  return [...singles, ...(isNews ? [{ label, replay: cause.replay! }] : [])].map((bar) => ({
     kind: 'withoutFault',
     ...bar,
   }));
@@ -70,15 +77,19 @@ function listFaultBars(replays: Replays, { outcome, cause, shares }: HarmFinding
 function toAttemptBar(replays: Replays, attempt: Attempt): ReplayBar {
   const isDisplaced = attempt.verdict === 'postponed' || attempt.verdict === 'moved';
   const contrast = 'evidence' in attempt ? attempt.evidence : attempt.cost;
-  const note =
-    contrast &&
-    (isDisplaced ? `But ${describeDisplacement(contrast)}.` : `With it, the run has ${describeContrast(contrast)}.`);
+  const relief = attempt.verdict === 'worsened' ? attempt.relief : undefined;
+  const note = relief
+    ? `But that run has ${describeHarm(relief.outcome, relief.other)}.`
+    : contrast &&
+      (isDisplaced
+        ? `But ${describeDisplacement(contrast)}.`
+        : `With the fix, the run has ${describeContrast(contrast)}.`);
   return { kind: 'withoutFix', label: `Without ${nameFix(replays, attempt.action)}`, replay: attempt.replay, note };
 }
 
 const toFalseCureBar = (cure: Cure): ReplayBar => ({
   kind: 'falseCure',
-  label: `With “${cure.move.name}” from the start`,
+  label: `With ${nameMove(cure.move)} from the start`,
   replay: cure.replay,
   note: 'evidence' in cure ? `That’s no cure, because ${describeDisplacement(cure.evidence)}.` : undefined,
 });
@@ -87,14 +98,15 @@ function toCureBar(replays: Replays, cure: Cure, troubleMicros: number): ReplayB
   const { move, replay, cost } = cure;
   const { run, openingMicros } = replays;
   const known = move.slider ? `more ${uncapitalize(move.slider.label)} to pay for.` : findKnownCost(move, run.world.id);
+  const purpose = move.setting?.option.purpose ?? move.slider?.purpose;
   const price = cost ? `${describeContrast(cost)}.` : known;
   const ending =
     cure.verdict === 'cleared' && `The run ends with ${describeAmount(cure.evidence.outcome, cure.evidence.amount)}.`;
   return {
     kind: 'cure',
-    label: `With “${move.name}” from the start`,
+    label: `With ${nameMove(move)} from the start`,
     replay,
-    note: joinSentences(ending, price && joinLabel('The cost', price)),
+    note: joinSentences(purpose && getFirstSentence(purpose), ending, price && joinLabel('The cost', price)),
     trial: {
       script: replay.script,
       rowId: move.setting?.row.id,
@@ -111,10 +123,26 @@ export function compareReplays(replays: Replays, findings: Findings): Comparison
     bar,
     ...replays.measure(outcome, replay),
   }));
-  const isCutShort = findings.kind === 'harm' && !findings.isComplete;
   return {
     title: getFigureTitle(outcome, outcome.limit !== undefined || measured.some(({ amount, end }) => amount !== end)),
     bars: measured.map(({ bar, amount }) => ({ ...bar, amount, figure: formatOutcome(outcome, amount) })),
-    note: isCutShort ? 'This run is too long for us to replay it with every fix.' : undefined,
+    note: findings.kind === 'harm' ? describeOmissions(replays, findings) : undefined,
   };
+}
+
+/** What has no bar, and why. */
+function describeOmissions(
+  replays: Replays,
+  { bystanders, attempts, cures, falseCure, tried, isComplete }: HarmFindings,
+) {
+  const names = findNames(replays, bystanders) ?? `the ${bystanders.length} other faults`;
+  const controls = tried
+    .filter((move) => move !== falseCure?.move)
+    .map(({ setting, slider }) => `“${(setting?.row ?? slider)!.label}”`);
+  const isHelpless = cures.length === 0 && !attempts.some(hasHelped) && controls.length > 0;
+  return joinSentences(
+    bystanders.length > 0 && `${capitalize(names)} made little or no difference to this figure.`,
+    isHelpless && `We also tried ${formatList([...new Set(controls)])} from the start, without a clear gain.`,
+    !isComplete && 'This run is too long for us to replay it with every fix.',
+  );
 }

@@ -24,6 +24,8 @@ export type Case = {
   readonly askedMicros: Micros;
   /** The actions that its steps already tell. */
   readonly told: readonly Action[];
+  /** The parameters that its steps name as deciding. */
+  readonly parameters: readonly string[];
 };
 
 /** How many cases are traced, to find one that the cause explains. */
@@ -60,6 +62,7 @@ function askWhy(replays: Replays, outcome: Outcome, askedMicros: Micros): Case {
     about,
     askedMicros,
     told: actions.filter(isTold),
+    parameters: answer?.steps.flatMap(({ settings = [] }) => settings.map(({ parameter }) => parameter)) ?? [],
   };
 }
 

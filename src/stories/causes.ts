@@ -68,8 +68,9 @@ export function findCause(replays: Replays, outcome: Outcome, absent: readonly A
   const singles = new Map(suspects.map((action) => [action, canTrySingles ? without([action]) : undefined]));
   const getRest = (action: Action) => getAmount(singles.get(action) ?? without([])!);
   const isNeeded = (action: Action) => isClearlySmaller(outcome, getRest(action), amount);
+  // An early fault can matter only by shifting the timing of a later one, so among equals the latest is blamed.
   const leastFirst = suspects.toSorted(
-    (a, b) => getSuspicion(a) - getSuspicion(b) || getRest(b) - getRest(a) || b.atMicros - a.atMicros,
+    (a, b) => getSuspicion(a) - getSuspicion(b) || getRest(b) - getRest(a) || a.atMicros - b.atMicros,
   );
 
   const floor = getAmount(replay);
@@ -117,3 +118,17 @@ const halve = <T>(items: readonly T[]): (readonly T[])[] => [
   items.slice(0, Math.ceil(items.length / 2)),
   items.slice(Math.ceil(items.length / 2)),
 ];
+
+/** The other faults, unless the figure changes clearly without them. */
+export function listBystanders(
+  replays: Replays,
+  outcome: Outcome,
+  { cause, shares }: CauseFindings,
+): readonly Action[] {
+  const blamed = [...cause.actions, ...shares.map(({ action }) => action)];
+  const others = replays.actions.filter((action) => action.kind === 'fault' && !blamed.includes(action));
+  const replay = cause.actions.length > 0 ? replays.without(others) : undefined;
+  if (replay === undefined) return [];
+  const [amount, other] = [replays.actual, replay].map((of) => replays.measure(outcome, of).amount) as [number, number];
+  return Math.abs(amount - other) <= 2 * NEGLIGIBLE_SHARE * amount ? others : [];
+}

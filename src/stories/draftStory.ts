@@ -1,4 +1,5 @@
 import { selectPlayground } from '../playback/selectPlayground.ts';
+import { getRowParameters } from '../simulation/scenarios/fixRows.ts';
 import { applyTerms, withTerms } from '../simulation/scenarios/terms.ts';
 import { uncapitalize } from '../utils/text.ts';
 import { getPlaygrounds } from '../worlds/registry/setups.ts';
@@ -7,7 +8,9 @@ import { describeAction } from './actionPhrases.ts';
 import { listActions } from './actions.ts';
 import { compareReplays } from './bars.ts';
 import { type Case, traceCase } from './caseSteps.ts';
-import { type Findings, investigate } from './findings.ts';
+import { type Findings, type HarmFindings, investigate } from './findings.ts';
+import type { Cure } from './fixes.ts';
+import { findMeaning } from './meanings.ts';
 import { listHiddenParts } from './parts.ts';
 import { Replays } from './replays.ts';
 import { listSteps } from './steps.ts';
@@ -29,9 +32,10 @@ export function draftStory(request: StoryRequest): Story {
   return tellStory(replays, investigate(replays, request.outcomeId));
 }
 
-export function tellStory(replays: Replays, findings: Findings): Story {
+export function tellStory(replays: Replays, found: Findings): Story {
   const { world, playground, scenario } = replays.run;
-  const example = findings.kind === 'harm' ? traceCase(replays, findings) : undefined;
+  const example = found.kind === 'harm' ? traceCase(replays, found) : undefined;
+  const findings = found.kind === 'harm' ? { ...found, cures: orderCures(replays, found, example!) } : found;
   const steps = listSteps(replays, findings, example);
   const { headline, emphasis, detail, fix } = summarize(replays, findings);
   const { title, bars, note } = compareReplays(replays, findings);
@@ -47,6 +51,7 @@ export function tellStory(replays: Replays, findings: Findings): Story {
     emphasis: reword(emphasis),
     detail: reword(detail),
     fix: reword(fix),
+    meaning: reword(findings.kind === 'survival' ? undefined : findMeaning(findings.outcome)),
     system: playground.matchesSummary(scenario.parameters) ? reword(playground.summary) : '',
     still: findStill(replays, findings, steps, example),
     hiddenParts: listHiddenParts(world.id, [headline, detail, ...steps.map(({ text }) => text)]),
@@ -62,6 +67,16 @@ export function tellStory(replays: Replays, findings: Findings): Story {
     },
     actions: replays.actions.map((action) => reword(describeAction(replays, action))),
   };
+}
+
+/** Of two fixes that do equally well, the one whose setting the steps blame comes first. */
+function orderCures(replays: Replays, { outcome, cures }: HarmFindings, { parameters }: Case): readonly Cure[] {
+  const getAmount = ({ replay }: Cure) => replays.measure(outcome, replay).amount;
+  const isBlamed = ({ move: { setting } }: Cure) =>
+    Number(setting !== undefined && getRowParameters(setting.row).some((name) => parameters.includes(name)));
+  return cures.toSorted((a, b) =>
+    getAmount(a) === getAmount(b) && !a.cost && !b.cost ? isBlamed(b) - isBlamed(a) : 0,
+  );
 }
 
 function getKind(findings: Findings): Story['kind'] {
@@ -80,8 +95,14 @@ function findStill(
   const subject = steps.find(({ kind }) => kind === 'action')?.subject ?? '';
   if (findings.kind === 'survival') return { atMicros: replays.endMicros, subject };
   const { outcome } = findings;
-  const { peakMicros, series } = replays.measure(outcome, findings.kind === 'harm' ? replays.actual : findings.replay);
-  if (example === undefined || outcome.unit === undefined || isLevel(outcome)) return { atMicros: peakMicros, subject };
+  const { peakMicros, series, amount } = replays.measure(outcome, replays.actual);
+  if (findings.kind === 'prevention') return steps.findLast(({ kind }) => kind === 'fix' || kind === 'survival')!;
+  if (isLevel(outcome) || series.at(-1)! < amount) return { atMicros: peakMicros, subject };
+  if (example === undefined || outcome.unit === undefined) {
+    const counts = findings.otherHarms.filter((harm) => !isLevel(harm.outcome));
+    const lastMicros = counts.map((harm) => replays.measure(harm.outcome, replays.actual).peakMicros);
+    return { atMicros: Math.max(peakMicros, ...lastMicros), subject };
+  }
   // Downtime shows only while it lasts.
   const end = replays.times.indexOf(example.askedMicros);
   const start = series.findLastIndex((figure, index) => index < end && figure === (series[index - 1] ?? 0));

@@ -56,3 +56,9 @@ export function describeDisplacement(evidence: Contrast): string {
     ? 'the fix gets no more done'
     : `the fix gets hardly more done: ${describeContrast(evidence)}`;
 }
+
+/** What rises from one figure to another: "the number of timeouts", "the peak backlog", "the downtime". */
+export function nameFigure(outcome: Outcome): string {
+  if (isLevel(outcome)) return outcome.unit ? `the longest ${outcome.noun}` : 'the peak backlog';
+  return `the ${outcome.unit ? '' : 'number of '}${getOutcomeName(outcome)}`;
+}

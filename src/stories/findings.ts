@@ -1,7 +1,7 @@
 import { WEIGHTS } from '../playback/scoreboard.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import type { Action } from './actions.ts';
-import { type CauseFindings, findCause } from './causes.ts';
+import { type Cause, type CauseFindings, findCause, listBystanders } from './causes.ts';
 import {
   type Attempt,
   type Cures,
@@ -23,6 +23,8 @@ type Common = {
   readonly outcome: Outcome;
   /** The other harms that a reader must hear of, the worst first. */
   readonly otherHarms: readonly Harm[];
+  /** The cause of the first of those, if it's clear and has nothing to do with the story's own. */
+  readonly otherCause?: Cause | undefined;
 };
 
 export type HarmFindings = Common &
@@ -32,6 +34,8 @@ export type HarmFindings = Common &
     readonly attempts: readonly Attempt[];
     /** The repairs that have limited the harm. */
     readonly repairs: readonly Action[];
+    /** The faults that the story doesn't blame, if the figure is about the same without them. */
+    readonly bystanders: readonly Action[];
     /** Whether a look ahead has more of the harm. Undefined if it couldn't be played. */
     readonly continues: boolean | undefined;
     /** The harm has ended, and would have gone on without the first attempt. */
@@ -65,9 +69,25 @@ export type Findings = HarmFindings | PreventionFindings | SurvivalFindings;
 const AIM_FACTOR = 3;
 /** A fix may trade a harm for a milder one on purpose, as load shedding does. The story is about the first. */
 const TRADE_OFF_FACTOR = 0.01;
+/** As a multiple of a level's limit. */
+const HIGH_PEAK_FACTOR = 1.5;
+/** The search for a second harm's cause needs this many spare replays. */
+const MIN_SPARE_COUNT = 30;
 
 /** `outcomeId` is the meter that *Why?* asks about. It's the story's subject if it has or would have had trouble. */
 export function investigate(replays: Replays, outcomeId?: string): Findings {
+  const findings = investigateWorst(replays, outcomeId);
+  const [other] = findings.otherHarms;
+  if (findings.kind === 'survival' || other === undefined || replays.spareCount < MIN_SPARE_COUNT) return findings;
+  const { cause } = findCause(replays, other.outcome);
+  const blamed: readonly Action[] = findings.cause.actions;
+  const isSeparate =
+    cause.actions.length > 0 && cause.actions.every((action) => action.kind === 'fault' && !blamed.includes(action));
+  const isClear = isSeparate && 2 * replays.measure(other.outcome, cause.replay!).amount < other.amount;
+  return isClear ? { ...findings, otherCause: cause } : findings;
+}
+
+function investigateWorst(replays: Replays, outcomeId: string | undefined): Findings {
   const { actions, run } = replays;
   const { outcomes } = run.playground;
   const options = actions.flatMap(({ option }) => option ?? []);
@@ -76,8 +96,9 @@ export function investigate(replays: Replays, outcomeId?: string): Findings {
     const isTradeOff = options.some(
       ({ improves, worsens }) => worsens?.includes(outcome.id) && graver.some(({ id }) => improves?.includes(id)),
     );
-    if (isTradeOff && !isLevel(outcome)) return TRADE_OFF_FACTOR;
-    return options.some(({ improves }) => improves?.includes(outcome.id)) ? AIM_FACTOR : 1;
+    if (isTradeOff && outcome.kind === 'refused') return TRADE_OFF_FACTOR;
+    const isCleanedUp = outcome.describeRemaining && actions.some(({ entries }) => entries[0]!.do === 'redrive');
+    return isCleanedUp || options.some(({ improves }) => improves?.includes(outcome.id)) ? AIM_FACTOR : 1;
   }
   const weigh = ({ outcome, amount }: Harm) =>
     outcome.id === outcomeId ? Number.MAX_VALUE : getSeverity(outcome, amount) * getFactor(outcome);
@@ -112,6 +133,7 @@ export function investigate(replays: Replays, outcomeId?: string): Findings {
   const attempts = listAttempts(replays, outcome, causes.cause.actions);
   const cures = findCures(replays, outcome);
   const repairs = listRepairsThatMatter(replays, outcome, causes.cause.actions[0]?.atMicros ?? 0);
+  const bystanders = listBystanders(replays, outcome, causes);
   const ahead = replays.lookAhead(replays.actual);
   const continues = ahead && listHarmsAhead(replays, replays.actual, ahead).includes(outcome);
   const unfixed = continues === false && attempts[0]?.verdict === 'reduced' ? attempts[0].replay : undefined;
@@ -124,20 +146,23 @@ export function investigate(replays: Replays, outcomeId?: string): Findings {
     ...causes,
     attempts,
     repairs,
+    bystanders,
     ...cures,
     continues,
     isEndedByFix,
   };
 }
 
-/** The worst other count, and a backlog that is still there at the end. A wait says nothing new beside a backlog. */
+/** The worst other count, and a backlog that was high or is still there at the end. A wait says nothing new beside a backlog. */
 function selectOtherHarms(replays: Replays, harms: readonly Harm[], told: Outcome): readonly Harm[] {
   const others = harms
     .filter(({ outcome }) => outcome !== told)
     .sort((a, b) => getSeverity(b.outcome, b.amount) - getSeverity(a.outcome, a.amount));
   const counts = others.filter(({ outcome }) => !isLevel(outcome));
   const grave = counts.filter(({ outcome }, index) => index === 0 || WEIGHTS[outcome.kind] >= WEIGHTS.failed);
-  const isLasting = ({ outcome }: Harm) => isTrouble(outcome, replays.measure(outcome, replays.actual).end);
+  const isLasting = ({ outcome, amount }: Harm) =>
+    isTrouble(outcome, replays.measure(outcome, replays.actual).end) ||
+    (told.unit === undefined && amount >= HIGH_PEAK_FACTOR * outcome.limit!);
   const levels =
     isLevel(told) || told.isOverload ? [] : others.filter((harm) => isLevel(harm.outcome) && isLasting(harm));
   const backlog = levels.find(({ outcome }) => outcome.unit === undefined) ?? levels[0];

@@ -165,6 +165,8 @@ export type Cures = {
   readonly cures: readonly Cure[];
   /** Set if there's no cure, but a fix that lowers the figure by postponing or moving the harm. */
   readonly falseCure: Cure | undefined;
+  /** The fixes that were replayed. */
+  readonly tried: readonly Move[];
   /** False if some fixes weren't tried. */
   readonly isComplete: boolean;
 };
@@ -189,6 +191,7 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
 
   const cures: Cure[] = [];
   let falseCure: Cure | undefined;
+  const tried: Move[] = [];
   let isComplete = true;
   for (const move of candidates) {
     if (!isAimed(move) && cures.length >= MAX_CURES) break;
@@ -196,6 +199,7 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
     const ownUses = actions.filter(({ row, slider }) => (row ?? slider) === getControl(move));
     const replay = replays.withFix(commands, ownUses);
     if (replay === undefined) isComplete = false;
+    else tried.push(move);
     const effect = replay && judgeFix(replays, outcome, replay, actual, move.setting?.option);
     if (effect && hasHelped(effect) && !(effect.verdict === 'cleared' && effect.evidence.outcome !== outcome))
       cures.push({ ...effect, move, replay });
@@ -217,6 +221,7 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
   return {
     cures: [...new Set([...firsts, ...ranked])].slice(0, MAX_CURES),
     falseCure: cures.length > 0 ? undefined : falseCure,
+    tried,
     isComplete,
   };
 }

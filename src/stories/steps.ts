@@ -1,15 +1,17 @@
 import { listRepairs } from '../failures/repairs.ts';
 import { formatMoment } from '../format/clock.ts';
-import { plainText, timeLink } from '../narration/wording.ts';
+import { listLinkedTimes, plainText, timeLink } from '../narration/wording.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import { getOutcomeName } from '../playback/scoreboard.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import { capitalize, formatList, getFirstSentence } from '../utils/text.ts';
-import { describeAction, findLeader } from './actionPhrases.ts';
+import type { Outcome } from '../worlds/shared/picture/outcome.ts';
+import { describeAction, findLeader, findWaking } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import type { Case } from './caseSteps.ts';
 import { describeAmount, describeHarm, nameHarm, nameTrouble } from './figurePhrases.ts';
 import type { Findings, HarmFindings, PreventionFindings } from './findings.ts';
+import { traceFixAtWork } from './fixAtWork.ts';
 import { LOOK_AHEAD_MS, type Replays } from './replays.ts';
 import type { StoryStep } from './story.ts';
 import { joinSentences } from './summary.ts';
@@ -26,8 +28,11 @@ const MAX_REMAINING_FAULTS = 2;
 
 /** What caused it, an example, the fixes and the ending, in time order. */
 export function listSteps(replays: Replays, findings: Findings, example: Case | undefined): readonly StoryStep[] {
+  const atWork = traceFixAtWork(replays, findings);
+  const linked = atWork.flatMap(({ text }) => listLinkedTimes(text));
+  const wakings = selectFaults(findings).flatMap((fault) => findWaking(replays, fault) ?? []);
   const faults = [...selectFaults(findings), ...selectRepairs(replays, findings)].filter(
-    (action) => !example?.told.includes(action),
+    (action) => !example?.told.includes(action) && !linked.includes(action.atMicros),
   );
   const fixes = listFixes(replays, findings).filter((action) => !faults.includes(action));
   const isUnharmed =
@@ -37,7 +42,9 @@ export function listSteps(replays: Replays, findings: Findings, example: Case | 
     ...faults.map((action) => toStep('action', action, describeAction(replays, action))),
     ...fixes.map((action) => toStep('fix', action, describeFix(replays, action))),
     ...(example?.steps ?? []),
-    ...(findings.kind === 'prevention' ? [getPreventedStep(replays, findings)] : []),
+    ...wakings.map(({ atMicros, text }): StoryStep => ({ kind: 'action', text, subject: plainText(text), atMicros })),
+    ...atWork,
+    ...(findings.kind === 'prevention' && atWork.length === 0 ? [getPreventedStep(replays, findings)] : []),
     ...(survival ? [{ kind: 'survival' as const, ...survival }] : []),
   ].sort((a, b) => a.atMicros - b.atMicros);
   if (steps.length === 0) steps.push(getOpeningStep(replays));
@@ -49,13 +56,15 @@ function selectFaults(findings: Findings): readonly Action[] {
   if (findings.kind === 'survival') return findings.faults.slice(-MAX_TOLD_FAULTS);
   const { cause, shares } = findings;
   const causes: readonly Action[] = cause.actions;
-  if (causes.length <= MAX_TOLD_FAULTS) return causes;
+  if (causes.length <= MAX_TOLD_FAULTS)
+    return [...causes, ...(findings.otherCause?.actions ?? [])].slice(0, MAX_TOLD_FAULTS);
   const largest = shares.map(({ action }) => action).filter((action) => causes.includes(action));
   return [...new Set([...largest, ...causes.filter(({ kind }) => kind === 'fault')])].slice(0, MAX_TOLD_FAULTS);
 }
 
 function selectRepairs({ actions }: Replays, findings: Findings): readonly Action[] {
-  const repairs = findings.kind === 'harm' ? findings.repairs : actions.filter(({ kind }) => kind === 'repair');
+  const all = actions.filter(({ kind }) => kind === 'repair');
+  const repairs = findings.kind === 'harm' && actions.length > MAX_TOLD_FAULTS ? findings.repairs : all;
   return repairs.filter((repair) => !selectFaults(findings).includes(repair)).slice(-MAX_TOLD_REPAIRS);
 }
 
@@ -136,7 +145,11 @@ function getEnding(replays: Replays, findings: Findings): StoryStep {
   const cleared =
     findings.kind === 'harm' ? findings.attempts.flatMap((fix) => (fix.verdict === 'cleared' ? fix.evidence : [])) : [];
   const meters = new Set([outcome, ...[...otherHarms, ...cleared].map((other) => other.outcome)]);
-  const figures = [...meters].map((meter) => describeAmount(meter, replays.measure(meter, actual).end));
+  // “No duplicates and 3 timeouts” could deny both.
+  const getEnd = (meter: Outcome) => replays.measure(meter, actual).end;
+  const figures = [...meters]
+    .sort((a, b) => Number(getEnd(a) === 0) - Number(getEnd(b) === 0))
+    .map((meter) => describeAmount(meter, getEnd(meter)));
   const state = [
     ...describeRemaining(faults),
     ...(leader && leaderBefore && leader !== leaderBefore ? [`${withDisplayNames(world, leader)} now leads`] : []),

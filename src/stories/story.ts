@@ -54,6 +54,8 @@ export type Story = {
   readonly detail: string | undefined;
   /** What the tried fix did, and what the best one would do. */
   readonly fix: string | undefined;
+  /** What the harm is. */
+  readonly meaning: string | undefined;
   /** What the system is. */
   readonly system: string;
   /** The summary's picture. */

@@ -1,7 +1,9 @@
 import { formatMoment } from '../format/clock.ts';
 import { formatOutcome } from '../playback/scoreboard.ts';
+import { isSwitch } from '../simulation/scenarios/fixRows.ts';
 import { capitalize, formatList, uncapitalize } from '../utils/text.ts';
-import { findNames, nameAction, nameActions, nameFix } from './actionPhrases.ts';
+import { findNames, nameAction, nameActions, nameFix, nameMove } from './actionPhrases.ts';
+import type { Action } from './actions.ts';
 import {
   describeAmount,
   describeContrast,
@@ -9,15 +11,16 @@ import {
   describeHarm,
   describeHarms,
   formatOther,
+  nameFigure,
   nameHarm,
   nameTrouble,
 } from './figurePhrases.ts';
-import type { Findings, HarmFindings, PreventionFindings, SurvivalFindings } from './findings.ts';
+import type { Findings, Harm, HarmFindings, PreventionFindings, SurvivalFindings } from './findings.ts';
 import { type Attempt, type Effect, hasHelped, isAimedAt } from './fixes.ts';
 import type { Replay, Replays } from './replays.ts';
 import type { Story } from './story.ts';
 import { explainSurvival } from './survival.ts';
-import { isClearlySmaller, isHarm, isLevel } from './thresholds.ts';
+import { isClearlySmaller, isHarm, isLevel, isTrouble } from './thresholds.ts';
 
 type Summary = Pick<Story, 'headline' | 'emphasis' | 'detail' | 'fix'>;
 
@@ -37,13 +40,16 @@ function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
   const toldCost = attempt && ['reduced', 'unclear'].includes(attempt.verdict) ? attempt.cost : undefined;
   const otherHarms = findings.otherHarms.filter((harm) => harm.outcome !== toldCost?.outcome);
   const getAmount = (replay: Replay) => replays.measure(outcome, replay).amount;
-  const emphasis = describeHarm(outcome, getAmount(replays.actual));
+  const amount = getAmount(replays.actual);
+  const isBare = cause.kind === 'raised' && !(isLevel(outcome) && outcome.unit === undefined);
+  const emphasis = isBare
+    ? formatOutcome(outcome, amount)
+    : (cause.kind === 'raised' ? describeAmount : describeHarm)(outcome, amount);
   const names = capitalize(nameActions(replays, cause.actions));
   const isCounted = cause.actions.length > 0 && findNames(replays, cause.actions) === undefined;
-  const rest = cause.replay && formatOther(outcome, getAmount(cause.replay));
   const headline = {
     caused: `${names} ${isCounted ? 'added up to' : 'caused'} ${emphasis}.`,
-    raised: `${names} led to ${emphasis}, against ${rest} without ${cause.actions.length > 1 ? 'them' : 'that'}.`,
+    raised: `${names} raised ${nameFigure(outcome)} from ${cause.replay && formatOutcome(outcome, getAmount(cause.replay))} to ${emphasis}.`,
     setup: `This run had ${emphasis}, and it didn’t take a fault.`,
     unknown: `This run had ${emphasis}.`,
   }[cause.kind];
@@ -55,12 +61,23 @@ function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
     detail: joinSentences(
       isCounted &&
         isLargestClear &&
-        `Without ${nameAction(replays, largest.action)}, the run has ${describeHarm(outcome, getAmount(largest.replay))}.`,
-      hasRecovered(replays, findings) && 'The system then had a working leader again, and nothing was lost.',
-      otherHarms.length > 0 && `The run also had ${describeHarms(otherHarms)}.`,
+        `Without ${nameAction(replays, largest.action)}, there would have been ${describeHarm(outcome, getAmount(largest.replay))}.`,
+      hasRecovered(replays, findings) && 'The system recovered, and nothing was lost.',
+      describeOtherHarms(replays, findings, otherHarms),
     ),
     fix: describeFixes(replays, findings),
   };
+}
+
+function describeOtherHarms(replays: Replays, findings: Findings, harms: readonly Harm[]): string | undefined {
+  const [first, ...others] = harms;
+  if (first === undefined) return undefined;
+  const { otherCause, otherHarms, kind } = findings;
+  const names = otherCause && first === otherHarms[0] ? findNames(replays, otherCause.actions) : undefined;
+  const also = kind === 'prevention' ? 'still' : 'also';
+  if (names === undefined) return `The run ${also} had ${describeHarms(harms)}.`;
+  const rest = others.length > 0 && `The run also had ${describeHarms(others)}.`;
+  return joinSentences(`${capitalize(names)} ${also} led to ${describeHarms([first])}.`, rest);
 }
 
 /** Downtime that has ended, and was the run's only harm. */
@@ -94,21 +111,25 @@ function describeEffect(
 ): string {
   const { action, replay } = attempt;
   const [amount, other] = [replays.actual, replay].map((of) => replays.measure(outcome, of).amount) as [number, number];
-  const without = `the run has ${describeHarm(outcome, other)} without it`;
+  const { series, peakMicros } = replays.measure(outcome, replays.actual);
+  const without = `without it, there would have been ${describeHarm(outcome, other)}`;
   const harm = nameHarm(outcome, amount);
+  const isAfterOnset = isTrouble(outcome, series[replays.times.indexOf(action.atMicros - 1)] ?? 0);
   const isMisaimed = action.row !== undefined && !isAimedAt(replays, action.option, outcome);
-  const purpose = isMisaimed ? `. It’s meant for ${action.row.against}` : '';
+  const purpose = isMisaimed ? `. It’s meant for ${describeAim(replays, action)}` : '';
   switch (attempt.verdict) {
     case 'prevented':
     case 'reduced': {
-      const partly = continues && !isLevel(outcome) ? `helped, but didn’t stop ${harm}` : 'helped';
-      return `${isEndedByFix ? `put an end to ${harm}` : partly}: ${without}${describeCost(attempt)}`;
+      const hasEnded = isEndedByFix && isAfterOnset && !isLevel(outcome);
+      const ended = `put an end to ${harm}${peakMicros > action.atMicros ? ` by ${formatMoment(peakMicros)}` : ''}`;
+      const partly = continues && !isLevel(outcome) ? `helped, but didn’t stop ${harm}` : `limited ${harm}`;
+      return `${hasEnded ? ended : partly}: ${without}${describeCost(attempt)}`;
     }
     case 'cleared': {
       const { outcome: cleared, amount: left, other: otherLeft } = attempt.evidence;
       const ending = `the run ends with ${describeAmount(cleared, left)} instead of ${formatOutcome(cleared, otherLeft)}`;
       if (cleared === outcome) return `worked: ${ending}${describeCost(attempt)}`;
-      return `barely changed ${harm}, but it cleared ${nameHarm(cleared, otherLeft)}: ${ending}`;
+      return `barely changed ${harm}, but it did help: ${ending}`;
     }
     case 'postponed':
       return `mostly postponed ${harm}: ${without}, but ${describeDisplacement(attempt.evidence)}`;
@@ -118,14 +139,22 @@ function describeEffect(
       return isLevel(outcome) ? 'came too late, after the peak' : `came too late, after ${harm}`;
     case 'worsened':
       if (attempt.relief === undefined) return `made this worse: ${without}${purpose}`;
-      return `was a trade-off: without it, the run has ${describeHarm(outcome, other)}, but ${describeHarm(attempt.relief.outcome, attempt.relief.other)}`;
+      return `was a trade-off: without it, there would have been ${describeHarm(outcome, other)}, but ${describeHarm(attempt.relief.outcome, attempt.relief.other)}`;
     case 'unclear':
-      return `${amount === other ? `didn’t reduce ${harm}` : `made no clear difference: ${without}`}${attempt.cost ? `. It brought ${describeContrast(attempt.cost)}` : purpose}`;
+      return `${amount === other ? `didn’t reduce ${harm}` : `made only a small difference: ${without}`}${attempt.cost ? `. It brought ${describeContrast(attempt.cost)}` : purpose}`;
   }
 }
 
+/** The counted harm that a fix is meant for, or else its control's problem. */
+function describeAim({ run }: Replays, { row, option }: Action): string {
+  const aim = run.playground.outcomes.find(
+    (harm) => isHarm(harm) && !isLevel(harm) && option?.improves?.[0] === harm.id,
+  );
+  return aim ? nameTrouble(aim) : row!.against;
+}
+
 function describeCure(replays: Replays, findings: HarmFindings): string | undefined {
-  const { outcome, cause, attempts, cures, falseCure, isComplete } = findings;
+  const { outcome, cause, shares, attempts, cures, falseCure, isComplete } = findings;
   const own = replays.measure(outcome, replays.actual);
   const harm = nameHarm(outcome, own.amount);
   const [cure] = cures;
@@ -133,18 +162,23 @@ function describeCure(replays: Replays, findings: HarmFindings): string | undefi
     const { move, replay } = cure;
     const { amount, end } = replays.measure(outcome, replay);
     const isSame = move.setting !== undefined && move.setting.option === attempts[0]?.action.option;
-    const subject = isSame ? 'From the start, it' : `${attempts.length > 0 ? '' : 'The fix '}“${move.name}”`;
+    const subject = isSame ? 'From the start, it' : `${attempts.length > 0 ? '' : 'The fix '}${nameMove(move)}`;
     const lowered = amount === 0 ? `prevented ${harm}` : `cut ${harm} to ${formatOutcome(outcome, amount)}`;
     const result = cure.verdict === 'cleared' ? `left ${describeAmount(outcome, end)} at the end` : lowered;
     return `${subject} would have ${result}${describeCost(cure)}.`;
   }
-  const { row, replaced } = cause.actions.length === 1 ? cause.actions[0]! : {};
-  if (row && replaced) return `Before that change, “${row.label}” was “${replaced.label}”.`;
+  const choice = shares.find(({ action }) => action.replaced && cause.actions.some((blamed) => blamed === action));
+  const rest = choice && replays.measure(outcome, choice.replay).amount;
+  if (choice && isClearlySmaller(outcome, rest!, own.amount)) {
+    const { row, replaced } = choice.action;
+    const setting = isSwitch(row!) ? replaced!.id : `at “${replaced!.label}”`;
+    return `With “${row!.label}” left ${setting}, there would have been ${describeHarm(outcome, rest!)}.`;
+  }
   const { cleanupButton } = replays.run.playground;
   const cleanup = cleanupButton && outcome.describeRemaining && own.end > 0 && cleanupButton;
   return joinSentences(
     falseCure
-      ? `“${falseCure.move.name}” would mostly have ${falseCure.verdict === 'moved' ? 'moved the problem' : `postponed ${harm}`}.`
+      ? `${nameMove(falseCure.move)} would mostly have ${falseCure.verdict === 'moved' ? 'moved the problem' : `postponed ${harm}`}.`
       : isComplete &&
           (attempts.length > 0
             ? 'No other fix clearly helps either.'
@@ -167,8 +201,8 @@ function summarizePrevention(replays: Replays, findings: PreventionFindings): Su
   return {
     headline: `${subject} ${emphasis}, thanks to ${names.length > 2 ? `${names.length} fixes` : formatList(names)}.`,
     emphasis,
-    detail: otherHarms.length > 0 ? `The run still had ${describeHarms(otherHarms)}.` : undefined,
-    fix: `${added} the run has ${without}${describeCost(findings)}.`,
+    detail: describeOtherHarms(replays, findings, otherHarms),
+    fix: `${added} there would have been ${without}${describeCost(findings)}.`,
   };
 }
 

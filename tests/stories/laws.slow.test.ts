@@ -62,9 +62,11 @@ function checkStory(request: StoryRequest): void {
   const own = actual(outcome);
   const limit = outcome.limit ?? 1;
 
-  for (const [index, { replay, kind }] of listBars(replays, findings).entries()) {
+  for (const { replay, kind, label } of listBars(replays, findings)) {
     checkScript(replays, replay, kind === 'cure' || kind === 'falseCure' ? 9 : 0);
-    expect(story.comparison.bars[index]!.figure).toBe(formatOutcome(outcome, afresh(replay)(outcome).amount));
+    expect(story.comparison.bars).toContainEqual(
+      expect.objectContaining({ label, figure: formatOutcome(outcome, afresh(replay)(outcome).amount) }),
+    );
   }
   for (const other of findings.otherHarms) expect(other.amount).toBe(actual(other.outcome).amount);
   const grave = outcomes.filter((harm) => ['failed', 'wrong'].includes(harm.kind) && actual(harm).amount > 0);

@@ -167,7 +167,7 @@ export function StoryPlayer({ request, story, hasFailed, view, isEmbedded, siteM
   );
 }
 
-function Summary({ story: { kind, headline, emphasis, detail, fix, system } }: { readonly story: Story }) {
+function Summary({ story: { kind, headline, emphasis, detail, fix, meaning, system } }: { readonly story: Story }) {
   const start = headline.lastIndexOf(emphasis);
   return (
     <>
@@ -182,6 +182,7 @@ function Summary({ story: { kind, headline, emphasis, detail, fix, system } }: {
           </>
         )}
       </h2>
+      {meaning && <p className={styles.small}>{meaning}</p>}
       {[detail, fix].map(
         (text, index) =>
           text && (
@@ -191,7 +192,7 @@ function Summary({ story: { kind, headline, emphasis, detail, fix, system } }: {
           ),
       )}
       <p className={styles.small}>
-        <StoryText text={`This is a simulation. ${system}`} />
+        <StoryText text={`A simulation. ${system}`} />
       </p>
     </>
   );

@@ -25,7 +25,8 @@ export function traceFixAtWork(replays: Replays, findings: Findings): readonly S
   if (findings.kind === 'survival' || replays.cost > MAX_COST) return [];
   const fix =
     findings.kind === 'harm' ? findings.attempts.find(hasHelped) : { ...findings, action: findings.fixes[0]! };
-  const entry = fix && findNewEvent(replays, fix.action, fix.replay);
+  // A redrive's own step already says what it does.
+  const entry = fix && (fix.action.row ?? fix.action.slider) && findNewEvent(replays, fix.action, fix.replay);
   if (entry === undefined) return [];
   const { world, scenario, playground } = replays.run;
   const { atMicros } = entry;

@@ -2,6 +2,7 @@ import { formatMoment } from '../format/clock.ts';
 import { formatOutcome } from '../playback/scoreboard.ts';
 import { isSwitch } from '../simulation/scenarios/fixRows.ts';
 import { capitalize, formatList, uncapitalize } from '../utils/text.ts';
+import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import { findNames, nameAction, nameActions, nameFix, nameMove } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import {
@@ -37,7 +38,7 @@ function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
   const { outcome, cause, shares, attempts } = findings;
   // The line about the fix names its cost.
   const [attempt] = attempts;
-  const toldCost = attempt && ['reduced', 'unclear'].includes(attempt.verdict) ? attempt.cost : undefined;
+  const toldCost = attempt && namesCost(attempt, outcome) ? attempt.cost : undefined;
   const otherHarms = findings.otherHarms.filter((harm) => harm.outcome !== toldCost?.outcome);
   const getAmount = (replay: Replay) => replays.measure(outcome, replay).amount;
   const amount = getAmount(replays.actual);
@@ -100,6 +101,11 @@ function describeFixes(replays: Replays, findings: HarmFindings): string | undef
   const tried = `${subject} ${describeEffect(replays, findings, attempt)}.`;
   return joinSentences(tried, !hasHelped(attempt) && describeCure(replays, findings));
 }
+
+const namesCost = (attempt: Attempt, outcome: Outcome): boolean =>
+  attempt.verdict === 'cleared'
+    ? attempt.evidence.outcome === outcome
+    : ['reduced', 'unclear'].includes(attempt.verdict);
 
 const describeCost = ({ cost }: Pick<Effect, 'cost'>): string => (cost ? `. The cost: ${describeContrast(cost)}` : '');
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { askWhatHelps, readCounterfactual, readScore } from '../forks/support.ts';
+import type { Command } from '../../src/simulation/kernel/types.ts';
+import { askStory, askWhatHelps, readCounterfactual, readScore } from '../forks/support.ts';
 import { IS_FULL_SWEEP } from '../support/fullSweep.ts';
 import { getPlayground, PlaygroundDriver, SETUP_IDS } from '../support/playground/driver.ts';
 import { readCases } from './cases.ts';
@@ -65,18 +66,22 @@ describe.each(SETUP_IDS)('%s', (preset) => {
       expect(meters.find(({ outcome }) => outcome === win!.gain?.outcome)?.gain).toBeGreaterThan(0);
       expect(meters.some(({ outcome, gain }) => gain > 0 && option.improves!.includes(outcome.id))).toBe(true);
       if (notOffered !== undefined) return;
-      const { offers, lines } = askWhatHelps(
-        open(
-          steps.filter(([, id, value]) => id !== rowId || value !== optionId),
-          askAt!,
-        ),
-        meter,
+      const unfixed = open(
+        steps.filter(([, id, value]) => id !== rowId || value !== optionId),
+        askAt!,
       );
-      const offered = offers.flatMap(({ moves }) => moves);
-      expect(
-        offered.map(({ setting }) => setting?.option),
-        lines.join('\n'),
-      ).toContain(option);
+      const { offers, lines } = askWhatHelps(unfixed, meter);
+      const ahead = offers.flatMap(({ moves }) => moves.map(({ setting }) => setting?.option));
+      const fromStart = ahead.includes(option) ? [] : askStory(unfixed, meter).cures;
+      const isSet = ({ parameter, value }: Command) =>
+        parameter !== undefined && option.values[String(parameter)] === value;
+      const isCure = fromStart.some(
+        ({ trial }) =>
+          trial!.rowId === rowId && trial!.script.filter(isSet).length === Object.keys(option.values).length,
+      );
+      expect(ahead.includes(option) || isCure, [...lines, ...fromStart.map(({ label }) => label)].join('\n')).toBe(
+        true,
+      );
     },
   );
 

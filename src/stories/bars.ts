@@ -1,4 +1,5 @@
 import { findKnownCost } from '../forks/help/describeHelp.ts';
+import { formatMoment } from '../format/clock.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import { formatOutcome } from '../playback/scoreboard.ts';
 import { capitalize, formatList, getFirstSentence, joinLabel, uncapitalize } from '../utils/text.ts';
@@ -106,7 +107,12 @@ function toCureBar(replays: Replays, cure: Cure, troubleMicros: number): ReplayB
     kind: 'cure',
     label: `With ${nameMove(move)} from the start`,
     replay,
-    note: joinSentences(purpose && getFirstSentence(purpose), ending, price && joinLabel('The cost', price)),
+    note: joinSentences(
+      purpose && getFirstSentence(purpose),
+      ending,
+      cure.verdict === 'pending' && `Its gain would show in the next ${formatMoment(replays.aheadMicros)}.`,
+      price && joinLabel('The cost', price),
+    ),
     trial: {
       script: replay.script,
       rowId: move.setting?.row.id,

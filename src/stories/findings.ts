@@ -12,7 +12,7 @@ import {
   listAttempts,
   listRepairsThatMatter,
 } from './fixes.ts';
-import type { Replay, Replays } from './replays.ts';
+import type { LookAhead, Replay, Replays } from './replays.ts';
 import { getSeverity, isClearlySmaller, isHarm, isLevel, isTrouble } from './thresholds.ts';
 
 /** A harm of the actual run, with its total or peak. */
@@ -103,7 +103,9 @@ function investigateWorst(replays: Replays, outcomeId: string | undefined): Find
   const weigh = ({ outcome, amount }: Harm) =>
     outcome.id === outcomeId ? Number.MAX_VALUE : getSeverity(outcome, amount) * getFactor(outcome);
   const measured = outcomes
-    .filter(isHarm)
+    .filter(
+      (outcome) => isHarm(outcome) || (outcome.id === outcomeId && outcome.kind === 'internal' && !isLevel(outcome)),
+    )
     .map((outcome) => ({ outcome, amount: replays.measure(outcome, replays.actual).amount }));
   const harms = measured
     .filter(({ outcome, amount }) => isTrouble(outcome, amount))
@@ -135,10 +137,10 @@ function investigateWorst(replays: Replays, outcomeId: string | undefined): Find
   const repairs = listRepairsThatMatter(replays, outcome, causes.cause.actions[0]?.atMicros ?? 0);
   const bystanders = listBystanders(replays, outcome, causes);
   const ahead = replays.lookAhead(replays.actual);
-  const continues = ahead && listHarmsAhead(replays, replays.actual, ahead).includes(outcome);
+  const continues = ahead && hasMoreAhead(replays, outcome, replays.actual, ahead);
   const unfixed = continues === false && attempts[0]?.verdict === 'reduced' ? attempts[0].replay : undefined;
   const unfixedAhead = unfixed && replays.lookAhead(unfixed);
-  const isEndedByFix = unfixedAhead !== undefined && listHarmsAhead(replays, unfixed!, unfixedAhead).includes(outcome);
+  const isEndedByFix = unfixedAhead !== undefined && hasMoreAhead(replays, outcome, unfixed!, unfixedAhead);
   return {
     kind: 'harm',
     outcome,
@@ -191,15 +193,11 @@ function findPrevention(replays: Replays, outcome: Outcome) {
   return all;
 }
 
-/** The harms that would grow or last after the story's end, the worst first. */
-function listHarmsAhead(replays: Replays, replay: Replay, ahead: Pick<Replay, 'samples'>): readonly Outcome[] {
-  const hasMore = (outcome: Outcome) => {
-    const { amount } = replays.measure(outcome, ahead);
-    return isLevel(outcome) ? isTrouble(outcome, amount) : amount > replays.measure(outcome, replay).end;
-  };
-  return replays.run.playground.outcomes
-    .filter((outcome) => isHarm(outcome) && hasMore(outcome))
-    .sort((a, b) => WEIGHTS[b.kind] - WEIGHTS[a.kind]);
+/** Whether a harm would grow or last after the story's end. */
+function hasMoreAhead(replays: Replays, outcome: Outcome, replay: Replay, ahead: LookAhead): boolean {
+  const { series } = replays.measure(outcome, ahead);
+  const { end } = replays.measure(outcome, replay);
+  return series.some((figure) => (isLevel(outcome) ? isTrouble(outcome, figure) : figure > end));
 }
 
 function investigateSurvival(replays: Replays): SurvivalFindings {
@@ -211,7 +209,9 @@ function investigateSurvival(replays: Replays): SurvivalFindings {
   const slowed =
     replay && done.find((work) => isClearlySmaller(work, getAmount(work, actual), getAmount(work, replay)));
   const ahead = replays.lookAhead(actual);
-  const harmAhead = ahead && listHarmsAhead(replays, replays.actual, ahead)[0];
+  const harmAhead = run.playground.outcomes
+    .filter((harm) => isHarm(harm) && ahead && hasMoreAhead(replays, harm, actual, ahead))
+    .sort((a, b) => WEIGHTS[b.kind] - WEIGHTS[a.kind])[0];
   const outcome = slowed ?? done[0]!;
   return { kind: 'survival', outcome, otherHarms: [], faults, replay, isSlowed: slowed !== undefined, harmAhead };
 }

@@ -20,6 +20,8 @@ export type Contrast = {
 /** What a fix does about a harm, judged by the total, the peak and the state at the end. */
 export type Effect = { readonly cost: Contrast | undefined } & (
   | { readonly verdict: 'prevented' | 'reduced' | 'late' | 'unclear' }
+  /** The harm is still under way, and only a look ahead shows the gain. */
+  | { readonly verdict: 'pending' }
   /** The harm may be the price of a gain elsewhere. `relief` is the harm that the fix has lessened instead. */
   | { readonly verdict: 'worsened'; readonly relief: Contrast | undefined }
   /** The total is about the same, but trouble that would have lasted is gone at the end. */
@@ -44,7 +46,8 @@ const CAPACITY_PENALTY = 0.4;
 /** As a share of the harm, for each unit of a cost's weight. */
 const COST_PENALTY = 0.05;
 
-export const hasHelped = ({ verdict }: Effect): boolean => ['prevented', 'reduced', 'cleared'].includes(verdict);
+export const hasHelped = ({ verdict }: Effect): boolean =>
+  ['prevented', 'reduced', 'cleared', 'pending'].includes(verdict);
 
 /** A fix for a harm's cause is also meant for the harm, if the run has that cause. */
 export function isAimedAt(replays: Replays, option: FixOption | undefined, { id, causeId }: Outcome): boolean {
@@ -171,6 +174,14 @@ export type Cures = {
   readonly isComplete: boolean;
 };
 
+function paysOffLater(replays: Replays, outcome: Outcome, fixed: Replay, { setting }: Move): boolean {
+  if (isLevel(outcome) || setting?.option.mayOnlyDelayHarm) return false;
+  const unfixedAhead = replays.lookAhead(replays.actual);
+  const other = unfixedAhead && replays.measure(outcome, unfixedAhead).end;
+  const ahead = other !== undefined && other > replays.measure(outcome, replays.actual).end && replays.lookAhead(fixed);
+  return ahead ? isClearlySmaller(outcome, replays.measure(outcome, ahead).end, other) : false;
+}
+
 /** The best fixes from the start, of different controls if possible. Undoing a fault is none. */
 export function findCures(replays: Replays, outcome: Outcome): Cures {
   const { run, actions, actual, openingMicros } = replays;
@@ -200,7 +211,10 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
     const replay = replays.withFix(commands, ownUses);
     if (replay === undefined) isComplete = false;
     else tried.push(move);
-    const effect = replay && judgeFix(replays, outcome, replay, actual, move.setting?.option);
+    const judged = replay && judgeFix(replays, outcome, replay, actual, move.setting?.option);
+    const isPending =
+      judged?.verdict === 'unclear' && isAimed(move) === 1 && paysOffLater(replays, outcome, replay!, move);
+    const effect = isPending ? ({ verdict: 'pending', cost: judged.cost } as const) : judged;
     if (effect && hasHelped(effect) && !(effect.verdict === 'cleared' && effect.evidence.outcome !== outcome))
       cures.push({ ...effect, move, replay });
     else if (effect && ['postponed', 'moved'].includes(effect.verdict) && ownUses.length === 0)

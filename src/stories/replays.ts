@@ -25,6 +25,8 @@ export type Replay = {
   readonly last: SimulationSnapshot;
 };
 
+export type LookAhead = Pick<Replay, 'samples'>;
+
 /** One meter in one replay. `amount` is the total of a count, and the peak of a level or of cases that can be cleared. */
 export type Figures = {
   readonly amount: number;
@@ -35,7 +37,7 @@ export type Figures = {
 };
 
 /** In viewing time. */
-export const LOOK_AHEAD_MS = 30_000;
+const LOOK_AHEAD_MS = 30_000;
 const LOOK_AHEAD_SAMPLES = 30;
 /** The meters' own samples would miss a short peak. */
 const SUBSAMPLES = 5;
@@ -57,6 +59,7 @@ export class Replays {
   private readonly cache = new Map<string, Replay | undefined>();
   /** The actual run just before each instant at which a replay can leave it. */
   private readonly snapshots = new Map<Micros, SimulationSnapshot>();
+  private readonly lookAheads = new Map<Replay, LookAhead | undefined>();
   private readonly reader: Simulation;
 
   constructor(
@@ -73,6 +76,11 @@ export class Replays {
     this.reader = this.simulate(Number.POSITIVE_INFINITY);
     this.actual = this.playActual();
     this.cost = this.actual.last.eventCount + SAMPLE_COST * this.times.length;
+  }
+
+  /** The period of a look ahead. */
+  get aheadMicros(): Micros {
+    return viewingToMicros(this.run.scenario, LOOK_AHEAD_MS);
   }
 
   /** How many more whole replays the budget allows. */
@@ -127,7 +135,12 @@ export class Replays {
   }
 
   /** What the meters would show after the story's end, if nobody acted. Undefined if that takes too many events. */
-  lookAhead({ last, script }: Replay): Pick<Replay, 'samples'> | undefined {
+  lookAhead(replay: Replay): LookAhead | undefined {
+    if (!this.lookAheads.has(replay)) this.lookAheads.set(replay, this.playAhead(replay));
+    return this.lookAheads.get(replay);
+  }
+
+  private playAhead({ last, script }: Replay): LookAhead | undefined {
     const stepMicros = viewingToMicros(this.run.scenario, LOOK_AHEAD_MS / LOOK_AHEAD_SAMPLES);
     return this.continueFrom(last, this.endMicros + 1, script, (simulation) => ({
       samples: Array.from({ length: LOOK_AHEAD_SAMPLES }, (_, index) =>

@@ -1,7 +1,6 @@
 import { listRepairs } from '../failures/repairs.ts';
 import { formatMoment } from '../format/clock.ts';
 import { listLinkedTimes, plainText, timeLink } from '../narration/wording.ts';
-import { viewingToMicros } from '../playback/playground.ts';
 import { getOutcomeName } from '../playback/scoreboard.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import { capitalize, formatList, getFirstSentence } from '../utils/text.ts';
@@ -12,7 +11,7 @@ import type { Case } from './caseSteps.ts';
 import { describeAmount, describeHarm, nameHarm, nameTrouble } from './figurePhrases.ts';
 import type { Findings, HarmFindings, PreventionFindings } from './findings.ts';
 import { traceFixAtWork } from './fixAtWork.ts';
-import { LOOK_AHEAD_MS, type Replays } from './replays.ts';
+import type { Replays } from './replays.ts';
 import type { StoryStep } from './story.ts';
 import { joinSentences } from './summary.ts';
 import { explainSurvival } from './survival.ts';
@@ -163,8 +162,8 @@ function getEnding(replays: Replays, findings: Findings): StoryStep {
 }
 
 /** The forecast, which names its period. */
-export function describeOutlook(replays: Replays, findings: Findings): string | undefined {
-  const period = `the next ${formatMoment(viewingToMicros(replays.run.scenario, LOOK_AHEAD_MS))}`;
+function describeOutlook(replays: Replays, findings: Findings): string | undefined {
+  const period = `the next ${formatMoment(replays.aheadMicros)}`;
   if (findings.kind === 'harm') return describeHarmOutlook(replays, findings, period);
   const harm = findings.kind === 'survival' ? findings.harmAhead : undefined;
   return harm && `If nothing changes, ${period} would bring ${nameTrouble(harm)}.`;

@@ -84,7 +84,7 @@ function describeOtherHarms(replays: Replays, findings: Findings, harms: readonl
 /** Downtime that has ended, and was the run's only harm. */
 function hasRecovered(replays: Replays, { outcome, continues }: HarmFindings): boolean {
   const counts = replays.run.playground.outcomes.filter((harm) => isHarm(harm) && !isLevel(harm) && harm !== outcome);
-  const isDowntime = outcome.unit === 'ms' && !isLevel(outcome);
+  const isDowntime = isHarm(outcome) && outcome.unit === 'ms' && !isLevel(outcome);
   return (
     isDowntime && continues === false && counts.every((harm) => replays.measure(harm, replays.actual).amount === 0)
   );
@@ -146,6 +146,7 @@ function describeEffect(
     case 'worsened':
       if (attempt.relief === undefined) return `made this worse: ${without}${purpose}`;
       return `was a trade-off: without it, there would have been ${describeHarm(outcome, other)}, but ${describeHarm(attempt.relief.outcome, attempt.relief.other)}`;
+    case 'pending':
     case 'unclear':
       return `${amount === other ? `didn’t reduce ${harm}` : `made only a small difference: ${without}`}${attempt.cost ? `. It brought ${describeContrast(attempt.cost)}` : purpose}`;
   }
@@ -169,6 +170,7 @@ function describeCure(replays: Replays, findings: HarmFindings): string | undefi
     const { amount, end } = replays.measure(outcome, replay);
     const isSame = move.setting !== undefined && move.setting.option === attempts[0]?.action.option;
     const subject = isSame ? 'From the start, it' : `${attempts.length > 0 ? '' : 'The fix '}${nameMove(move)}`;
+    if (cure.verdict === 'pending') return `${subject} would pay off in the next ${formatMoment(replays.aheadMicros)}.`;
     const lowered = amount === 0 ? `prevented ${harm}` : `cut ${harm} to ${formatOutcome(outcome, amount)}`;
     const result = cure.verdict === 'cleared' ? `left ${describeAmount(outcome, end)} at the end` : lowered;
     return `${subject} would have ${result}${describeCost(cure)}.`;

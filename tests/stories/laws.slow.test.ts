@@ -113,6 +113,8 @@ function checkStory(request: StoryRequest): void {
       expect(withFix).toBeLessThanOrEqual(0.8 * withoutFix);
     if (fix.verdict === 'prevented') expect(withFix).toBeLessThan(limit);
     if (fix.verdict === 'worsened') expect(withFix).toBeGreaterThan(withoutFix);
+    if (fix.verdict === 'pending')
+      expect(fixed(outcome).ahead.at(-1)).toBeLessThanOrEqual(0.8 * unfixed(outcome).ahead.at(-1)!);
     if (fix.verdict === 'late') expect(withFix).toBe(withoutFix);
     for (const contrast of ['evidence' in fix ? fix.evidence : undefined, fix.cost].filter(
       (found) => found !== undefined,

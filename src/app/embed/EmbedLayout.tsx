@@ -27,10 +27,15 @@ import { createLink } from '../../state/links.ts';
 import { getShownView } from '../../state/offeredViews.ts';
 import { hasBegun } from '../../state/runProgress.ts';
 import { useWhyQuery } from '../../state/sidePanel/sidePanel.ts';
-import { PopoverButton, useMediaQuery } from '../../ui/index.ts';
+import { lazyComponent, PopoverButton, useMediaQuery } from '../../ui/index.ts';
 import styles from './EmbedLayout.module.css';
 import { OpenInPlaygroundLink } from './OpenInPlaygroundLink.tsx';
-import { StoryLink } from './StoryLink.tsx';
+
+// Most embeds have no story, and shouldn't wait for its code.
+const StoryLink = lazyComponent('the link to the story', () => import('./StoryLink.tsx'), {
+  silent: true,
+  preload: false,
+});
 
 /** These commands exist only in the full playground. */
 const NO_OP_COMMANDS = {

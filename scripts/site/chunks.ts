@@ -109,7 +109,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   ],
   ...Object.fromEntries(WORLD_IDS.map((id) => [id, [`worlds/${id}/play.ts`]])),
   // Tours and stories share these, and neither should load the other.
-  screens: ['features/screens/', 'tours/hideParts.ts'],
+  screens: ['features/screens/', 'tours/hideParts.ts', 'tours/routineMessages.ts'],
   tour: ['features/tour/TourPage.tsx', 'tours/'],
   // *Share* and *Why?* draft a story too, and must not load its page for that.
   'story-draft': ['stories/storyRequest.ts', 'features/session/analysis/useStory.ts'],

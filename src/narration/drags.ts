@@ -28,7 +28,9 @@ export class Drags {
       if (change.kind === 'parameterChanged' && typeof change.data.value !== 'number') continue;
       const drag = this.drags.findLast(({ changes }) => getSlider(changes[0]!) === getSlider(change));
       const previous = drag?.changes.at(-1);
-      if (drag && previous && change.atMicros - previous.atMicros <= maxGapMicros) drag.changes.push(change);
+      // A fault and its prompt end have a time each.
+      const isEnd = (change.kind === 'healed' || change.kind === 'slowed') && this.getOffset(change) === 0;
+      if (drag && previous && !isEnd && change.atMicros - previous.atMicros <= maxGapMicros) drag.changes.push(change);
       else this.drags.push({ startMicros: change.atMicros, changes: [change], previous });
     }
   }

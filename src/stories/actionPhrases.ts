@@ -75,11 +75,14 @@ function findSettingPhrases(
 
 function getSettingPhrases(replays: Replays, action: Action, entry: ScenarioEntry): Phrases {
   const { world } = replays.run;
-  const { row, option, slider, value, before, isBrief } = action;
+  const { row, option, replaced, slider, value, before, isBrief } = action;
   if (row && option && isSwitch(row) && !option.isUnlisted)
     return [`switching ${option.id} “${row.label}”`, `“${row.label}” was switched ${option.id}`];
   if (row && option)
-    return [`choosing “${getSettingName({ row, option })}”`, `“${row.label}” was set to “${option.label}”`];
+    return [
+      `choosing ${nameSetting({ row, option })}`,
+      `“${row.label}” changed ${replaced ? `from “${replaced.label}” ` : ''}to “${option.label}”`,
+    ];
   if (slider) {
     const view = replays.viewBefore(action.atMicros);
     const [from, to] = [slider.readSetting!(before), value!];
@@ -91,9 +94,9 @@ function getSettingPhrases(replays: Replays, action: Action, entry: ScenarioEntr
     ];
   }
   const parameter = world.parameters.find(({ name }) => name === entry.parameter)!;
-  const label = `“${row?.label ?? parameter.label}”`;
+  const label = `“${parameter.label}”`;
   if (isBrief) return [`briefly changing ${label}`, `${label} changed briefly`];
-  const to = row ? '' : ` to ${formatParameterValue(parameter, entry.value!)}`;
+  const to = ` to ${formatParameterValue(parameter, entry.value!)}`;
   return findSettingPhrases(entry, action, getJobNoun(world)) ?? [`changing ${label}${to}`, `${label} changed${to}`];
 }
 
@@ -151,8 +154,10 @@ function getPhrases(replays: Replays, action: Action): Phrases {
 }
 
 /** "At 9 s, worker 2 broke." */
-export const describeAction = (replays: Replays, action: Action): string =>
-  `${capitalize(timeLink(action))}, ${getPhrases(replays, action)[1]}.`;
+export function describeAction(replays: Replays, action: Action): string {
+  const [name, event] = getPhrases(replays, action);
+  return `${capitalize(timeLink(action))}, ${replays.actions.includes(action) ? event : `${name} had no effect`}.`;
+}
 
 /** The end of a freeze that had a duration. */
 export function findWaking(

@@ -1,5 +1,6 @@
 import { type Gesture, listGestures, type Run } from '../forks/gestures.ts';
 import { getEntryMicros } from '../playback/editableScenario.ts';
+import { isFault } from '../playback/takeover.ts';
 import type { Parameters } from '../simulation/kernel/types.ts';
 import { liftsJobLimit } from '../simulation/scenarios/jobLimit.ts';
 import { sortedJson } from '../simulation/scenarios/json.ts';
@@ -10,10 +11,10 @@ import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
  * - A `fault` strains it, and so does switching a safeguard off.
  * - A `fix` chooses a safeguard or more instances than the run began with, or redrives the dead letters.
  * - A `repair` ends or lessens a fault.
- * - An `easing` takes strain off a healthy system, as less load does.
+ * - An `ordinary` one is what any healthy system meets, such as a read, or less load.
  */
 export type Action = Omit<Gesture, 'kind'> & {
-  readonly kind: 'fault' | 'fix' | 'repair' | 'easing';
+  readonly kind: 'fault' | 'fix' | 'repair' | 'ordinary';
   /** The settings just before it. */
   readonly before: Parameters;
   /** Its setting ended where it began. */
@@ -64,22 +65,24 @@ function joins({ gestures, entries }: Draft, entry: ScenarioEntry, gesture: Gest
 function toAction(run: Run, { gestures, entries, before, after }: Draft): Action {
   const common = { atMicros: getEntryMicros(entries[0]!), entries, before };
   const main = gestures.findLast(({ slider }) => slider) ?? gestures.at(-1);
-  if (main === undefined) return { ...common, kind: 'easing', isBrief: true };
+  if (main === undefined) return { ...common, kind: 'ordinary', isBrief: true };
   const gesture = { ...main, ...common, ...(main.slider && { value: main.slider.readSetting!(after) }) };
   return { ...gesture, kind: getKind(run, gesture, before) };
 }
 
-function getKind({ scenario }: Run, gesture: Gesture, before: Parameters): Action['kind'] {
+function getKind({ scenario, world }: Run, gesture: Gesture, before: Parameters): Action['kind'] {
   const { kind, row, option, slider, value, entries } = gesture;
   if (row) return option?.improves ? 'fix' : 'fault';
-  if (slider === undefined) return entries[0]!.do === 'redrive' ? 'fix' : kind;
+  const last = entries.at(-1)!;
+  if (last.do === 'redrive') return 'fix';
+  if (slider === undefined) return kind === 'fault' && last.do !== 'set' && !isFault(last, world) ? 'ordinary' : kind;
   const isBetterThan = (parameters: Parameters) =>
     slider.isCapacity || slider.isWorseIfLower
       ? value! > slider.readSetting!(parameters)
       : value! < slider.readSetting!(parameters);
   if (!isBetterThan(before)) return 'fault';
   if (!isBetterThan(scenario.parameters)) return 'repair';
-  return slider.isCapacity ? 'fix' : 'easing';
+  return slider.isCapacity ? 'fix' : 'ordinary';
 }
 
 /** Without the drag that raised a slider, a later drag part of the way back would itself be a fault. So it goes too. */
@@ -93,3 +96,7 @@ export function withPartialRepairs(omitted: readonly Action[], all: readonly Act
     return fault.value! > before ? value! > before : value! < before;
   });
 }
+
+/** The next use of the same control under *Fix it*. */
+export const findReplacement = (all: readonly Action[], { row, atMicros }: Action): Action | undefined =>
+  row && all.find((other) => other.row === row && other.atMicros > atMicros);

@@ -68,7 +68,11 @@ function listFaultBars(replays: Replays, { outcome, cause, shares }: HarmFinding
     shares.every(({ replay }) => replays.measure(outcome, replay).amount > rest);
   const isPair = cause.actions.length === 2 && shares.length === 2;
   const label =
-    cause.kind === 'setup' ? 'Without any fault' : isPair ? 'Without both' : labelWithout(replays, cause.actions);
+    cause.kind === 'setup'
+      ? labelWithout(replays, cause.replay.omitted)
+      : isPair
+        ? 'Without both'
+        : labelWithout(replays, cause.actions);
   return [...singles, ...(isNews ? [{ label, replay: cause.replay! }] : [])].map((bar) => ({
     kind: 'withoutFault',
     ...bar,
@@ -82,9 +86,7 @@ function toAttemptBar(replays: Replays, attempt: Attempt): ReplayBar {
   const note = relief
     ? `But that run has ${describeHarm(relief.outcome, relief.other)}.`
     : contrast &&
-      (isDisplaced
-        ? `But ${describeDisplacement(contrast)}.`
-        : `With the fix, the run has ${describeContrast(contrast)}.`);
+      (isDisplaced ? `But ${describeDisplacement(contrast)}.` : `With it, the run has ${describeContrast(contrast)}.`);
   return { kind: 'withoutFix', label: `Without ${nameFix(replays, attempt.action)}`, replay: attempt.replay, note };
 }
 
@@ -92,7 +94,10 @@ const toFalseCureBar = (cure: Cure): ReplayBar => ({
   kind: 'falseCure',
   label: `With ${nameMove(cure.move)} from the start`,
   replay: cure.replay,
-  note: 'evidence' in cure ? `That’s no cure, because ${describeDisplacement(cure.evidence)}.` : undefined,
+  note:
+    'evidence' in cure
+      ? `That mostly ${cure.verdict === 'moved' ? 'moves' : 'postpones'} the problem, and ${describeDisplacement(cure.evidence)}.`
+      : undefined,
 });
 
 function toCureBar(replays: Replays, cure: Cure, troubleMicros: number): ReplayBar {
@@ -148,7 +153,8 @@ function describeOmissions(
   const isHelpless = cures.length === 0 && !attempts.some(hasHelped) && controls.length > 0;
   return joinSentences(
     bystanders.length > 0 && `${capitalize(names)} made little or no difference to this figure.`,
-    isHelpless && `We also tried ${formatList([...new Set(controls)])} from the start, without a clear gain.`,
+    isHelpless &&
+      `We also tried ${formatList([...new Set(controls)])} from the start. None of that clearly lowers this figure.`,
     !isComplete && 'This run is too long for us to replay it with every fix.',
   );
 }

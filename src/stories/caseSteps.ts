@@ -1,6 +1,6 @@
 import { explain } from '../analysis/explain.ts';
-import { recordRunCached } from '../analysis/recordRunCached.ts';
 import { listCaseSteps } from '../narration/caseSteps.ts';
+import type { MeterQuestion } from '../narration/waits.ts';
 import type { WhySubject } from '../narration/why.ts';
 import { splitTimeLinks } from '../narration/wording.ts';
 import { viewingToMicros } from '../playback/playground.ts';
@@ -34,30 +34,35 @@ const MAX_CASES = 4;
 const TRACE_EVENT_BUDGET = 60_000;
 /** In viewing time. It's the period that *Why?* counts arrivals in. */
 const RECENT_MS = 10_000;
+const SETTLE_MS = 500;
 
 /** What *Why?* says if an outcome's meter is pressed at a moment. */
-function askWhy(replays: Replays, outcome: Outcome, askedMicros: Micros): Case {
-  const { run, actions, openingMicros } = replays;
-  const { world, playground } = run;
-  const scenario = { ...run.scenario, untilMs: microsToMs(askedMicros) };
-  const recorded = recordRunCached(scenario, world);
-  const { entries } = recorded;
+function askAtMeter(replays: Replays, outcome: Outcome, askedMicros: Micros): Case {
+  const { scenario, playground } = replays.run;
+  const { entries, end, fold } = replays.record(askedMicros);
   const kind = !isLevel(outcome) ? 'case' : outcome.unit === 'ms' ? 'age' : 'backlog';
   const findSubject = kind === 'case' ? (outcome.findSubject ?? playground.caseFinders[outcome.id]) : undefined;
-  const recent = entries.filter(({ atMicros }) => atMicros >= openingMicros);
-  const about = findSubject?.(recent, { view: recorded.end, fold: recorded.fold }) ?? { kind: 'run' };
+  const recent = entries.filter(({ atMicros }) => atMicros >= replays.openingMicros);
+  const about = findSubject?.(recent, { view: end, fold }) ?? { kind: 'run' };
   const sinceMicros = Math.max(0, askedMicros - viewingToMicros(scenario, RECENT_MS));
-  const meter = { kind, metricId: outcome.id, hasFlow: false, sinceMicros } as const;
+  return askWhy(replays, about, askedMicros, { kind, metricId: outcome.id, hasFlow: false, sinceMicros });
+}
+
+export function askWhy({ run, actions }: Replays, about: WhySubject, askedMicros: Micros, meter?: MeterQuestion): Case {
+  const { world, scenario, playground } = run;
   const question = { about, meter, atMicros: askedMicros, knownMicros: askedMicros, prefersLatest: true };
   const [answer] = explain(scenario, world, question);
-
   const traced = listCaseSteps(answer, playground.fixes);
   const linked = traced.flatMap(({ text }) => splitTimeLinks(text).flatMap(({ atMicros }) => atMicros ?? []));
   const isTold = ({ entries: own }: Action) =>
     own.some(({ atMs }) => linked.some((micros) => microsToMs(micros) === atMs));
-  const steps = toStorySteps(traced, { scenario, endMicros: askedMicros });
+  // The picture's counters may rise a moment after the last event that the steps cite.
+  const isLast = (atMicros = 0) =>
+    atMicros === traced.at(-1)!.atMicros && askedMicros - atMicros <= viewingToMicros(scenario, SETTLE_MS);
+  const timed = traced.map((step) => (isLast(step.atMicros) ? { ...step, atMicros: askedMicros } : step));
+  const steps = toStorySteps(timed, { scenario, endMicros: askedMicros });
   return {
-    question: kind === 'case' ? answer?.question : undefined,
+    question: meter && meter.kind !== 'case' ? undefined : answer?.question,
     steps,
     about,
     askedMicros,
@@ -97,6 +102,6 @@ export function traceCase(replays: Replays, findings: HarmFindings): Case {
     Math.min(2, steps.length);
   return listMoments(replays, findings)
     .slice(0, count)
-    .map((micros) => askWhy(replays, outcome, micros))
+    .map((micros) => askAtMeter(replays, outcome, micros))
     .sort((a, b) => rate(b) - rate(a))[0]!;
 }

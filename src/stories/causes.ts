@@ -17,7 +17,7 @@ export type Cause =
   | { readonly kind: 'unknown'; readonly actions: readonly []; readonly replay?: undefined };
 
 /** One fault's part: the run without that fault alone. */
-export type Share = { readonly action: Action; readonly replay: Replay };
+type Share = { readonly action: Action; readonly replay: Replay };
 
 export type CauseFindings = { readonly cause: Cause; readonly shares: readonly Share[] };
 
@@ -95,7 +95,7 @@ export function findCause(replays: Replays, outcome: Outcome, absent: readonly A
       action.kind === 'fault' &&
       !actions.includes(action) &&
       isAlmostNone(getRest(action), amount) &&
-      isClearlySmaller(outcome, getRest(action), amount, 2),
+      isClearlySmaller(outcome, getRest(action), amount, action.replaced?.improves?.includes(outcome.id) ? 1 : 2),
   );
   const both = partner && actions.length === 1 ? without([...actions, partner]) : undefined;
   if (both && getAmount(both) <= tolerated) [actions, replay] = [[...actions, partner!], both];

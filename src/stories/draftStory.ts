@@ -7,7 +7,7 @@ import { getWorld } from '../worlds/registry/worlds.ts';
 import { describeAction } from './actionPhrases.ts';
 import { listActions } from './actions.ts';
 import { compareReplays } from './bars.ts';
-import { type Case, traceCase } from './caseSteps.ts';
+import { askWhy, type Case, traceCase } from './caseSteps.ts';
 import { type Findings, type HarmFindings, investigate } from './findings.ts';
 import type { Cure } from './fixes.ts';
 import { findMeaning } from './meanings.ts';
@@ -34,7 +34,7 @@ export function draftStory(request: StoryRequest): Story {
 
 export function tellStory(replays: Replays, found: Findings): Story {
   const { world, playground, scenario } = replays.run;
-  const example = found.kind === 'harm' ? traceCase(replays, found) : undefined;
+  const example = traceExample(replays, found);
   const findings = found.kind === 'harm' ? { ...found, cures: orderCures(replays, found, example!) } : found;
   const steps = listSteps(replays, findings, example);
   const { headline, emphasis, detail, fix } = summarize(replays, findings);
@@ -57,7 +57,10 @@ export function tellStory(replays: Replays, found: Findings): Story {
     hiddenParts: listHiddenParts(world.id, [headline, detail, ...steps.map(({ text }) => text)]),
     question: isCleared
       ? undefined
-      : question && (amount > 1 && !findings.outcome.unit ? `One example: ${uncapitalize(question)}` : question),
+      : question &&
+        (findings.kind === 'harm' && amount > 1 && !findings.outcome.unit
+          ? `One example: ${uncapitalize(question)}`
+          : question),
     example: example && { about: example.about, knownMicros: example.askedMicros },
     steps: steps.map((step) => ({ ...step, text: reword(step.text) })),
     comparison: {
@@ -65,8 +68,16 @@ export function tellStory(replays: Replays, found: Findings): Story {
       bars: bars.map((bar) => ({ ...bar, label: reword(bar.label), note: reword(bar.note) })),
       note,
     },
-    actions: replays.actions.map((action) => reword(describeAction(replays, action))),
+    actions: replays.allActions.map((action) => reword(describeAction(replays, action))),
   };
+}
+
+function traceExample(replays: Replays, findings: Findings): Case | undefined {
+  if (findings.kind === 'harm') return traceCase(replays, findings);
+  const { kind, violation } = findings;
+  return kind === 'survival' && violation
+    ? askWhy(replays, { kind: 'promise', id: violation.id }, replays.endMicros)
+    : undefined;
 }
 
 /** Of two fixes that do equally well, the one whose setting the steps blame comes first. */
@@ -81,6 +92,7 @@ function orderCures(replays: Replays, { outcome, cures }: HarmFindings, { parame
 
 function getKind(findings: Findings): Story['kind'] {
   if (findings.kind !== 'survival') return findings.kind;
+  if (findings.violation) return 'violation';
   if (findings.faults.length === 0) return 'calm';
   return findings.isSlowed ? 'slowdown' : 'survival';
 }
@@ -93,7 +105,7 @@ function findStill(
   example: Case | undefined,
 ): Still {
   const subject = steps.find(({ kind }) => kind === 'action')?.subject ?? '';
-  if (findings.kind === 'survival') return { atMicros: replays.endMicros, subject };
+  if (findings.kind === 'survival') return { atMicros: findings.violation?.atMicros ?? replays.endMicros, subject };
   const { outcome } = findings;
   const { peakMicros, series, amount } = replays.measure(outcome, replays.actual);
   if (findings.kind === 'prevention') return steps.findLast(({ kind }) => kind === 'fix' || kind === 'survival')!;

@@ -3,16 +3,17 @@ import { capitalize, formatList } from '../utils/text.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import type { Harm } from './findings.ts';
 import type { Contrast } from './fixes.ts';
-import { isLevel } from './thresholds.ts';
+import { isHarm, isLevel } from './thresholds.ts';
 
 /** A figure at one moment: "3 duplicates", "no duplicates", "a wait of 3 s". */
 export const describeAmount = (outcome: Outcome, amount: number): string =>
   amount === 0 ? `no ${getOutcomeName(outcome)}` : describeFigure(outcome, amount);
 
-/** A total, or the peak of a level: "3 duplicates", "a backlog of 39 unfinished jobs", "a wait of 3 s". */
+/** A total, or the peak of a level: "3 duplicates", "a peak backlog of 39 unfinished jobs", "a peak wait of 3 s". */
 export function describeHarm(outcome: Outcome, amount: number): string {
-  const isBacklog = isLevel(outcome) && outcome.unit === undefined && amount > 0;
-  return `${isBacklog ? 'a backlog of ' : ''}${describeAmount(outcome, amount)}`;
+  if (!isLevel(outcome) || !isHarm(outcome) || amount === 0) return describeAmount(outcome, amount);
+  if (outcome.unit) return `a peak ${outcome.noun} of ${formatOutcome(outcome, amount)}`;
+  return `a peak backlog of ${describeFigure(outcome, amount)}`;
 }
 
 export const describeHarms = (harms: readonly Harm[]): string =>

@@ -1,4 +1,6 @@
+import type { RecordedViolation } from '../narration/runHistory.ts';
 import { WEIGHTS } from '../playback/scoreboard.ts';
+import { isPlaygroundPreset } from '../simulation/scenarios/playgroundPreset.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import type { Action } from './actions.ts';
 import { type Cause, type CauseFindings, findCause, listBystanders } from './causes.ts';
@@ -25,6 +27,8 @@ type Common = {
   readonly otherHarms: readonly Harm[];
   /** The cause of the first of those, if it's clear and has nothing to do with the story's own. */
   readonly otherCause?: Cause | undefined;
+  /** A violated guarantee that no meter shows. */
+  readonly violation?: RecordedViolation | undefined;
 };
 
 export type HarmFindings = Common &
@@ -76,7 +80,8 @@ const MIN_SPARE_COUNT = 30;
 
 /** `outcomeId` is the meter that *Why?* asks about. It's the story's subject if it has or would have had trouble. */
 export function investigate(replays: Replays, outcomeId?: string): Findings {
-  const findings = investigateWorst(replays, outcomeId);
+  const worst = investigateWorst(replays, outcomeId);
+  const findings = { ...worst, violation: findViolation(replays, worst) };
   const [other] = findings.otherHarms;
   if (findings.kind === 'survival' || other === undefined || replays.spareCount < MIN_SPARE_COUNT) return findings;
   const { cause } = findCause(replays, other.outcome);
@@ -85,6 +90,14 @@ export function investigate(replays: Replays, outcomeId?: string): Findings {
     cause.actions.length > 0 && cause.actions.every((action) => action.kind === 'fault' && !blamed.includes(action));
   const isClear = isSeparate && 2 * replays.measure(other.outcome, cause.replay!).amount < other.amount;
   return isClear ? { ...findings, otherCause: cause } : findings;
+}
+
+/** A setup has a meter for each harm, but a scenario may violate a guarantee that has none. */
+function findViolation(replays: Replays, { kind, outcome, otherHarms }: Findings): RecordedViolation | undefined {
+  const told = [...(kind === 'harm' ? [outcome] : []), ...otherHarms.map((harm) => harm.outcome)];
+  const isGrave = told.some((harm) => WEIGHTS[harm.kind] >= WEIGHTS.refused);
+  if (isGrave || (kind !== 'survival' && isPlaygroundPreset(replays.run.scenario))) return undefined;
+  return replays.record(replays.endMicros).broken.toSorted((a, b) => a.atMicros - b.atMicros)[0];
 }
 
 function investigateWorst(replays: Replays, outcomeId: string | undefined): Findings {

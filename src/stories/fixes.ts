@@ -2,6 +2,7 @@ import { listMoves, type Move } from '../forks/help/moves.ts';
 import { weakensSafeguard } from '../forks/help/offers.ts';
 import { withLogReplayEnded } from '../playback/logReplay.ts';
 import { isFelt, WEIGHTS } from '../playback/scoreboard.ts';
+import { microsToMs } from '../simulation/kernel/time.ts';
 import { type FixOption, getStrength } from '../simulation/scenarios/fixRows.ts';
 import { sumBy } from '../utils/math.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
@@ -107,9 +108,24 @@ function findDisplacement(
   // Avoiding a wrong result finishes no more jobs.
   if (told.kind === 'wrong' || moreDone + sumBy(counts, getRise) >= displaced) return undefined;
   const hasBacklog = harms.some((harm) => isLevel(harm.outcome) && getRise(harm) >= displaced);
+  const stuck = findEndlessWait(replays, fixed, unfixed);
+  if (stuck) return { verdict: 'moved', evidence: stuck } as const;
   const ahead = hasBacklog || option?.mayOnlyDelayHarm ? replays.lookAhead(fixed) : undefined;
   const returns = ahead !== undefined && replays.measure(told, ahead).end - own.amount >= displaced;
   return returns ? ({ verdict: 'postponed', evidence: done[0]! } as const) : undefined;
+}
+
+/** A wait that the fix has brought, and that a look ahead never sees end, as when a client retries for ever. */
+function findEndlessWait(replays: Replays, fixed: Replay, unfixed: Replay): Contrast | undefined {
+  const waits = replays.run.playground.outcomes.filter(
+    (outcome) => isHarm(outcome) && isLevel(outcome) && outcome.unit,
+  );
+  return waits
+    .map((outcome) => contrast(replays, outcome, fixed, unfixed, true))
+    .find(({ outcome, amount, other }) => {
+      const ahead = isClearlySmaller(outcome, other, amount) ? replays.lookAhead(fixed) : undefined;
+      return ahead !== undefined && replays.measure(outcome, ahead).end >= microsToMs(replays.aheadMicros);
+    });
 }
 
 /** `fixed` is the run with the fix, and `unfixed` the one without. */
@@ -151,7 +167,10 @@ export function listAttempts(replays: Replays, outcome: Outcome, causes: readonl
       if (replay === undefined) return [];
       const effect = judgeFix(replays, outcome, replays.actual, replay, action.option);
       const isLate =
-        isAimed(action) === 1 && action.atMicros > peakMicros && replays.measure(outcome, replay).amount === amount;
+        isAimed(action) === 1 &&
+        (action.row ?? action.slider) !== undefined &&
+        action.atMicros > peakMicros &&
+        replays.measure(outcome, replay).amount === amount;
       return [
         { ...(effect.verdict === 'unclear' && isLate ? { ...effect, verdict: 'late' } : effect), action, replay },
       ];
@@ -198,6 +217,8 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
     .filter(
       (move) => (move.kind === 'fix' && !weakensSafeguard(move)) || (move.kind === 'capacity' && isMostCapacity(move)),
     )
+    // An option would only undo a change that has set its parameter to some other value.
+    .filter(({ setting }) => !actions.some(({ row, option }) => row && row === setting?.row && option === undefined))
     .sort((a, b) => isAimed(b) - isAimed(a));
 
   const cures: Cure[] = [];
@@ -209,15 +230,16 @@ export function findCures(replays: Replays, outcome: Outcome): Cures {
     const commands = withLogReplayEnded(move.commands, run.world, parameters);
     const ownUses = actions.filter(({ row, slider }) => (row ?? slider) === getControl(move));
     const replay = replays.withFix(commands, ownUses);
-    if (replay === undefined) isComplete = false;
-    else tried.push(move);
-    const judged = replay && judgeFix(replays, outcome, replay, actual, move.setting?.option);
+    isComplete &&= replay !== undefined;
+    if (replay === undefined) continue;
+    tried.push(move);
+    const effect = judgeFix(replays, outcome, replay, actual, move.setting?.option);
     const isPending =
-      judged?.verdict === 'unclear' && isAimed(move) === 1 && paysOffLater(replays, outcome, replay!, move);
-    const effect = isPending ? ({ verdict: 'pending', cost: judged.cost } as const) : judged;
-    if (effect && hasHelped(effect) && !(effect.verdict === 'cleared' && effect.evidence.outcome !== outcome))
-      cures.push({ ...effect, move, replay });
-    else if (effect && ['postponed', 'moved'].includes(effect.verdict) && ownUses.length === 0)
+      effect.verdict === 'unclear' && isAimed(move) === 1 && paysOffLater(replays, outcome, replay, move);
+    const clearsOtherHarm = effect.verdict === 'cleared' && effect.evidence.outcome !== outcome;
+    if (isPending) cures.push({ verdict: 'pending', cost: effect.cost, move, replay });
+    else if (hasHelped(effect) && !clearsOtherHarm) cures.push({ ...effect, move, replay });
+    else if (['postponed', 'moved'].includes(effect.verdict) && ownUses.length === 0)
       falseCure ??= { ...effect, move, replay };
   }
 

@@ -1,14 +1,23 @@
+import { recordRunCached } from '../analysis/recordRunCached.ts';
 import { CommandTranslator } from '../forks/counterfactual/commandTranslator.ts';
 import type { Run } from '../forks/gestures.ts';
+import type { RecordedRun } from '../narration/runHistory.ts';
 import { getSampleMicros } from '../playback/alarms.ts';
 import { getEntryMicros } from '../playback/editableScenario.ts';
 import type { MetricSample } from '../playback/metricSamples.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import { getOpeningMicros, readFigure, takeSample } from '../playback/scoreboard.ts';
-import { createSimulation, type Simulation, type SimulationSnapshot } from '../simulation/kernel/simulation.ts';
+import {
+  createSimulation,
+  type Simulation,
+  type SimulationOptions,
+  type SimulationSnapshot,
+} from '../simulation/kernel/simulation.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
-import type { Command, Micros, WorldView } from '../simulation/kernel/types.ts';
+import { isKind } from '../simulation/kernel/trace.ts';
+import type { Command, Micros, TraceEntry, WorldView } from '../simulation/kernel/types.ts';
 import { MAX_ANALYSED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
+import { sortedJson } from '../simulation/scenarios/json.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
 import { maxOf } from '../utils/math.ts';
@@ -50,6 +59,8 @@ const SAMPLE_COST = 4;
 /** Replays one run in several ways, within a budget. */
 export class Replays {
   readonly actual: Replay;
+  /** Those of `allActions` that had an effect. No replay has the others, which could hit something there. */
+  readonly actions: readonly Action[];
   readonly openingMicros: Micros;
   /** The moments of the samples. */
   readonly times: readonly Micros[];
@@ -64,17 +75,22 @@ export class Replays {
 
   constructor(
     readonly run: Run,
-    readonly actions: readonly Action[],
+    readonly allActions: readonly Action[],
     readonly endMicros: Micros,
   ) {
     const { scenario } = run;
     this.openingMicros = getOpeningMicros(scenario, endMicros);
     const step = Math.ceil(Math.max(getSampleMicros(scenario) / SUBSAMPLES, endMicros / MAX_SAMPLES));
     const grid = Array.from({ length: Math.floor(endMicros / step) + 1 }, (_, index) => index * step);
-    const moments = [this.openingMicros, ...grid, ...actions.map(({ atMicros }) => atMicros - 1), endMicros];
+    const moments = [this.openingMicros, ...grid, ...allActions.map(({ atMicros }) => atMicros - 1), endMicros];
     this.times = [...new Set(moments)].filter((micros) => micros >= this.openingMicros).sort((a, b) => a - b);
     this.reader = this.simulate(Number.POSITIVE_INFINITY);
-    this.actual = this.playActual();
+    const missed = new Set<string>();
+    this.actual = this.playActual((entry) => {
+      if (isKind(entry, 'commandMissed'))
+        missed.add(sortedJson({ atMs: microsToMs(entry.atMicros), ...entry.data.command }));
+    });
+    this.actions = allActions.filter(({ entries }) => entries.some((entry) => !missed.has(sortedJson(entry))));
     this.cost = this.actual.last.eventCount + SAMPLE_COST * this.times.length;
   }
 
@@ -124,6 +140,11 @@ export class Replays {
     );
   }
 
+  /** A replay up to a moment, with its trace and its guarantees. */
+  record(untilMicros: Micros, { script }: Replay = this.actual): RecordedRun {
+    return recordRunCached({ ...this.run.scenario, script, untilMs: microsToMs(untilMicros) }, this.run.world);
+  }
+
   measure(outcome: Outcome, { samples }: Pick<Replay, 'samples'>): Figures {
     const series = samples.map((to) => readFigure(outcome, { from: this.actual.samples[0]!, to }));
     const end = series.at(-1)!;
@@ -149,11 +170,20 @@ export class Replays {
     }));
   }
 
-  private simulate(maxEvents: number): Simulation {
+  private simulate(maxEvents: number, options: Pick<SimulationOptions, 'onEntry'> = {}): Simulation {
     const { world, scenario } = this.run;
     const { parameters, seed, start } = scenario;
     const script = toKernelScript(scenario, world);
-    return createSimulation({ world: world.kernel, parameters, seed, start, script, folds: world.metrics, maxEvents });
+    return createSimulation({
+      world: world.kernel,
+      parameters,
+      seed,
+      start,
+      script,
+      folds: world.metrics,
+      maxEvents,
+      ...options,
+    });
   }
 
   private sample(simulation: Simulation, micros: Micros): MetricSample {
@@ -161,9 +191,9 @@ export class Replays {
     return takeSample(this.run.world, this.run.playground.outcomes, simulation);
   }
 
-  private playActual(): Replay {
+  private playActual(onEntry: (entry: TraceEntry) => void): Replay {
     const { script } = this.run.scenario;
-    const simulation = this.simulate(MAX_ANALYSED_EVENTS);
+    const simulation = this.simulate(MAX_ANALYSED_EVENTS, { onEntry });
     const branchTimes = [...new Set([this.openingMicros + 1, ...script.map(getEntryMicros)])].sort((a, b) => a - b);
     const samples: MetricSample[] = [];
     const branchBefore = (micros: Micros) => {
@@ -209,7 +239,8 @@ export class Replays {
       (a, b) => a.atMs - b.atMs,
     );
     const script = entries.filter((entry) => getEntryMicros(entry) < fromMicros);
-    const pending = entries.slice(script.length);
+    const missed = this.allActions.flatMap((action) => (this.actions.includes(action) ? [] : action.entries));
+    const pending = entries.slice(script.length).filter((entry) => !missed.includes(entry));
     const samples = this.actual.samples.filter(({ atMicros }) => atMicros < fromMicros);
     const times = this.times.slice(samples.length);
     const translator = new CommandTranslator(this.run.world.kernel);

@@ -6,7 +6,7 @@ import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import { capitalize, formatList, getFirstSentence } from '../utils/text.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import { describeAction, findLeader, findWaking } from './actionPhrases.ts';
-import type { Action } from './actions.ts';
+import { type Action, findReplacement } from './actions.ts';
 import type { Case } from './caseSteps.ts';
 import { describeAmount, describeHarm, nameHarm, nameTrouble } from './figurePhrases.ts';
 import type { Findings, HarmFindings, PreventionFindings } from './findings.ts';
@@ -29,17 +29,23 @@ const MAX_REMAINING_FAULTS = 2;
 export function listSteps(replays: Replays, findings: Findings, example: Case | undefined): readonly StoryStep[] {
   const atWork = traceFixAtWork(replays, findings);
   const linked = atWork.flatMap(({ text }) => listLinkedTimes(text));
-  const wakings = selectFaults(findings).flatMap((fault) => findWaking(replays, fault) ?? []);
+  // A process that wakes up is what makes a freeze produce wrong data.
+  const freezes = findings.kind !== 'survival' && findings.outcome.kind === 'wrong' ? findings.cause.actions : [];
+  const wakings = freezes.flatMap((fault) => findWaking(replays, fault) ?? []);
   const faults = [...selectFaults(findings), ...selectRepairs(replays, findings)].filter(
     (action) => !example?.told.includes(action) && !linked.includes(action.atMicros),
   );
   const fixes = listFixes(replays, findings).filter((action) => !faults.includes(action));
   const isUnharmed =
-    findings.kind === 'survival' && findings.faults.length > 0 && !findings.isSlowed && !findings.harmAhead;
+    findings.kind === 'survival' &&
+    findings.faults.length > 0 &&
+    !findings.isSlowed &&
+    !findings.harmAhead &&
+    !findings.violation;
   const survival = isUnharmed ? explainSurvival(replays, findings.faults) : undefined;
   const steps: StoryStep[] = [
     ...faults.map((action) => toStep('action', action, describeAction(replays, action))),
-    ...fixes.map((action) => toStep('fix', action, describeFix(replays, action))),
+    ...fixes.map((action) => toStep('fix', action, describeFix(replays, action, findings))),
     ...(example?.steps ?? []),
     ...wakings.map(({ atMicros, text }): StoryStep => ({ kind: 'action', text, subject: plainText(text), atMicros })),
     ...atWork,
@@ -52,7 +58,7 @@ export function listSteps(replays: Replays, findings: Findings, example: Case | 
 }
 
 function selectFaults(findings: Findings): readonly Action[] {
-  if (findings.kind === 'survival') return findings.faults.slice(-MAX_TOLD_FAULTS);
+  if (findings.kind === 'survival') return findings.violation ? [] : findings.faults.slice(-MAX_TOLD_FAULTS);
   const { cause, shares } = findings;
   const causes: readonly Action[] = cause.actions;
   if (causes.length <= MAX_TOLD_FAULTS)
@@ -62,6 +68,7 @@ function selectFaults(findings: Findings): readonly Action[] {
 }
 
 function selectRepairs({ actions }: Replays, findings: Findings): readonly Action[] {
+  if (findings.kind === 'survival' && findings.violation) return [];
   const all = actions.filter(({ kind }) => kind === 'repair');
   const repairs = findings.kind === 'harm' && actions.length > MAX_TOLD_FAULTS ? findings.repairs : all;
   return repairs.filter((repair) => !selectFaults(findings).includes(repair)).slice(-MAX_TOLD_REPAIRS);
@@ -80,10 +87,15 @@ const toStep = (kind: StoryStep['kind'], { atMicros, entries }: Action, text: st
   atMicros: Math.max(atMicros, Math.round(entries.at(-1)!.atMs * 1_000)),
 });
 
-function describeFix(replays: Replays, action: Action): string {
+function describeFix(replays: Replays, action: Action, findings: Findings): string {
+  const hasBackfired =
+    findings.kind === 'harm' &&
+    findings.attempts.some((attempt) => attempt.action === action && attempt.verdict === 'worsened');
+  // Its purpose would read as its effect.
+  if (hasBackfired) return describeAction(replays, action);
   const purpose = action.option?.purpose ?? action.slider?.purpose;
-  const next = replays.actions.find(({ row, atMicros }) => row && row === action.row && atMicros > action.atMicros);
-  const sequel = next ? `It was changed again ${timeLink(next)}.` : purpose && getFirstSentence(purpose);
+  const next = findReplacement(replays.actions, action);
+  const sequel = next ? `It changed again ${timeLink(next)}.` : purpose && getFirstSentence(purpose);
   return joinSentences(describeAction(replays, action), sequel)!;
 }
 
@@ -147,6 +159,7 @@ function getEnding(replays: Replays, findings: Findings): StoryStep {
   // “No duplicates and 3 timeouts” could deny both.
   const getEnd = (meter: Outcome) => replays.measure(meter, actual).end;
   const figures = [...meters]
+    .filter((meter) => meter === outcome || meter.unit === undefined || getEnd(meter) > 0)
     .sort((a, b) => Number(getEnd(a) === 0) - Number(getEnd(b) === 0))
     .map((meter) => describeAmount(meter, getEnd(meter)));
   const state = [

@@ -44,7 +44,7 @@ export type Comparison = {
 
 /** A story as plain data, so that a worker can draft it. */
 export type Story = {
-  readonly kind: 'harm' | 'prevention' | 'slowdown' | 'survival' | 'calm';
+  readonly kind: 'harm' | 'violation' | 'prevention' | 'slowdown' | 'survival' | 'calm';
   /** The meter that the story is about. */
   readonly outcomeId: string;
   readonly headline: string;
@@ -72,3 +72,5 @@ export type Story = {
   /** Every action, as a sentence with its time. */
   readonly actions: readonly string[];
 };
+
+export const isGoodNews = ({ kind }: Story): boolean => kind === 'prevention' || kind === 'survival' || kind === 'calm';

@@ -1,10 +1,12 @@
 import { formatMoment } from '../format/clock.ts';
 import { formatOutcome } from '../playback/scoreboard.ts';
 import { isSwitch } from '../simulation/scenarios/fixRows.ts';
+import { withDisplayNames } from '../simulation/scenarios/names.ts';
+import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import { capitalize, formatList, uncapitalize } from '../utils/text.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import { findNames, nameAction, nameActions, nameFix, nameMove } from './actionPhrases.ts';
-import type { Action } from './actions.ts';
+import { type Action, findReplacement } from './actions.ts';
 import {
   describeAmount,
   describeContrast,
@@ -17,7 +19,7 @@ import {
   nameTrouble,
 } from './figurePhrases.ts';
 import type { Findings, Harm, HarmFindings, PreventionFindings, SurvivalFindings } from './findings.ts';
-import { type Attempt, type Effect, hasHelped, isAimedAt } from './fixes.ts';
+import { type Attempt, type Effect, hasHelped, isAimedAt, judgeFix } from './fixes.ts';
 import type { Replay, Replays } from './replays.ts';
 import type { Story } from './story.ts';
 import { explainSurvival } from './survival.ts';
@@ -30,8 +32,16 @@ export const joinSentences = (...sentences: readonly (string | false | undefined
 
 /** It claims no more than the findings hold. */
 export function summarize(replays: Replays, findings: Findings): Summary {
-  if (findings.kind === 'harm') return summarizeHarm(replays, findings);
-  return findings.kind === 'prevention' ? summarizePrevention(replays, findings) : summarizeSurvival(replays, findings);
+  const { violation } = findings;
+  if (findings.kind === 'survival' && violation) {
+    const emphasis = `violated the guarantee “${violation.title}”`;
+    const detail = withDisplayNames(replays.run.world, violation.because);
+    return { headline: `This run ${emphasis}.`, emphasis, detail, fix: undefined };
+  }
+  if (findings.kind === 'survival') return summarizeSurvival(replays, findings);
+  const summary = findings.kind === 'harm' ? summarizeHarm(replays, findings) : summarizePrevention(replays, findings);
+  const violated = violation && `The guarantee “${violation.title}” was violated.`;
+  return { ...summary, detail: joinSentences(summary.detail, violated) };
 }
 
 function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
@@ -51,7 +61,7 @@ function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
   const headline = {
     caused: `${names} ${isCounted ? 'added up to' : 'caused'} ${emphasis}.`,
     raised: `${names} raised ${nameFigure(outcome)} from ${cause.replay && formatOutcome(outcome, getAmount(cause.replay))} to ${emphasis}.`,
-    setup: `This run had ${emphasis}, and it didn’t take a fault.`,
+    setup: `This run had ${emphasis}.`,
     unknown: `This run had ${emphasis}.`,
   }[cause.kind];
   const [largest] = shares;
@@ -63,11 +73,20 @@ function summarizeHarm(replays: Replays, findings: HarmFindings): Summary {
       isCounted &&
         isLargestClear &&
         `Without ${nameAction(replays, largest.action)}, there would have been ${describeHarm(outcome, getAmount(largest.replay))}.`,
+      cause.kind === 'setup' && describeBaseline(replays, outcome, cause.replay),
       hasRecovered(replays, findings) && 'The system recovered, and nothing was lost.',
       describeOtherHarms(replays, findings, otherHarms),
     ),
     fix: describeFixes(replays, findings),
   };
+}
+
+function describeBaseline(replays: Replays, outcome: Outcome, replay: Replay): string | undefined {
+  const { world, scenario } = replays.run;
+  if (toKernelScript(scenario, world).length === 0) return 'Nothing was changed while it ran.';
+  if (replay.omitted.length === 0) return undefined;
+  const figure = describeHarm(outcome, replays.measure(outcome, replay).amount);
+  return `Even without ${nameActions(replays, replay.omitted)}, there would have been ${figure}.`;
 }
 
 function describeOtherHarms(replays: Replays, findings: Findings, harms: readonly Harm[]): string | undefined {
@@ -82,7 +101,8 @@ function describeOtherHarms(replays: Replays, findings: Findings, harms: readonl
 }
 
 /** Downtime that has ended, and was the run's only harm. */
-function hasRecovered(replays: Replays, { outcome, continues }: HarmFindings): boolean {
+function hasRecovered(replays: Replays, { outcome, continues, violation }: HarmFindings): boolean {
+  if (violation) return false;
   const counts = replays.run.playground.outcomes.filter((harm) => isHarm(harm) && !isLevel(harm) && harm !== outcome);
   const isDowntime = isHarm(outcome) && outcome.unit === 'ms' && !isLevel(outcome);
   return (
@@ -97,7 +117,9 @@ function describeFixes(replays: Replays, findings: HarmFindings): string | undef
   const { action } = attempt;
   const name = capitalize(nameFix(replays, action));
   const when = formatMoment(action.atMicros);
-  const subject = action.row ? `${name}, added at ${when},` : name.endsWith(when) ? name : `${name} at ${when}`;
+  const end = findReplacement(replays.actions, action);
+  const period = end ? `in use from ${when} to ${formatMoment(end.atMicros)}` : `added at ${when}`;
+  const subject = action.row ? `${name}, ${period},` : name.endsWith(when) ? name : `${name} at ${when}`;
   const tried = `${subject} ${describeEffect(replays, findings, attempt)}.`;
   return joinSentences(tried, !hasHelped(attempt) && describeCure(replays, findings));
 }
@@ -118,24 +140,27 @@ function describeEffect(
   const { action, replay } = attempt;
   const [amount, other] = [replays.actual, replay].map((of) => replays.measure(outcome, of).amount) as [number, number];
   const { series, peakMicros } = replays.measure(outcome, replays.actual);
-  const without = `without it, there would have been ${describeHarm(outcome, other)}`;
+  const { row, replaced } = action;
+  const otherwise = row && replaced && !isSwitch(row) ? `with “${replaced.label}”` : 'without it';
+  const without = `${otherwise}, there would have been ${describeHarm(outcome, other)}`;
   const harm = nameHarm(outcome, amount);
   const isAfterOnset = isTrouble(outcome, series[replays.times.indexOf(action.atMicros - 1)] ?? 0);
   const isMisaimed = action.row !== undefined && !isAimedAt(replays, action.option, outcome);
-  const purpose = isMisaimed ? `. It’s meant for ${describeAim(replays, action)}` : '';
+  const purpose = isMisaimed ? `. It’s meant ${describeAim(replays, action)}` : '';
   switch (attempt.verdict) {
     case 'prevented':
     case 'reduced': {
       const hasEnded = isEndedByFix && isAfterOnset && !isLevel(outcome);
       const ended = `put an end to ${harm}${peakMicros > action.atMicros ? ` by ${formatMoment(peakMicros)}` : ''}`;
-      const partly = continues && !isLevel(outcome) ? `helped, but didn’t stop ${harm}` : `limited ${harm}`;
+      const isInUse = findReplacement(replays.actions, action) === undefined;
+      const partly = continues && isInUse && !isLevel(outcome) ? `helped, but didn’t stop ${harm}` : `limited ${harm}`;
       return `${hasEnded ? ended : partly}: ${without}${describeCost(attempt)}`;
     }
     case 'cleared': {
       const { outcome: cleared, amount: left, other: otherLeft } = attempt.evidence;
       const ending = `the run ends with ${describeAmount(cleared, left)} instead of ${formatOutcome(cleared, otherLeft)}`;
       if (cleared === outcome) return `worked: ${ending}${describeCost(attempt)}`;
-      return `barely changed ${harm}, but it did help: ${ending}`;
+      return `didn’t clearly reduce ${harm}, but it did help: ${ending}`;
     }
     case 'postponed':
       return `mostly postponed ${harm}: ${without}, but ${describeDisplacement(attempt.evidence)}`;
@@ -144,8 +169,8 @@ function describeEffect(
     case 'late':
       return isLevel(outcome) ? 'came too late, after the peak' : `came too late, after ${harm}`;
     case 'worsened':
-      if (attempt.relief === undefined) return `made this worse: ${without}${purpose}`;
-      return `was a trade-off: without it, there would have been ${describeHarm(outcome, other)}, but ${describeHarm(attempt.relief.outcome, attempt.relief.other)}`;
+      if (attempt.relief === undefined) return `made this ${other === 0 ? 'possible' : 'worse'}: ${without}${purpose}`;
+      return `was a trade-off: ${without}, but ${describeHarm(attempt.relief.outcome, attempt.relief.other)}`;
     case 'pending':
     case 'unclear':
       return `${amount === other ? `didn’t reduce ${harm}` : `made only a small difference: ${without}`}${attempt.cost ? `. It brought ${describeContrast(attempt.cost)}` : purpose}`;
@@ -157,7 +182,7 @@ function describeAim({ run }: Replays, { row, option }: Action): string {
   const aim = run.playground.outcomes.find(
     (harm) => isHarm(harm) && !isLevel(harm) && option?.improves?.[0] === harm.id,
   );
-  return aim ? nameTrouble(aim) : row!.against;
+  return aim ? `to prevent ${nameTrouble(aim)}` : `for ${row!.against}`;
 }
 
 function describeCure(replays: Replays, findings: HarmFindings): string | undefined {
@@ -169,7 +194,11 @@ function describeCure(replays: Replays, findings: HarmFindings): string | undefi
     const { move, replay } = cure;
     const { amount, end } = replays.measure(outcome, replay);
     const isSame = move.setting !== undefined && move.setting.option === attempts[0]?.action.option;
-    const subject = isSame ? 'From the start, it' : `${attempts.length > 0 ? '' : 'The fix '}${nameMove(move)}`;
+    const subject = isSame
+      ? findReplacement(replays.actions, attempts[0]!.action)
+        ? 'For the whole run, it'
+        : 'From the start, it'
+      : `${attempts.length > 0 ? '' : 'The fix '}${nameMove(move)}`;
     if (cure.verdict === 'pending') return `${subject} would pay off in the next ${formatMoment(replays.aheadMicros)}.`;
     const lowered = amount === 0 ? `prevented ${harm}` : `cut ${harm} to ${formatOutcome(outcome, amount)}`;
     const result = cure.verdict === 'cleared' ? `left ${describeAmount(outcome, end)} at the end` : lowered;
@@ -180,10 +209,10 @@ function describeCure(replays: Replays, findings: HarmFindings): string | undefi
   if (choice && isClearlySmaller(outcome, rest!, own.amount)) {
     const { row, replaced } = choice.action;
     const setting = isSwitch(row!) ? replaced!.id : `at “${replaced!.label}”`;
-    return `With “${row!.label}” left ${setting}, there would have been ${describeHarm(outcome, rest!)}.`;
+    return `With “${row!.label}” left ${setting}, there would have been ${describeHarm(outcome, rest!)}${describeCost(judgeFix(replays, outcome, choice.replay, replays.actual, replaced))}.`;
   }
   const { cleanupButton } = replays.run.playground;
-  const cleanup = cleanupButton && outcome.describeRemaining && own.end > 0 && cleanupButton;
+  const cleanup = cleanupButton && outcome.describeRemaining && own.end > 0 && attempts.length === 0 && cleanupButton;
   return joinSentences(
     falseCure
       ? `${nameMove(falseCure.move)} would mostly have ${falseCure.verdict === 'moved' ? 'moved the problem' : `postponed ${harm}`}.`

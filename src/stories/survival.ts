@@ -9,10 +9,11 @@ import type { Action } from './actions.ts';
 import type { Replays } from './replays.ts';
 import type { Still } from './story.ts';
 
-export type Survival = Still & { readonly text: string };
+type Survival = Still & { readonly text: string };
 
 /** The kinds of process that share the work among them. */
 const POOLED_KINDS = ['worker', 'consumer', 'app'];
+const CAPACITY_SLIDERS = ['load', 'raft-load', 'job-time', 'workers', 'consumers', 'apps'];
 
 /**
  * Why a run without a harm could cope with its faults, as far as its state right after the last one shows that. Each
@@ -35,15 +36,17 @@ export function explainSurvival(replays: Replays, faults: readonly Action[]): Su
   const view = replays.viewAt(atMicros);
   const name = (addresses: readonly string[]) => withDisplayNames(world, addresses.join(', '));
 
-  if (isLeaderKept) {
+  const kind = POOLED_KINDS.find((pooled) => getProcesses(view, pooled).length > 0);
+  const isAboutCapacity = faults.every(({ slider }, index) =>
+    slider ? CAPACITY_SLIDERS.includes(slider.id) : kind !== undefined && hitKinds[index] === kind,
+  );
+  if (isLeaderKept && !isAboutCapacity) {
     const subject = name([leaderBefore]);
     return { atMicros, subject, text: `${capitalize(subject)} ${explainLeader(view, leaderBefore)}.` };
   }
-  const kind = POOLED_KINDS.find((pooled) => getProcesses(view, pooled).length > 0);
-  if (kind === undefined || leaderBefore !== undefined) return undefined;
+  if (kind === undefined) return undefined;
   const pool = getProcesses(view, kind);
   const running = pool.filter(({ status }) => status === 'up');
-  const isAboutCapacity = faults.every(({ slider }, index) => (slider ? !slider.isChance : hitKinds[index] === kind));
   if (!isAboutCapacity || running.length === 0) return undefined;
   const who = `${running.length < pool.length ? 'other ' : ''}${running.length > 1 ? formatCounted(running.length, kind) : kind}`;
   const subject = name(running.map(({ address }) => address));

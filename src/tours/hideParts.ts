@@ -56,12 +56,3 @@ function withoutParts<Layout extends DrawnParts>(layout: Layout, rules: readonly
     ...(layout.routes && { routes: layout.routes.filter(({ from, to }) => isShown(from) && isShown(to)) }),
   };
 }
-
-/** In a still picture, routine messages would hang in the air for no reason that the reader can see. */
-export const withoutRoutineMessages = (picture: SceneDescription): SceneDescription => ({
-  ...picture,
-  getMessageAppearance(...args) {
-    const appearance = picture.getMessageAppearance(...args);
-    return appearance?.form === 'dot' || appearance?.isMinor === true ? undefined : appearance;
-  },
-});

@@ -1,6 +1,6 @@
 import type { SceneDescription } from '../scene/sceneDescription.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
-import { withoutRoutineMessages } from './hideParts.ts';
+import { withoutRoutineMessages } from './routineMessages.ts';
 import type { Screen } from './screen.ts';
 import type { Tour } from './tour.ts';
 

@@ -39,15 +39,17 @@ function replayAfresh({ run, endMicros, times }: Replays, script: readonly Scena
   };
 }
 
-/** A replay has every other action at its own time. Only its aim may differ, or it may lack its process. */
-function checkScript({ run, actions }: Replays, { script, omitted }: Replay, addedCount: number): void {
+/** A replay has every other action at its own time. Only its aim may differ, unless it lacks its process or never had an effect. */
+function checkScript({ run, actions, allActions }: Replays, { script, omitted }: Replay, addedCount: number): void {
   const left = omitted.flatMap(({ entries }) => entries);
   const toKey = ({ atMs, do: verb, parameter, value }: ScenarioEntry) => JSON.stringify([atMs, verb, parameter, value]);
   const kept = run.scenario.script.filter((entry) => !left.includes(entry));
   const keys = script.map(toKey);
   expect(keys.filter((key) => !kept.map(toKey).includes(key)).length).toBeLessThanOrEqual(addedCount);
   const changesProcesses = addedCount > 0 || omitted.some(({ slider, row }) => slider?.isCapacity || row);
-  if (!changesProcesses) expect(keys).toEqual(kept.map(toKey));
+  const missed = allActions.flatMap((action) => (actions.includes(action) ? [] : action.entries.map(toKey)));
+  const isEffective = (key: string) => !missed.includes(key);
+  if (!changesProcesses) expect(keys.filter(isEffective)).toEqual(kept.map(toKey).filter(isEffective));
   expect(actions).toEqual(expect.arrayContaining([...omitted]));
 }
 

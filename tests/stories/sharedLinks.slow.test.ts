@@ -158,3 +158,47 @@ it.each([
 ])('ends %s', (_, key, endMicros) => {
   expect(requestLink(`#/play?s=sandbox-uneven&do=pause:worker-4@9000${key}&e=7`).endMicros).toBe(endMicros);
 });
+
+const open = (keys: string) => find(`#/play?s=${keys}&e=7`);
+
+it.each(['figure-8&t=650', 'retry-topic&t=40000'])('doesn’t tell a violated guarantee as a success: %s', (keys) => {
+  expect(open(keys).story.kind).toBe('violation');
+});
+
+it('credits no fix that leaves a client waiting for ever', () => {
+  const found = play('exactly-once', 'set:delivery=atLeastOnce@1200,partition:client-1/rest@1300', 6);
+  expect(found).toMatchObject({ kind: 'harm', outcome: 'clientWaitMs' });
+  expect(play('exactly-once', 'crash:server-1@1300,crash:server-2@1400', 5).cures).toEqual([]);
+});
+
+it('names a safeguard that was switched off, even for a single case', () => {
+  const found = play('retries', 'set:maxReceiveCount=0@7000,set:poisonItems=14@8000', 40);
+  expect(found).toMatchObject({ amount: 1, causes: ['maxReceiveCount', 'poisonItems'] });
+});
+
+it('lists an action that missed its target, but doesn’t blame it', () => {
+  const { causes, story } = play('raft', 'crash:leader@900,crash:leader@950', 2.5);
+  expect(causes).toEqual(['crash']);
+  expect(story.actions).toHaveLength(2);
+  expect(play('retries', 'crash:worker-9@9000', 30).story.kind).toBe('calm');
+});
+
+it('blames the fault, and not the read that reveals it', () => {
+  expect(open('stale-read&t=1600').causes).toEqual(['partition']);
+});
+
+it('blames the later of two faults if the earlier one only shifts its timing', () => {
+  const actions =
+    'set:publishing=outbox@10000.001,crash:web-app@14750.001,restart:web-app@18750.002,crash:relay@23900.001,restart:relay@28900.003';
+  const { story } = open(`sandbox-outbox&r=211&do=${actions}&t=42900.003`);
+  expect(story.comparison.bars.filter(({ kind }) => kind === 'withoutFault')).toMatchObject([
+    { label: expect.stringContaining('relay') },
+  ]);
+});
+
+it('shows a fix at work', () => {
+  const { steps } = open(
+    'sandbox-leader&r=105&do=set:storageChecksTokens=true@8000.001,pause:leader;forMs=8000@11000.002&t=36000',
+  ).story;
+  expect(steps.findLast(({ kind }) => kind === 'fix')!.atMicros).toBeGreaterThan(19e6);
+});

@@ -7,6 +7,9 @@ const BACK_KEYS = ['ArrowLeft', 'ArrowUp', 'PageUp'];
 /** These belong to the control that has the focus, if one has. */
 const PRESS_KEYS = [' ', 'Enter'];
 
+/** These belong to a text that has the focus and doesn't fit. */
+const SCROLL_KEYS = ['ArrowDown', 'ArrowUp', ' '];
+
 type Action = (() => void) | undefined;
 
 export type ScreenKeys = {
@@ -20,6 +23,11 @@ export type ScreenKeys = {
 /** Moves between screens with a keyboard or a clicker. */
 export function useScreenKeys({ next, back, findOtherAction, isInDialog = false }: ScreenKeys): void {
   function findAction({ key, target }: KeyboardEvent): Action {
+    const isScrolling =
+      target instanceof HTMLElement &&
+      target.scrollHeight > target.clientHeight + 1 &&
+      target.hasAttribute('data-scrolls');
+    if (isScrolling && SCROLL_KEYS.includes(key)) return undefined;
     const isOnControl = target instanceof Element && target.closest('button, a, summary') !== null;
     if (NEXT_KEYS.includes(key) || (PRESS_KEYS.includes(key) && !isOnControl)) return next;
     return BACK_KEYS.includes(key) ? back : findOtherAction?.(key);

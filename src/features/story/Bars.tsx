@@ -1,5 +1,5 @@
 import { type CSSProperties, type ReactNode, useId } from 'react';
-import type { FixTrial, Story } from '../../stories/story.ts';
+import { type FixTrial, isGoodNews, type Story } from '../../stories/story.ts';
 import { cx } from '../../ui/index.ts';
 import { maxOf } from '../../utils/math.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
@@ -14,16 +14,13 @@ type Props = {
 };
 
 /** One figure in several replays of the same period. */
-export function Bars({ story: { kind, comparison }, isCompact, renderActions }: Props) {
-  const { bars, note } = comparison;
+export function Bars({ story, isCompact, renderActions }: Props) {
+  const { bars, note } = story.comparison;
   const id = useId();
   const max = maxOf([1, ...bars.map(({ amount }) => amount)]);
   return (
     <>
-      <ul
-        className={cx(styles.bars, isCompact && styles.compact)}
-        data-unharmed={(kind !== 'harm' && kind !== 'slowdown') || undefined}
-      >
+      <ul className={cx(styles.bars, isCompact && styles.compact)} data-unharmed={isGoodNews(story) || undefined}>
         {bars.map((bar, index) => (
           <li key={index} data-bar={bar.kind}>
             <span id={`${id}-${index}`}>{keepNumbersAttached(bar.label)}</span>{' '}

@@ -75,7 +75,7 @@ export function StoryFrame({
         <span className={styles.clock}>{`${formatMoment(atMicros)} of ${formatMoment(endMicros)}`}</span>
       </header>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard must be able to scroll it. */}
-      <div ref={text} className={styles.text} tabIndex={0}>
+      <div ref={text} className={styles.text} tabIndex={0} data-scrolls="">
         {children}
       </div>
       {/* biome-ignore lint/a11y/useSemanticElements: these buttons are no form. */}

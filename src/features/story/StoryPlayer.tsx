@@ -9,7 +9,7 @@ import type { LinkView } from '../../simulation/scenarios/linkFormat.ts';
 import { autoplayRequest } from '../../state/autoplayRequest.ts';
 import { createLink } from '../../state/links.ts';
 import { parseRoute, to } from '../../state/route.ts';
-import type { FixTrial, Story } from '../../stories/story.ts';
+import { type FixTrial, isGoodNews, type Story } from '../../stories/story.ts';
 import type { StoryRequest } from '../../stories/storyRequest.ts';
 import { Button, type HelpSection, LinkButton, useHelpSection } from '../../ui/index.ts';
 import { createScreenHistory, readScreenState } from '../screens/screenHistory.ts';
@@ -167,7 +167,8 @@ export function StoryPlayer({ request, story, hasFailed, view, isEmbedded, siteM
   );
 }
 
-function Summary({ story: { kind, headline, emphasis, detail, fix, meaning, system } }: { readonly story: Story }) {
+function Summary({ story }: { readonly story: Story }) {
+  const { headline, emphasis, detail, fix, meaning, system } = story;
   const start = headline.lastIndexOf(emphasis);
   return (
     <>
@@ -175,7 +176,7 @@ function Summary({ story: { kind, headline, emphasis, detail, fix, meaning, syst
         <StoryText text={start < 0 ? headline : headline.slice(0, start)} />
         {start >= 0 && (
           <>
-            <em className={kind === 'harm' || kind === 'slowdown' ? styles.bad : styles.good}>
+            <em className={isGoodNews(story) ? styles.good : styles.bad}>
               <StoryText text={emphasis} />
             </em>
             <StoryText text={headline.slice(start + emphasis.length)} />

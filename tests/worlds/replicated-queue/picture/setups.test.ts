@@ -61,6 +61,6 @@ it('counts no removed server in the dare or the partition slider', () => {
   const moment = { view, metrics: new Map(), previousMetrics: new Map(), entries: [], newEntries: [], stageMicros: 0 };
   expect(playground.dares![0]!.stages[0]!.when[0]!.read(moment, undefined)).toBe(4);
   const slider = playground.sliders.find(({ id }) => id === 'cut-leader')!;
-  expect(slider.format(3, view)).toBe('3 of 4');
+  expect(slider.format(3, view)).toBe('3 vs 1');
   expect(slider.preview!(3, view)).not.toContain('server-2');
 });

@@ -7,7 +7,7 @@ import { complete } from '../../src/forks/task.ts';
 import { microsToMs } from '../../src/simulation/kernel/time.ts';
 import { linkTo } from '../../src/simulation/scenarios/linkPacking.ts';
 import { draftStory } from '../../src/stories/draftStory.ts';
-import { cutRun } from '../../src/stories/storyRequest.ts';
+import { toWhyRequest } from '../../src/stories/storyRequest.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { toLines } from './forkAnswers.ts';
 import type { PlaygroundCase } from './playgroundCases.ts';
@@ -28,7 +28,7 @@ export function probePlayground({ session, playground, status }: PlaygroundCase)
   const run = toPlaygroundRun(session, playground);
   const help = complete(findWhatHelps(run, { ...question, nowMicros: viewMicros, usual: opened.parameters }));
   const steps = listSteps(question, answer);
-  const { headline, detail, fix } = draftStory({ ...cutRun(scenario, viewMicros), outcomeId: question.asked?.id });
+  const { headline, detail, fix } = draftStory(toWhyRequest(scenario, viewMicros, question.asked?.id));
   return {
     link: linkTo(scenario, { viewMs: microsToMs(viewMicros) }, catalogue)!,
     status,

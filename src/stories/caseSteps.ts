@@ -31,7 +31,7 @@ export type Case = {
 /** How many cases are traced, to find one that the cause explains. */
 const MAX_CASES = 4;
 /** Each trace records the run up to its case, so a long run gets fewer. */
-const TRACE_EVENT_BUDGET = 60_000;
+const TRACE_EVENT_BUDGET = 24_000;
 /** In viewing time. It's the period that *Why?* counts arrivals in. */
 const RECENT_MS = 10_000;
 const SETTLE_MS = 500;

@@ -20,10 +20,10 @@ import { summarize } from './summary.ts';
 import { isLevel } from './thresholds.ts';
 
 /** Plays the run once. It throws an `EventLimitError` if that takes too many events. */
-export function openReplays({ scenario, endMicros }: StoryRequest): Replays {
+export function openReplays({ scenario, endMicros, isOngoing }: StoryRequest): Replays {
   const world = withTerms(getWorld(scenario.world)!, scenario);
   const run = { scenario, world, playground: selectPlayground(getPlaygrounds(scenario.world), scenario) };
-  return new Replays(run, listActions(run), endMicros);
+  return new Replays(run, listActions(run), endMicros, isOngoing);
 }
 
 /** Finds the facts of a playground's run, and words them. The same request always gives the same story. */

@@ -11,7 +11,7 @@ import type { Replay, Replays } from './replays.ts';
 import type { StoryStep } from './story.ts';
 
 /** It takes two recordings of the whole run, so a longer run goes without. In events. */
-const MAX_COST = 12_000;
+const MAX_COST = 8_000;
 
 /**
  * How a fix has helped: the first event of a kind that the run without it never has, such as a refused write. If the

@@ -52,7 +52,7 @@ const LOOK_AHEAD_SAMPLES = 30;
 const SUBSAMPLES = 5;
 const MAX_SAMPLES = 400;
 /** The work for one story, in events. Counting events instead of time gives every reader the same story. */
-const EVENT_BUDGET = 250_000;
+const EVENT_BUDGET = 180_000;
 /** What reading the meters once costs, in events. */
 const SAMPLE_COST = 4;
 
@@ -77,6 +77,7 @@ export class Replays {
     readonly run: Run,
     readonly allActions: readonly Action[],
     readonly endMicros: Micros,
+    readonly isOngoing = false,
   ) {
     const { scenario } = run;
     this.openingMicros = getOpeningMicros(scenario, endMicros);

@@ -166,8 +166,11 @@ function getEnding(replays: Replays, findings: Findings): StoryStep {
     ...describeRemaining(faults),
     ...(leader && leaderBefore && leader !== leaderBefore ? [`${withDisplayNames(world, leader)} now leads`] : []),
   ];
+  const now = timeLink({ atMicros: endMicros });
   const text = joinSentences(
-    `The run ends ${timeLink({ atMicros: endMicros })} with ${formatList(figures)}.`,
+    replays.isOngoing
+      ? `Now, ${now}, the run has ${formatList(figures)}.`
+      : `The run ends ${now} with ${formatList(figures)}.`,
     ...state.map((fact) => `${capitalize(fact)}.`),
     describeOutlook(replays, findings),
   )!;

@@ -12,6 +12,8 @@ export type StoryRequest = {
   readonly endMicros: Micros;
   /** The meter that *Why?* asks about. Without it, the story is about the run's worst outcome. */
   readonly outcomeId?: string | undefined;
+  /** The run goes on after `endMicros`. */
+  readonly isOngoing?: true;
 };
 
 /** In viewing time. */
@@ -25,8 +27,14 @@ export function toStoryRequest(scenario: Scenario, viewMs = 0): StoryRequest {
   return cutRun(scenario, Math.min(endMicros, msToMicros(DAY_MS)));
 }
 
-/** The run up to a moment. */
-export function cutRun(scenario: Scenario, endMicros: Micros): StoryRequest {
+/** What *Why?* asks for: the story up to a moment, about a meter. */
+export const toWhyRequest = (scenario: Scenario, askedMicros: Micros, outcomeId: string | undefined): StoryRequest => ({
+  ...cutRun(scenario, askedMicros),
+  outcomeId,
+  isOngoing: true,
+});
+
+function cutRun(scenario: Scenario, endMicros: Micros): StoryRequest {
   const script = scenario.script.filter((entry) => getEntryMicros(entry) <= endMicros);
   return { scenario: { ...scenario, script, untilMs: getExtendedUntilMs(scenario, endMicros) }, endMicros };
 }

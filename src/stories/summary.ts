@@ -158,7 +158,7 @@ function describeEffect(
     }
     case 'cleared': {
       const { outcome: cleared, amount: left, other: otherLeft } = attempt.evidence;
-      const ending = `the run ends with ${describeAmount(cleared, left)} instead of ${formatOutcome(cleared, otherLeft)}`;
+      const ending = `the run ${replays.isOngoing ? 'now has' : 'ends with'} ${describeAmount(cleared, left)} instead of ${formatOutcome(cleared, otherLeft)}`;
       if (cleared === outcome) return `worked: ${ending}${describeCost(attempt)}`;
       return `didn’t clearly reduce ${harm}, but it did help: ${ending}`;
     }

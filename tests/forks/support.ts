@@ -8,7 +8,7 @@ import { toPlaygroundRun } from '../../src/forks/playgroundRun.ts';
 import { complete } from '../../src/forks/task.ts';
 import { readLink } from '../../src/simulation/scenarios/link.ts';
 import { draftStory } from '../../src/stories/draftStory.ts';
-import { cutRun } from '../../src/stories/storyRequest.ts';
+import { toWhyRequest } from '../../src/stories/storyRequest.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import { PlaygroundDriver } from '../support/playground/driver.ts';
 
@@ -76,7 +76,7 @@ export function askStory({ session, playground, state }: PlaygroundDriver, outco
     playground,
     playground.outcomes.find(({ id }) => id === outcomeId),
   );
-  const story = draftStory({ ...cutRun(state.scenario, state.viewMicros), outcomeId: asked?.id });
+  const story = draftStory(toWhyRequest(state.scenario, state.viewMicros, asked?.id));
   return { ...story, cures: story.comparison.bars.filter(({ kind }) => kind === 'cure') };
 }
 

@@ -61,7 +61,10 @@ export function ask(
     about,
     atMicros: atMicros ?? (about.kind === 'noLeader' ? findLeaderlessStart(session) : undefined) ?? viewMicros,
     knownMicros,
-    userActionMicros: marks.filter((mark) => mark.own && !otherActors?.has(mark.atMicros)).map((mark) => mark.atMicros),
+    // A playground's link doesn't say whose its actions are, so its answers say what happened and not who did it.
+    userActionMicros: isPlayground
+      ? []
+      : marks.filter((mark) => mark.own && !otherActors?.has(mark.atMicros)).map((mark) => mark.atMicros),
     prefersLatest: isPlayground,
     standsForRun,
     meter: status?.kind === 'score' ? status.meter : undefined,

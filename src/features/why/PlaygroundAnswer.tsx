@@ -3,7 +3,7 @@ import { listCaseSteps } from '../../narration/caseSteps.ts';
 import type { Answer } from '../../narration/why.ts';
 import type { AskedScore, WhyQuery } from '../../state/sidePanel/whyQuery.ts';
 import type { Story } from '../../stories/story.ts';
-import { cutRun } from '../../stories/storyRequest.ts';
+import { toWhyRequest } from '../../stories/storyRequest.ts';
 import { usePlayground } from '../controls/usePlayground.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import { useStory } from '../session/analysis/useStory.ts';
@@ -29,7 +29,7 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
   const { answer, isLoading, side, scenario, askedMicros } = query;
   const playground = usePlayground();
   const search = useWhatHelps(score, askedMicros);
-  const [request] = useState(() => ({ ...cutRun(scenario, askedMicros), outcomeId: score.asked?.id }));
+  const [request] = useState(() => toWhyRequest(scenario, askedMicros, score.asked?.id));
   const draft = useStory(request);
   const isOtherMeter = score.meterId !== undefined && score.meterId !== draft.story?.outcomeId;
   const story = draft.story?.kind === 'calm' || isOtherMeter ? undefined : draft.story;
@@ -42,7 +42,7 @@ export function ScoreAnswer(props: ScoreAnswerProps) {
   // The story says what a fix has done, and its bars show the other causes.
   const note =
     story?.fix && ['purpose', 'backfired'].includes(score.fixNote?.kind ?? '') ? undefined : score.fixNote?.text;
-  const detail = story?.kind === 'harm' ? undefined : story?.detail;
+  const detail = story?.kind === 'harm' || (isPast && story.kind === 'survival') ? undefined : story?.detail;
   const lead = keepNumbersAttached([story?.headline, detail, story?.fix, note].filter(Boolean).join(' '));
   return (
     <>
@@ -68,7 +68,7 @@ export function CaseAnswer({ answer, ...props }: AnswerProps & { readonly answer
   const playground = usePlayground();
   const { about, side, scenario, knownMicros } = props.query;
   const [score] = useState(() => findCaseQuestion(session, playground, about, answer.invariantId));
-  const [request] = useState(() => ({ ...cutRun(scenario, knownMicros), outcomeId: score?.asked?.id }));
+  const [request] = useState(() => toWhyRequest(scenario, knownMicros, score?.asked?.id));
   const steps = listCaseSteps(answer, playground.fixes);
   return (
     <>
@@ -83,7 +83,7 @@ export function CaseAnswer({ answer, ...props }: AnswerProps & { readonly answer
 function CaseHelp(props: ScoreAnswerProps) {
   const { score, query } = props;
   const search = useWhatHelps(score, query.askedMicros);
-  const [request] = useState(() => ({ ...cutRun(query.scenario, query.askedMicros), outcomeId: score.asked?.id }));
+  const [request] = useState(() => toWhyRequest(query.scenario, query.askedMicros, score.asked?.id));
   const { story, hasFailed } = useStory(request);
   if (!story && !hasFailed) return <p className={styles.case}>{DRAFTING}</p>;
   return (

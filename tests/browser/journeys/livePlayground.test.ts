@@ -150,10 +150,7 @@ test('a phone asks what helps while the projector plays, and only the projector 
   await open('do=set:failureProbability=1@8000,set:failureProbability=0@12000&t=14000');
   await expectSameRun(projector, [phone]);
   await askWhy(phone);
-  await phone
-    .getByRole('heading', { name: /would have/ })
-    .first()
-    .waitFor();
+  await phone.locator('[data-bar="cure"]').first().waitFor();
   await expectAbsent(button(phone, 'Try it'));
   await askWhy(projector);
   await button(projector, 'Try it').first().click();

@@ -245,9 +245,9 @@ test.for([LAPTOP, PHONE])(
     await button(page, 'Kill a worker').click();
     await fastForwardTo(status(page).getByText(/jobs? lost/));
     await page.keyboard.press('w');
-    const tryIt = button(page, 'Try it').first();
-    // A phone shows the cause first.
-    if (device === PHONE) await tryIt.scrollIntoViewIfNeeded();
+    // The forecast follows the cause and the comparison.
+    const tryIt = page.locator('[data-offer]').getByRole('button', { name: 'Try it' }).first();
+    await tryIt.scrollIntoViewIfNeeded();
     const { y, height } = (await tryIt.boundingBox())!;
     expect(y + height).toBeLessThanOrEqual(page.viewportSize()!.height);
     expect(await findAccessibilityViolations(page)).toEqual([]);

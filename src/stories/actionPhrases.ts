@@ -182,7 +182,7 @@ export function nameAction(replays: Replays, action: Action): string {
 }
 
 /** An option goes by its label if that makes sense alone: "“Load shedding”", but "“Lease: 1 s”". */
-export function nameSetting(setting: FixSetting): string {
+function nameSetting(setting: FixSetting): string {
   const { row, option } = setting;
   const { label, subject } = option;
   const isName =

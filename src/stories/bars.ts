@@ -10,6 +10,7 @@ import {
   describeContrast,
   describeDisplacement,
   describeHarm,
+  formatOther,
   getFigureTitle,
 } from './figurePhrases.ts';
 import type { Findings, HarmFindings } from './findings.ts';
@@ -42,8 +43,11 @@ export function listBars(replays: Replays, findings: Findings): readonly ReplayB
     ];
   }
   const troubleMicros = findings.cause.actions[0]?.atMicros ?? 0;
+  const { outcome } = findings;
+  const { amount, end } = replays.measure(outcome, replays.actual);
+  const isCleared = outcome.describeRemaining !== undefined && end < amount;
   return [
-    actual,
+    { ...actual, note: isCleared ? `At the end, the run had ${describeAmount(outcome, end)}.` : undefined },
     ...listFaultBars(replays, findings),
     ...findings.attempts.map((attempt) => toAttemptBar(replays, attempt)),
     ...findings.cures.map((cure) => toCureBar(replays, cure, troubleMicros)),
@@ -79,15 +83,23 @@ function listFaultBars(replays: Replays, { outcome, cause, shares }: HarmFinding
   }));
 }
 
-function toAttemptBar(replays: Replays, attempt: Attempt): ReplayBar {
-  const isDisplaced = attempt.verdict === 'postponed' || attempt.verdict === 'moved';
-  const contrast = 'evidence' in attempt ? attempt.evidence : attempt.cost;
+const toAttemptBar = (replays: Replays, attempt: Attempt): ReplayBar => ({
+  kind: 'withoutFix',
+  label: `Without ${nameFix(replays, attempt.action)}`,
+  replay: attempt.replay,
+  note: describeHiddenEffect(attempt),
+});
+
+/** What a tried fix did that its bar doesn't show. */
+function describeHiddenEffect(attempt: Attempt): string | undefined {
+  if (attempt.verdict === 'cleared') {
+    const { outcome, amount, other } = attempt.evidence;
+    return `That run ends with ${describeAmount(outcome, other)} instead of ${formatOther(outcome, amount)}.`;
+  }
+  if ('evidence' in attempt) return `But ${describeDisplacement(attempt.evidence)}.`;
   const relief = attempt.verdict === 'worsened' ? attempt.relief : undefined;
-  const note = relief
-    ? `But that run has ${describeHarm(relief.outcome, relief.other)}.`
-    : contrast &&
-      (isDisplaced ? `But ${describeDisplacement(contrast)}.` : `With it, the run has ${describeContrast(contrast)}.`);
-  return { kind: 'withoutFix', label: `Without ${nameFix(replays, attempt.action)}`, replay: attempt.replay, note };
+  if (relief) return `But that run has ${describeHarm(relief.outcome, relief.other)}.`;
+  return attempt.cost && `With it, the run has ${describeContrast(attempt.cost)}.`;
 }
 
 const toFalseCureBar = (cure: Cure): ReplayBar => ({

@@ -1,7 +1,6 @@
 import { explain } from '../analysis/explain.ts';
 import { listCaseSteps } from '../narration/caseSteps.ts';
-import type { MeterQuestion } from '../narration/waits.ts';
-import type { WhySubject } from '../narration/why.ts';
+import type { Question, WhySubject } from '../narration/why.ts';
 import { splitTimeLinks } from '../narration/wording.ts';
 import { viewingToMicros } from '../playback/playground.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
@@ -37,20 +36,29 @@ const RECENT_MS = 10_000;
 const SETTLE_MS = 500;
 
 /** What *Why?* says if an outcome's meter is pressed at a moment. */
-function askAtMeter(replays: Replays, outcome: Outcome, askedMicros: Micros): Case {
+export function askAtMeter(replays: Replays, outcome: Outcome, askedMicros: Micros, replay = replays.actual): Case {
   const { scenario, playground } = replays.run;
-  const { entries, end, fold } = replays.record(askedMicros);
+  const { entries, end, fold } = replays.record(askedMicros, replay);
   const kind = !isLevel(outcome) ? 'case' : outcome.unit === 'ms' ? 'age' : 'backlog';
   const findSubject = kind === 'case' ? (outcome.findSubject ?? playground.caseFinders[outcome.id]) : undefined;
   const recent = entries.filter(({ atMicros }) => atMicros >= replays.openingMicros);
   const about = findSubject?.(recent, { view: end, fold }) ?? { kind: 'run' };
   const sinceMicros = Math.max(0, askedMicros - viewingToMicros(scenario, RECENT_MS));
-  return askWhy(replays, about, askedMicros, { kind, metricId: outcome.id, hasFlow: false, sinceMicros });
+  const meter = { kind, metricId: outcome.id, hasFlow: false, sinceMicros } as const;
+  return askWhy(replays, { about, meter }, askedMicros, replay);
 }
 
-export function askWhy({ run, actions }: Replays, about: WhySubject, askedMicros: Micros, meter?: MeterQuestion): Case {
-  const { world, scenario, playground } = run;
-  const question = { about, meter, atMicros: askedMicros, knownMicros: askedMicros, prefersLatest: true };
+export function askWhy(
+  replays: Replays,
+  subject: Pick<Question, 'about' | 'meter'>,
+  askedMicros: Micros,
+  { script } = replays.actual,
+): Case {
+  const { run, actions } = replays;
+  const { world, playground } = run;
+  const { about, meter } = subject;
+  const scenario = { ...run.scenario, script };
+  const question = { ...subject, atMicros: askedMicros, knownMicros: askedMicros, prefersLatest: true };
   const [answer] = explain(scenario, world, question);
   const traced = listCaseSteps(answer, playground.fixes);
   const linked = traced.flatMap(({ text }) => splitTimeLinks(text).flatMap(({ atMicros }) => atMicros ?? []));

@@ -76,7 +76,7 @@ function traceExample(replays: Replays, findings: Findings): Case | undefined {
   if (findings.kind === 'harm') return traceCase(replays, findings);
   const { kind, violation } = findings;
   return kind === 'survival' && violation
-    ? askWhy(replays, { kind: 'promise', id: violation.id }, replays.endMicros)
+    ? askWhy(replays, { about: { kind: 'promise', id: violation.id } }, replays.endMicros)
     : undefined;
 }
 
@@ -104,7 +104,7 @@ function findStill(
   steps: readonly StoryStep[],
   example: Case | undefined,
 ): Still {
-  const subject = steps.find(({ kind }) => kind === 'action')?.subject ?? '';
+  const subject = steps.flatMap((step) => (step.kind === 'action' ? step.subject : [])).join(' ');
   if (findings.kind === 'survival') return { atMicros: findings.violation?.atMicros ?? replays.endMicros, subject };
   const { outcome } = findings;
   const { peakMicros, series, amount } = replays.measure(outcome, replays.actual);

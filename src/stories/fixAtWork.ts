@@ -30,7 +30,7 @@ export function traceFixAtWork(replays: Replays, findings: Findings): readonly S
   const text = `${capitalize(timeLink(entry))}, ${uncapitalize(subject)}`;
   const step: StoryStep = { kind: 'fix', text, subject, atMicros };
   if (findings.kind === 'harm' || !hasReason(replays, entry)) return [step];
-  return [...askWhy(replays, { kind: 'entry', id: entry.id }, atMicros).steps.slice(0, -1), step];
+  return [...askWhy(replays, { about: { kind: 'entry', id: entry.id } }, atMicros).steps.slice(0, -1), step];
 }
 
 const hasReason = ({ run }: Replays, { kind }: TraceEntry): boolean =>

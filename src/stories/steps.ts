@@ -7,7 +7,7 @@ import { capitalize, formatList, getFirstSentence } from '../utils/text.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import { describeAction, findLeader, findWaking } from './actionPhrases.ts';
 import { type Action, findReplacement } from './actions.ts';
-import type { Case } from './caseSteps.ts';
+import { askAtMeter, type Case } from './caseSteps.ts';
 import { describeAmount, describeHarm, nameHarm, nameTrouble } from './figurePhrases.ts';
 import type { Findings, HarmFindings, PreventionFindings } from './findings.ts';
 import { traceFixAtWork } from './fixAtWork.ts';
@@ -22,6 +22,7 @@ const SAME_MOMENT_FACTOR = 0.3;
 const SAME_KIND_FACTOR = 0.5;
 /** More would make a list that nobody reads. The comparison has them all. */
 const MAX_TOLD_FAULTS = 3;
+const MAX_AVOIDED_STEPS = 2;
 const MAX_TOLD_REPAIRS = 2;
 const MAX_REMAINING_FAULTS = 2;
 
@@ -105,7 +106,12 @@ function getPreventedStep(replays: Replays, { outcome, replay, fixes }: Preventi
   const index = series.findIndex((figure) => isTrouble(outcome, figure));
   const atMicros = replays.times[index]!;
   const trouble = describeHarm(outcome, series[index]!);
-  const text = `Without the ${fixes.length > 1 ? 'fixes' : 'fix'}, the run would have had ${trouble} by ${formatMoment(atMicros)}.`;
+  const intro = `Without the ${fixes.length > 1 ? 'fixes' : 'fix'}, there would have been ${trouble} by ${formatMoment(atMicros)}.`;
+  // The steps before these only repeat the fault.
+  const course = askAtMeter(replays, outcome, atMicros, replay)
+    .steps.slice(-MAX_AVOIDED_STEPS)
+    .map((step) => step.text);
+  const text = course.length > 0 ? `${intro} In that run:\n${course.join(' ')}` : intro;
   return { kind: 'survival', text, subject: '', atMicros };
 }
 

@@ -64,6 +64,8 @@ export function StoryFrame({
   }, [playhead, screen, atMicros]);
   useLayoutEffect(() => {
     if (screen !== 'steps') text.current!.scrollTop = 0;
+    // There's no next screen, so a clicker scrolls through the bars. An embed takes the focus only from itself.
+    if (screen === 'comparison' && document.hasFocus()) text.current!.focus({ preventScroll: true });
   }, [screen]);
   useHighlight(still.subject);
 

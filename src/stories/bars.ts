@@ -12,12 +12,12 @@ import {
   describeHarm,
   formatOther,
   getFigureTitle,
+  joinSentences,
 } from './figurePhrases.ts';
 import type { Findings, HarmFindings } from './findings.ts';
 import { type Attempt, type Cure, hasHelped } from './fixes.ts';
 import type { Replay, Replays } from './replays.ts';
 import type { Bar, Comparison } from './story.ts';
-import { joinSentences } from './summary.ts';
 
 /** In viewing time. *Try it* starts this long before the trouble. */
 const LEAD_IN_MS = 3_000;

@@ -39,10 +39,6 @@ export function tellStory(replays: Replays, found: Findings): Story {
   const steps = listSteps(replays, findings, example);
   const { headline, emphasis, detail, fix } = summarize(replays, findings);
   const { title, bars, note } = compareReplays(replays, findings);
-  // “Why was job 4 never done?” would be false once a fix has got it done.
-  const { amount, end } = replays.measure(findings.outcome, replays.actual);
-  const question = example?.question;
-  const isCleared = end < amount;
   const reword = <Text extends string | undefined>(text: Text) => (text && applyTerms(world, text)) as Text;
   return {
     kind: getKind(findings),
@@ -55,12 +51,7 @@ export function tellStory(replays: Replays, found: Findings): Story {
     system: playground.matchesSummary(scenario.parameters) ? reword(playground.summary) : '',
     still: findStill(replays, findings, steps, example),
     hiddenParts: listHiddenParts(world.id, [headline, detail, ...steps.map(({ text }) => text)]),
-    question: isCleared
-      ? undefined
-      : question &&
-        (findings.kind === 'harm' && amount > 1 && !findings.outcome.unit
-          ? `One example: ${uncapitalize(question)}`
-          : question),
+    question: getQuestion(replays, findings, example),
     example: example && { about: example.about, knownMicros: example.askedMicros },
     steps: steps.map((step) => ({ ...step, text: reword(step.text) })),
     comparison: {
@@ -78,6 +69,14 @@ function traceExample(replays: Replays, findings: Findings): Case | undefined {
   return kind === 'survival' && violation
     ? askWhy(replays, { about: { kind: 'promise', id: violation.id } }, replays.endMicros)
     : undefined;
+}
+
+function getQuestion(replays: Replays, { kind, outcome }: Findings, example: Case | undefined): string | undefined {
+  const { amount, end } = replays.measure(outcome, replays.actual);
+  // “Why was job 4 never done?” would be false once a fix has got it done.
+  if (example?.question === undefined || end < amount) return undefined;
+  const isOneOfMany = kind === 'harm' && outcome.unit === undefined && amount > 1;
+  return isOneOfMany ? `One example: ${uncapitalize(example.question)}` : example.question;
 }
 
 /** Of two fixes that do equally well, the one whose setting the steps blame comes first. */

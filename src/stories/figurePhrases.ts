@@ -63,3 +63,6 @@ export function nameFigure(outcome: Outcome): string {
   if (isLevel(outcome)) return outcome.unit ? `the longest ${outcome.noun}` : 'the peak backlog';
   return `the ${outcome.unit ? '' : 'number of '}${getOutcomeName(outcome)}`;
 }
+
+export const joinSentences = (...sentences: readonly (string | false | undefined)[]): string | undefined =>
+  sentences.filter(Boolean).join(' ') || undefined;

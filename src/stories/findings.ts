@@ -9,6 +9,7 @@ import {
   type Cures,
   type Effect,
   findCures,
+  findUndoneSetting,
   isAimedAt,
   judgeFix,
   listAttempts,
@@ -36,6 +37,8 @@ export type HarmFindings = Common &
   Cures & {
     readonly kind: 'harm';
     readonly attempts: readonly Attempt[];
+    /** A cause that left a better setting. Its effect is that of keeping the setting. */
+    readonly undone: Attempt | undefined;
     /** The repairs that have limited the harm. */
     readonly repairs: readonly Action[];
     /** The faults that the story doesn't blame, if the figure is about the same without them. */
@@ -160,6 +163,7 @@ function investigateWorst(replays: Replays, outcomeId: string | undefined): Find
     otherHarms: listOthers(outcome),
     ...causes,
     attempts,
+    undone: findUndoneSetting(replays, outcome, causes),
     repairs,
     bystanders,
     ...cures,

@@ -7,6 +7,7 @@ import { type FixOption, getStrength } from '../simulation/scenarios/fixRows.ts'
 import { sumBy } from '../utils/math.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import type { Action } from './actions.ts';
+import type { CauseFindings } from './causes.ts';
 import type { Replay, Replays } from './replays.ts';
 import { isClearlySmaller, isHarm, isLevel, isTrouble } from './thresholds.ts';
 
@@ -181,6 +182,18 @@ export function listAttempts(replays: Replays, outcome: Outcome, causes: readonl
   // Among many fixes, one that has nothing to do with the harm only distracts.
   const telling = attempts.length > MAX_ATTEMPTS ? others.filter((attempt) => rank(attempt) > 0) : others;
   return first ? [first, ...telling].slice(0, MAX_ATTEMPTS) : [];
+}
+
+export function findUndoneSetting(
+  replays: Replays,
+  outcome: Outcome,
+  { cause, shares }: CauseFindings,
+): Attempt | undefined {
+  const share = shares.find(({ action }) => action.replaced && cause.actions.some((blamed) => blamed === action));
+  if (share === undefined) return undefined;
+  const [rest, amount] = [share.replay, replays.actual].map((replay) => replays.measure(outcome, replay).amount);
+  if (!isClearlySmaller(outcome, rest!, amount!)) return undefined;
+  return { ...share, ...judgeFix(replays, outcome, share.replay, replays.actual, share.action.replaced) };
 }
 
 export type Cures = {

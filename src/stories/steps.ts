@@ -8,12 +8,11 @@ import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import { describeAction, findLeader, findWaking } from './actionPhrases.ts';
 import { type Action, findReplacement } from './actions.ts';
 import { askAtMeter, type Case } from './caseSteps.ts';
-import { describeAmount, describeHarm, nameHarm, nameTrouble } from './figurePhrases.ts';
+import { describeAmount, describeHarm, joinSentences, nameHarm, nameTrouble } from './figurePhrases.ts';
 import type { Findings, HarmFindings, PreventionFindings } from './findings.ts';
 import { traceFixAtWork } from './fixAtWork.ts';
 import type { Replays } from './replays.ts';
 import type { StoryStep } from './story.ts';
-import { joinSentences } from './summary.ts';
 import { explainSurvival } from './survival.ts';
 import { isLevel, isTrouble } from './thresholds.ts';
 

@@ -16,11 +16,10 @@ import {
 } from './figurePhrases.ts';
 import type { Findings, HarmFindings } from './findings.ts';
 import { type Attempt, type Cure, hasHelped } from './fixes.ts';
-import type { Replay, Replays } from './replays.ts';
+import { LEAD_IN_MS, type Replay, type Replays } from './replays.ts';
 import type { Bar, Comparison } from './story.ts';
 
-/** In viewing time. *Try it* starts this long before the trouble. */
-const LEAD_IN_MS = 3_000;
+const POSTPONED = 'The fix mostly postpones the problem until after the end of the run.';
 
 /** A bar, with the replay that it measures. */
 export type ReplayBar = Omit<Bar, 'amount' | 'figure'> & { readonly replay: Replay };
@@ -97,6 +96,7 @@ function describeHiddenEffect(attempt: Attempt): string | undefined {
     return `That run ends with ${describeAmount(outcome, other)} instead of ${formatOther(outcome, amount)}.`;
   }
   if ('evidence' in attempt) return `But ${describeDisplacement(attempt.evidence)}.`;
+  if (attempt.verdict === 'postponed') return POSTPONED;
   const relief = attempt.verdict === 'worsened' ? attempt.relief : undefined;
   if (relief) return `But that run has ${describeHarm(relief.outcome, relief.other)}.`;
   return attempt.cost && `With it, the run has ${describeContrast(attempt.cost)}.`;
@@ -109,12 +109,12 @@ const toFalseCureBar = (cure: Cure): ReplayBar => ({
   note:
     'evidence' in cure
       ? `That mostly ${cure.verdict === 'moved' ? 'moves' : 'postpones'} the problem, and ${describeDisplacement(cure.evidence)}.`
-      : undefined,
+      : POSTPONED,
 });
 
 function toCureBar(replays: Replays, cure: Cure, troubleMicros: number): ReplayBar {
   const { move, replay, cost } = cure;
-  const { run, openingMicros } = replays;
+  const { run, fixMicros } = replays;
   const known = move.slider ? `more ${uncapitalize(move.slider.label)} to pay for.` : findKnownCost(move, run.world.id);
   const purpose = move.setting?.option.purpose ?? move.slider?.purpose;
   const price = cost ? `${describeContrast(cost)}.` : known;
@@ -133,8 +133,8 @@ function toCureBar(replays: Replays, cure: Cure, troubleMicros: number): ReplayB
     trial: {
       script: replay.script,
       rowId: move.setting?.row.id,
-      atMicros: openingMicros + 1,
-      watchMicros: Math.max(openingMicros + 1, troubleMicros - viewingToMicros(run.scenario, LEAD_IN_MS)),
+      atMicros: fixMicros,
+      watchMicros: Math.max(fixMicros, troubleMicros - viewingToMicros(run.scenario, LEAD_IN_MS)),
       fixIds: move.setting?.option.fixIds ?? [],
     },
   };

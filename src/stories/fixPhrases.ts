@@ -74,7 +74,9 @@ function describeResult(replays: Replays, findings: HarmFindings, attempt: Attem
       return cleared === outcome ? `worked: ${ending}` : `didn’t clearly reduce ${harm}, but it did help: ${ending}`;
     }
     case 'postponed':
-      return `mostly postponed ${harm}: ${without}, but ${describeDisplacement(attempt.evidence)}`;
+      return 'evidence' in attempt
+        ? `mostly postponed ${harm}: ${without}, but ${describeDisplacement(attempt.evidence)}`
+        : `mostly postponed ${harm} until after the end of the run`;
     case 'moved':
       return `only moved the problem: ${without}, but ${describeDisplacement(attempt.evidence)}`;
     case 'late':

@@ -30,6 +30,8 @@ export type Effect = { readonly cost: Contrast | undefined } & (
   | { readonly verdict: 'cleared'; readonly evidence: Contrast }
   /** The total is smaller, but the harm comes later instead, or the jobs meet one that is as bad. */
   | { readonly verdict: 'postponed' | 'moved'; readonly evidence: Contrast }
+  /** The wrong results come after the story's end instead. */
+  | { readonly verdict: 'postponed' }
 );
 
 /** A fix that the run has. `replay` is the run without it. */
@@ -106,14 +108,28 @@ function findDisplacement(
   }
   const displaced = MIN_DISPLACED_SHARE * -getRise(own);
   if (sumBy(worse, getRise) >= displaced) return { verdict: 'moved', evidence: largest(worse) } as const;
-  // Avoiding a wrong result finishes no more jobs.
-  if (told.kind === 'wrong' || moreDone + sumBy(counts, getRise) >= displaced) return undefined;
+  // Avoiding a wrong result finishes no more jobs, so only a look ahead can tell.
+  if (told.kind === 'wrong')
+    return isCaughtUp(replays, own, fixed, unfixed) ? ({ verdict: 'postponed' } as const) : undefined;
+  if (moreDone + sumBy(counts, getRise) >= displaced) return undefined;
   const hasBacklog = harms.some((harm) => isLevel(harm.outcome) && getRise(harm) >= displaced);
   const stuck = findEndlessWait(replays, fixed, unfixed);
   if (stuck) return { verdict: 'moved', evidence: stuck } as const;
   const ahead = hasBacklog || option?.mayOnlyDelayHarm ? replays.lookAhead(fixed) : undefined;
   const returns = ahead !== undefined && replays.measure(told, ahead).end - own.amount >= displaced;
   return returns ? ({ verdict: 'postponed', evidence: done[0]! } as const) : undefined;
+}
+
+/** Whether the run with the fix loses half of its lead in a look ahead, as when a longer timeout delays a duplicate. */
+function isCaughtUp(replays: Replays, { outcome, amount, other }: Contrast, fixed: Replay, unfixed: Replay): boolean {
+  const measureAhead = (replay: Replay) => {
+    const ahead = replays.lookAhead(replay);
+    return ahead && replays.measure(outcome, ahead).amount;
+  };
+  const later = measureAhead(fixed);
+  if (later === undefined || later <= amount) return false;
+  const otherLater = measureAhead(unfixed);
+  return otherLater !== undefined && otherLater - later <= MIN_DISPLACED_SHARE * (other - amount);
 }
 
 /** A wait that the fix has brought, and that a look ahead never sees end, as when a client retries for ever. */
@@ -216,8 +232,8 @@ function paysOffLater(replays: Replays, outcome: Outcome, fixed: Replay, { setti
 
 /** The best fixes from the start, of different controls if possible. Undoing a fault is none. */
 export function findCures(replays: Replays, outcome: Outcome): Cures {
-  const { run, actions, actual, openingMicros } = replays;
-  const view = replays.viewBefore(openingMicros + 1);
+  const { run, actions, actual, fixMicros } = replays;
+  const view = replays.viewBefore(fixMicros);
   const { parameters } = view;
   const moves = listMoves(run, view, parameters);
   const getControl = (move: Move) => move.setting?.row ?? move.slider;

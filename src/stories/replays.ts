@@ -20,7 +20,7 @@ import { MAX_ANALYSED_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import { sortedJson } from '../simulation/scenarios/json.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { ScenarioEntry } from '../simulation/scenarios/types.ts';
-import { maxOf } from '../utils/math.ts';
+import { clamp, maxOf } from '../utils/math.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
 import { type Action, withPartialRepairs } from './actions.ts';
 
@@ -28,13 +28,15 @@ import { type Action, withPartialRepairs } from './actions.ts';
 export type Replay = {
   readonly omitted: readonly Action[];
   readonly script: readonly ScenarioEntry[];
+  /** The figures count from here. */
+  readonly opening: MetricSample;
   /** The meters from the opening to the story's end, at the same moments in every replay. */
   readonly samples: readonly MetricSample[];
   /** The state at the story's end. */
   readonly last: SimulationSnapshot;
 };
 
-export type LookAhead = Pick<Replay, 'samples'>;
+export type LookAhead = Pick<Replay, 'opening' | 'samples'>;
 
 /** One meter in one replay. `amount` is the total of a count, and the peak of a level or of cases that can be cleared. */
 export type Figures = {
@@ -45,6 +47,8 @@ export type Figures = {
   readonly series: readonly number[];
 };
 
+/** In viewing time. A fix needs this lead on the first action, because it doesn't protect work that is under way. */
+export const LEAD_IN_MS = 3_000;
 /** In viewing time. */
 const LOOK_AHEAD_MS = 30_000;
 const LOOK_AHEAD_SAMPLES = 30;
@@ -62,6 +66,8 @@ export class Replays {
   /** Those of `allActions` that had an effect. No replay has the others, which could hit something there. */
   readonly actions: readonly Action[];
   readonly openingMicros: Micros;
+  /** When a fix “from the start” comes: right after the opening, or earlier if the first action is close to that. */
+  readonly fixMicros: Micros;
   /** The moments of the samples. */
   readonly times: readonly Micros[];
   /** What one whole replay costs. */
@@ -81,6 +87,8 @@ export class Replays {
   ) {
     const { scenario } = run;
     this.openingMicros = getOpeningMicros(scenario, endMicros);
+    const leadInMicros = (allActions[0]?.atMicros ?? endMicros) - viewingToMicros(scenario, LEAD_IN_MS);
+    this.fixMicros = clamp(leadInMicros, 0, this.openingMicros) + 1;
     const step = Math.ceil(Math.max(getSampleMicros(scenario) / SUBSAMPLES, endMicros / MAX_SAMPLES));
     const grid = Array.from({ length: Math.floor(endMicros / step) + 1 }, (_, index) => index * step);
     const moments = [this.openingMicros, ...grid, ...allActions.map(({ atMicros }) => atMicros - 1), endMicros];
@@ -105,7 +113,7 @@ export class Replays {
     return Math.floor(this.budget / this.cost);
   }
 
-  /** The actual run just before an entry of its script, or at the opening. It's valid until the next call. */
+  /** The actual run just before an entry of its script or `fixMicros`, or at the opening. It's valid until the next call. */
   viewBefore(micros: Micros): WorldView {
     return this.read(this.snapshots.get(micros)!).view;
   }
@@ -132,9 +140,8 @@ export class Replays {
     return this.cache.get(key);
   }
 
-  /** The commands come right after the opening. */
   withFix(commands: readonly Command[], omitted: readonly Action[]): Replay | undefined {
-    const atMs = microsToMs(this.openingMicros + 1);
+    const atMs = microsToMs(this.fixMicros);
     return this.tryToPlay(
       omitted,
       commands.map((command) => ({ atMs, ...command })),
@@ -146,8 +153,8 @@ export class Replays {
     return recordRunCached({ ...this.run.scenario, script, untilMs: microsToMs(untilMicros) }, this.run.world);
   }
 
-  measure(outcome: Outcome, { samples }: Pick<Replay, 'samples'>): Figures {
-    const series = samples.map((to) => readFigure(outcome, { from: this.actual.samples[0]!, to }));
+  measure(outcome: Outcome, { opening, samples }: LookAhead): Figures {
+    const series = samples.map((to) => readFigure(outcome, { from: opening, to }));
     const end = series.at(-1)!;
     // A count falls if a case turns out well after all, as when a lost job is retried. Then it was no case.
     const isPeak = outcome.limit !== undefined || outcome.describeRemaining !== undefined;
@@ -162,9 +169,10 @@ export class Replays {
     return this.lookAheads.get(replay);
   }
 
-  private playAhead({ last, script }: Replay): LookAhead | undefined {
+  private playAhead({ opening, last, script }: Replay): LookAhead | undefined {
     const stepMicros = viewingToMicros(this.run.scenario, LOOK_AHEAD_MS / LOOK_AHEAD_SAMPLES);
     return this.continueFrom(last, this.endMicros + 1, script, (simulation) => ({
+      opening,
       samples: Array.from({ length: LOOK_AHEAD_SAMPLES }, (_, index) =>
         this.sample(simulation, this.endMicros + (index + 1) * stepMicros),
       ),
@@ -195,7 +203,8 @@ export class Replays {
   private playActual(onEntry: (entry: TraceEntry) => void): Replay {
     const { script } = this.run.scenario;
     const simulation = this.simulate(MAX_ANALYSED_EVENTS, { onEntry });
-    const branchTimes = [...new Set([this.openingMicros + 1, ...script.map(getEntryMicros)])].sort((a, b) => a - b);
+    const moments = [this.fixMicros, this.openingMicros + 1, ...script.map(getEntryMicros)];
+    const branchTimes = [...new Set(moments)].sort((a, b) => a - b);
     const samples: MetricSample[] = [];
     const branchBefore = (micros: Micros) => {
       while (branchTimes[0] !== undefined && branchTimes[0] <= micros) {
@@ -208,7 +217,7 @@ export class Replays {
       samples.push(this.sample(simulation, micros));
     }
     branchBefore(this.endMicros + 1);
-    return { omitted: [], script, samples, last: simulation.snapshot() };
+    return { omitted: [], script, opening: samples[0]!, samples, last: simulation.snapshot() };
   }
 
   /** Plays on from a snapshot, with the world's own random faults. Undefined if the simulation throws. */
@@ -260,7 +269,7 @@ export class Replays {
         }
         samples.push(this.sample(simulation, micros));
       }
-      return { omitted, script, samples, last: simulation.snapshot() };
+      return { omitted, script, opening: samples[0]!, samples, last: simulation.snapshot() };
     });
   }
 }

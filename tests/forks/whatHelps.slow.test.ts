@@ -56,6 +56,11 @@ it('inserts an earlier fix before the actions that follow it, and Undo takes it 
   expect(player.state.scenario.script).toEqual(scenario.script);
 });
 
+it.each([16_500, 18_000, 25_000])('offers no timeout that only delays a duplicate past the end, at %i ms', (endMs) => {
+  const player = openLink(`#/play?s=sandbox-queue&r=3&do=crash:worker-1@11500.001&t=${endMs}&e=6`);
+  expect(askStory(player).cures.map(({ trial }) => trial!.fixIds)).toEqual([[expect.stringMatching(/idempot/)]]);
+});
+
 it('doesn’t offer to take a fix away, even if more gets done without it', () => {
   const player = openLink(
     '#/play?s=sandbox-balancer&set=workers:16,arrivalRatePerSecond:12,openJobsLimit:8&t=20000&e=6',
@@ -90,19 +95,12 @@ it('tries an earlier fix before the fault, and not before its repair', () => {
   const player = openLink(
     '#/play?s=sandbox-queue&r=3&do=set:failureProbability=0.5@9000,set:failureProbability=0@29000&t=30000&e=6',
   );
-  const [offer] = askWhatHelps(player).offers;
-  expect([offer!.from.atMicros, offer!.effect.gain!.other]).toEqual([6_000_000, player.metric('lost')]);
+  const { cures, comparison } = askStory(player);
+  expect([cures[0]!.trial!.atMicros, comparison.bars[0]!.amount]).toEqual([6_000_001, player.metric('lost')]);
 });
 
 it('does not claim that nothing helps if it had to drop trials', () => {
   const { help, lines } = askWhatHelps(limitForks(openLink(FAILURES), 10, /set/));
-  expect(help).toEqual({
-    groups: [],
-    helpful: [],
-    endMicros: expect.any(Number),
-    hasTroubleAhead: true,
-    isOver: false,
-    isComplete: false,
-  });
+  expect(help).toMatchObject({ offers: [], hasTroubleAhead: true, isOver: false, isComplete: false });
   expect(lines).toEqual([expect.stringMatching(/too busy/)]);
 });

@@ -213,6 +213,7 @@ describe.each([
     const { scenario, endMicros, dareId } = playSolutionWithFix(preset);
     await page.evaluate(() => sessionStorage.clear());
     await goTo(page, await toLink(scenario, Math.floor(endMicros / 1_000), theme, dareId));
+    if (tabs.length === 0) await button(page, 'Show the dare').click();
     await card(page).getByText('Solved in this run').waitFor();
     await measureTabs('solved');
     if (name === 'laptop' || preset === SETUP_IDS[0])
@@ -250,8 +251,10 @@ describe.each([
       await goTo(page, await toLink(scenario, viewMs, theme, dareId));
       await button(page, 'Play$').waitFor();
       await waitForIdle(page);
+      const hasActions = scenario.script.length > getPlaygroundPreset(preset).script.length;
+      if (tabs.length === 0 && hasActions) await button(page, 'Show the dare').click();
       // A link's dare opens its tab by itself.
-      if (tabs.length > 0 && dareId === undefined) await press(page, '[data-dare-line]');
+      if (tabs.length > 0 && dareId === undefined) await openControls(page, 'Dares');
       await page.evaluate(() => document.fonts.ready);
       await press(page, '[data-dare] [aria-haspopup]');
       await page.getByRole('menuitemradio', { name: getPlayground(preset).dares[0].say }).waitFor();

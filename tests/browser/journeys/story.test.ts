@@ -74,7 +74,8 @@ test('a term opens its definition, and Try it plays the run with the fix', async
     .getByRole('link', { name: /^Troubleshoot/ })
     .first()
     .waitFor();
-  await page.getByRole('link', { name: 'Try it' }).first().click();
+  // A click this soon after the screen has changed counts as a double tap.
+  await page.getByRole('link', { name: 'Try it' }).first().press('Enter');
   await waitForPlayer(page);
   expect(await page.getByRole('switch', { name: /Autoscaling/ }).isChecked()).toBe(true);
   await button(page, 'Pause').waitFor();
@@ -109,7 +110,10 @@ test('on a phone, Why? explains trouble that is over, and plays its steps beside
     .waitFor();
   await button(page, 'Watch the steps').tap();
   const dialog = page.getByRole('dialog');
-  await expectInView(dialog.locator('[data-story] svg').first());
+  // The picture's layers cover each other, so no single one is hit at its edges.
+  const picture = (await dialog.locator('[data-story] svg').first().boundingBox())!;
+  expect(picture.height).toBeGreaterThan(200);
+  expect(picture.y + picture.height).toBeLessThanOrEqual(PHONE.viewport.height);
   await expectInView(dialog.locator('[aria-current]').first());
   for (let count = 0; count < 5; count++) await page.keyboard.press('PageDown');
   await button(page, 'Done').tap();

@@ -31,7 +31,7 @@ function isDraftRun({ seed, script }: Scenario): boolean {
     });
 }
 
-/** A run belongs to whoever acted last, because a link may go back and forth between two people. */
+/** Whether the latest action came from another user. Earlier ones are ignored, because a link can be shared back. */
 function isOthersRun(session: Session): boolean {
   const { opened, world, isPlayground } = session.getState();
   if (!isPlayground) return false;

@@ -44,7 +44,6 @@ describe('parses the first jobs of', () => {
 
 test.each([
   ['cell-missing.csv', 'Line 3 has 6 cells: expected 7, one for each column.'],
-  ['cut-off.jsonl', 'Line 8 is no whole object of JSON. Was the file cut off?'],
   ['day-or-month.csv', 'Line 2: does "3/4/2026 10:00" begin with the day or with the month?'],
   [
     'ends-before-it-starts.csv',

@@ -38,7 +38,7 @@ function read(spans: readonly SpanSpec[]) {
       ', ',
     ),
   );
-  return { attempts, warnings: reading.warnings };
+  return { attempts, warnings: reading.warnings, caveats: reading.logReport.caveats };
 }
 
 test('a republished message is a failed attempt at the same job', () => {
@@ -56,7 +56,7 @@ test('a republished message is a failed attempt at the same job', () => {
 });
 
 test('reads the busiest queue, and treats messages to other queues as other jobs', () => {
-  const { attempts, warnings } = read([
+  const { attempts, caveats } = read([
     { id: 's1', kind: 'publish', ms: [0, 10] },
     { id: 'p1', of: 's1', kind: 'process', ms: [20, 120] },
     { id: 's2', of: 'p1', kind: 'publish', queue: 'mails', ms: [110, 115] },
@@ -65,7 +65,7 @@ test('reads the busiest queue, and treats messages to other queues as other jobs
     { id: 'p3', of: 's3', kind: 'process', ms: [320, 420], status: 2 },
   ]);
   expect(attempts).toEqual(['s1, a 10+100 done', 's3, a 310+100 failed']);
-  expect(warnings[0]).toBe('We read the queue "photos", and leave out 1 with fewer messages.');
+  expect(caveats[0]).toEqual({ kind: 'otherQueues', read: 'photos', leftOut: ['mails'] });
 });
 
 test('rejects traces without process spans', () => {

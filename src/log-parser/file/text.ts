@@ -41,7 +41,7 @@ function removeNulCharacters(text: string): string {
 export function decodeLogText(file: Uint8Array | string): string {
   if (isWorkFile(file)) throw new LogParseError('file', `This file ${IS_WORK_FILE}.`);
   if (typeof file !== 'string') {
-    if (startsWith(file, 0x50, 0x4b))
+    if (startsWith(file, 0x50, 0x4b, 0x03, 0x04))
       throw new LogParseError('file', 'This is an Excel workbook or a ZIP file. Save the sheet as CSV, and open that.');
     if (startsWith(file, 0x1f, 0x8b))
       throw new LogParseError('file', 'This file is compressed (gzip). Unpack it first.');

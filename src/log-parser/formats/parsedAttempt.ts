@@ -4,6 +4,7 @@ import type { Disposal } from '../values/disposal.ts';
 import type { NextRetry } from '../values/nextRetry.ts';
 import type { ImportReport } from './importReport.ts';
 import type { ErrorLines } from './logEntry.ts';
+import type { Omission } from './omission.ts';
 
 /**
  * Where a file with rounded times places an attempt's start and end: their ranks among a text log's events, or their
@@ -81,6 +82,7 @@ export type ParsedAttempts = {
   readonly attempts: readonly ParsedAttempt[];
   readonly clockFormat: ClockFormat | undefined;
   readonly report: ImportReport;
+  readonly omissions?: readonly Omission[];
   /** What the lines show besides the attempts. */
   readonly findings?: readonly LogFinding[];
   /** Only a text log has them. */

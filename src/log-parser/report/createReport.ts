@@ -117,7 +117,7 @@ export function gatherFacts(parsed: ParsedAttempts, jobs: ParsedJobs) {
     tallies,
     occurrences: { failure: failures, line: others, noEnd },
     waits: measureWaits(jobs),
-    caveats: listCaveats(parsed, tracked),
+    caveats: [...(parsed.omissions ?? []), ...listCaveats(parsed, tracked)],
   };
 }
 

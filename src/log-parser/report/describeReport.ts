@@ -1,6 +1,7 @@
 import { formatMs } from '../../format/duration.ts';
 import { formatCount, formatCounted } from '../../format/format.ts';
 import { capitalize, formatList } from '../../utils/text.ts';
+import { describeOmission } from '../formats/omission.ts';
 import { describeFinding } from '../jobs/findings/describeFinding.ts';
 import type { LogFinding } from '../jobs/findings/finding.ts';
 import { PAGE_IDS } from './knownErrors.ts';
@@ -151,6 +152,10 @@ function describeError(error: ReportedError, showsAll: boolean): ErrorText {
 
 function describeCaveat(caveat: Caveat): string {
   switch (caveat.kind) {
+    case 'otherSystems':
+    case 'otherQueues':
+    case 'cutLine':
+      return describeOmission(caveat);
     case 'noJobLines':
       return 'No line starts or ends a job in a format that Lockstep knows, so jobs may be missing.';
     case 'onlyFailures':

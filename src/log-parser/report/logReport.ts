@@ -1,3 +1,4 @@
+import type { Omission } from '../formats/omission.ts';
 import type { LogFinding } from '../jobs/findings/finding.ts';
 
 /* What a whole log shows. It is plain JSON, which `--json` prints, so its field names are released. */
@@ -51,6 +52,7 @@ export type ReportedError = JobCounts & {
 };
 
 export type Caveat =
+  | Omission
   | { readonly kind: 'noJobLines' | 'onlyFailures' | 'noOutcomes' }
   | { readonly kind: 'unlinkedRetries' | 'likelyRetries' | 'unreadFailures' | 'warnings'; readonly count: number };
 

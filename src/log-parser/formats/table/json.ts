@@ -10,7 +10,7 @@ import { isTrace } from '../traces/spans.ts';
 import type { Table } from './table.ts';
 
 type Entry = { readonly line: number; readonly value: unknown };
-type OtherLines = { readonly all: number[]; readonly failures: Set<number> };
+type OtherLines = { readonly all: number[]; readonly failures: Set<number>; cutLine?: number };
 
 /** A limit is needed because keys may themselves be data. */
 const MAX_COLUMNS = 200;
@@ -23,22 +23,29 @@ function findObjectArray(value: unknown): readonly unknown[] | undefined {
 }
 
 /** Parses JSON Lines one by one, so that their objects are never all in memory. Other output goes to `otherLines`. */
-function* parseJsonLines(text: string, otherLines?: OtherLines): Generator<Entry> {
+function* parseJsonLines(text: string, otherLines: OtherLines): Generator<Entry> {
   let line = 0;
+  let hasObject = false;
   for (const { 0: match, 1: content = '', index } of text.matchAll(/([^\r\n]*)(?:\r\n|[\r\n]|$)/g)) {
     line++;
     if (content.trim() === '') continue;
     if (!/^\s*\{/.test(content)) {
-      otherLines?.all.push(line);
-      if (looksLikeFailure(content)) otherLines?.failures.add(line);
+      otherLines.all.push(line);
+      if (looksLikeFailure(content)) otherLines.failures.add(line);
       continue;
     }
     const value = tryParseJson(content);
     if (isObject(value)) yield { line, value };
     else {
-      const hint = text.slice(index + match.length).trim() === '' ? ' Was the file cut off?' : '';
-      throw new LogParseError(`line ${line}`, `Line ${line} is no whole object of JSON.${hint}`);
+      const isLast = text.slice(index + match.length).trim() === '';
+      if (isLast && hasObject) otherLines.cutLine = line;
+      else
+        throw new LogParseError(
+          `line ${line}`,
+          `Line ${line} is no whole object of JSON.${isLast ? ' Was the file cut off?' : ''}`,
+        );
     }
+    hasObject = true;
   }
 }
 
@@ -47,18 +54,21 @@ export const isJson = (text: string): boolean =>
   /^\s*(?:\{|\[\s*(?:[{\]]|\[\s*\{))/.test(text) || /^\{".*\}\s*$/m.test(text);
 
 /** The values of a file that holds at least one trace. */
-type Traces = { readonly traces: readonly unknown[] };
+type Traces = { readonly traces: readonly unknown[]; readonly cutLine?: number | undefined };
 
 function readJsonLines(text: string, onProgress: OnProgress): Table | Traces {
   const otherLines: OtherLines = { all: [], failures: new Set() };
   const builder = new TableBuilder();
   for (const { line, value } of trackProgress(parseJsonLines(text, otherLines), countLines(text), onProgress)) {
-    if (isTrace(value)) return { traces: Array.from(parseJsonLines(text), (entry) => entry.value) };
+    if (isTrace(value)) {
+      const traces = Array.from(parseJsonLines(text, otherLines), (entry) => entry.value);
+      return { traces, cutLine: otherLines.cutLine };
+    }
     builder.add(line, value);
   }
   const others = otherLines.all.length;
   const warnings = others === 0 ? [] : [`${formatCounted(others, 'line is', 'lines are')} no JSON. We leave them out.`];
-  return { ...builder.build('Line'), warnings, otherLines };
+  return { ...builder.build('Line'), warnings, otherLines, cutLine: otherLines.cutLine };
 }
 
 /** Reads JSON Lines, an array of objects or a single object. */

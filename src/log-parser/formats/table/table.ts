@@ -17,6 +17,10 @@ export type Table = {
   readonly firstNestedColumn?: number;
   /** The numbers of the lines between JSON lines, and of those among them that look like a failure. */
   readonly otherLines?: { readonly all: readonly number[]; readonly failures: ReadonlySet<number> } | undefined;
+  /** The number of the last line, if the file ends in the middle of it. */
+  readonly cutLine?: number | undefined;
+  /** No line break follows the last row, so its last cell may be cut off. */
+  readonly isUnterminated?: boolean;
   /** Says that columns were left out, if they were. */
   readonly columnLimitNote?: string | undefined;
   /** Warnings for the user. */
@@ -95,7 +99,7 @@ function readRecord(text: string, start: number, separator: string): CsvRecord |
   return { cells: recovered.map((cell) => cell.trim()), end };
 }
 
-type LocatedRow = Row & { readonly start: number };
+type LocatedRow = Row & { readonly start: number; readonly end: number };
 
 /** Yields the rows one by one, so that a file that is no table is rejected after its first lines. */
 function* scanRows(text: string, separator: string, firstLine: number): Generator<LocatedRow> {
@@ -107,7 +111,7 @@ function* scanRows(text: string, separator: string, firstLine: number): Generato
         `Line ${line} has more than ${formatCount(MAX_CELLS)} cells: expected a log with one line for each attempt or event.`,
       );
     const { cells, end } = record;
-    if (!isDecoration(cells)) yield { line, start, cells };
+    if (!isDecoration(cells)) yield { line, start, end, cells };
     line += 1 + (text.slice(start, end).match(/\r\n|[\r\n]/g)?.length ?? 0);
     start = end + (text.startsWith('\r\n', end) ? 2 : 1);
   }
@@ -143,6 +147,16 @@ function checkWidth({ line, cells }: Row, headers: readonly string[]): void {
     );
 }
 
+/** Whether the file's last record, `text`, stops before its last cell or inside quotes. */
+function isCutOff(text: string, { cells }: Row, headers: readonly string[], separator: string): boolean {
+  const width = headers.findLastIndex((name) => name !== '') + 1;
+  // A stray quote swallows the rows after it, which is no cut.
+  const [, ...laterLines] = text.split(/[\r\n]+/);
+  if (laterLines.some((line) => line.split(separator).length >= width && /\d:\d\d|\d{10}/.test(line))) return false;
+  const hasOpenQuote = text.split('"').length % 2 === 0 && `${separator}${text}`.includes(`${separator}"`);
+  return cells.length < width || hasOpenQuote;
+}
+
 const createNoTableError = () =>
   new UnknownFormatError(
     'file',
@@ -166,8 +180,14 @@ export function parseTable(text: string, onProgress?: OnProgress): Table {
 
   const lines: number[] = [];
   const starts: number[] = [];
+  const textEnd = body.trimEnd().length;
+  let cutLine: number | undefined;
   for (const row of scan()) {
     if (header !== undefined && row.line <= header.line) continue;
+    if (row.end >= textEnd && lines.length > 0 && isCutOff(body.slice(row.start), row, headers, separator)) {
+      cutLine = row.line;
+      break;
+    }
     if (!hasKnownNames && row.cells.length !== headers.length) throw createNoTableError();
     if (isRepeatedHeader(row.cells)) continue;
     checkWidth(row, headers);
@@ -179,5 +199,11 @@ export function parseTable(text: string, onProgress?: OnProgress): Table {
     const { cells } = readRecord(body, starts[index]!, separator)!;
     return cells.length === headers.length ? cells : headers.map((_, column) => cells[column] ?? '');
   });
-  return { headers, rows, rowLabel: 'Line' };
+  return {
+    headers,
+    rows,
+    rowLabel: 'Line',
+    cutLine,
+    isUnterminated: cutLine === undefined && !/[\r\n]/.test(body.slice(textEnd)),
+  };
 }

@@ -1,6 +1,8 @@
 import { describeValue } from '../../../simulation/scenarios/validation.ts';
+import { LazyRows } from '../../collections/lazyRows.ts';
 import { LogParseError } from '../../file/logParseError.ts';
 import type { OnProgress } from '../../file/progress.ts';
+import { listCutLine } from '../omission.ts';
 import type { ParsedAttempts } from '../parsedAttempt.ts';
 import { ReportBuilder } from '../reportBuilder.ts';
 import { parseAttemptRows } from './attempts.ts';
@@ -20,7 +22,7 @@ function findMissingRole({ job, event, at, started, ended, lasted }: ColumnMappi
 
 const MAX_LISTED_COLUMNS = 10;
 
-export function parseTableAttempts(
+function parseRows(
   table: Table,
   columns: ColumnMapping,
   choices: ImportChoices,
@@ -51,7 +53,31 @@ export function parseTableAttempts(
   warnings.push(...cells.describeIgnoredCells());
   return {
     attempts,
+    omissions: listCutLine(table.cutLine),
     clockFormat: cells.clockFormat(),
     report: report.build('a table', 'row', table.rows.length + otherLines.length),
   };
 }
+
+/** Whether the file stops in what could be the beginning of an earlier row's last cell, or of a failure's status. */
+function endsInsideCell({ rows, headers, firstNestedColumn = headers.length, isUnterminated }: Table): boolean {
+  if (!isUnterminated || rows.length < 2) return false;
+  const getShape = (cells: readonly string[]) => cells[firstNestedColumn - 1]!.toLowerCase().replace(/\d/g, '0');
+  const last = getShape(rows.getCells(rows.length - 1));
+  const continuesLast = (shape: string) => shape !== last && shape.startsWith(last);
+  return ['failed', 'error'].some(continuesLast) || rows.some(({ cells }) => continuesLast(getShape(cells)));
+}
+
+/** Leaves out the last row if it can't be read because it is cut off. */
+export const parseTableAttempts: typeof parseRows = (table, columns, choices, warnings, onProgress) => {
+  const warningCount = warnings.length;
+  try {
+    return parseRows(table, columns, choices, warnings, onProgress);
+  } catch (error) {
+    const cutLine = table.rows.lines.at(-1);
+    if (!(error instanceof LogParseError && error.where === `line ${cutLine}` && endsInsideCell(table))) throw error;
+    warnings.length = warningCount;
+    const rows = new LazyRows(table.rows.lines.slice(0, -1), (index) => table.rows.getCells(index));
+    return parseRows({ ...table, rows, cutLine }, columns, choices, warnings, onProgress);
+  }
+};

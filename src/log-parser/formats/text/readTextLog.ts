@@ -1,6 +1,7 @@
 import { LogParseError } from '../../file/logParseError.ts';
 import { countLines, type OnProgress, scaleProgress, trackProgress } from '../../file/progress.ts';
 import { type DateOrder, detectDateOrder } from '../../values/dates.ts';
+import type { Omission } from '../omission.ts';
 import type { ParsedAttempts } from '../parsedAttempt.ts';
 import { DirectionDetector } from './days.ts';
 import { readEvents } from './events.ts';
@@ -10,13 +11,16 @@ import { LineCounter } from './lineCounter.ts';
 import { getTimestamp, unwrapRecord } from './lines.ts';
 import { pairEvents } from './pairing.ts';
 import { type LogRecord, splitRecords } from './records.ts';
+import { activeJob } from './systems/activeJob.ts';
 import { SYSTEMS } from './systems/index.ts';
+import { sidekiq } from './systems/sidekiq.ts';
 import { type Calendar, findTimestamp } from './timestamps.ts';
 import type { LogSystem } from './types.ts';
 import { findUnlinkedRetryWarning, markUnlinkedFailures } from './unlinkedRetries.ts';
 
 type Survey = {
   readonly system: LogSystem;
+  readonly omissions: readonly Omission[];
   readonly isNewestFirst: boolean;
   /** A timestamp for each date that may begin with the day or the month. */
   readonly dates: readonly string[];
@@ -36,6 +40,8 @@ const WORDS_OR_JSON = /[a-z:] |\s[a-z]|\{/i;
 /** Finds the system that most lines are from, and how the file writes and orders its times. */
 function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | undefined {
   const candidates = SYSTEMS.map((system) => ({ system, parse: system.createParser(), count: 0, failures: 0 }));
+  /** The systems that have a line which no other system reads. */
+  const present = new Set<LogSystem>();
   const direction = new DirectionDetector();
   const dates = new Map<string, string>();
   let samples = 0;
@@ -45,14 +51,19 @@ function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | u
     const line = unwrapRecord(record);
     if (line === undefined) continue;
     let isMatched = false;
+    let readerCount = 0;
+    let owner: LogSystem | undefined;
     for (const candidate of candidates) {
       const event = candidate.parse(line);
+      if (event !== undefined) readerCount++;
       if (typeof event !== 'object' || event.type === 'details') continue;
       isMatched = true;
       if (event.isTentative) continue;
+      owner = candidate.system;
       candidate.count++;
       if (event.type === 'failed') candidate.failures++;
     }
+    if (owner !== undefined && readerCount === 1) present.add(owner);
     if (!isMatched) {
       if (line.fields !== undefined && rows.count++ < MAX_ROW_SAMPLES) {
         rows.sampled++;
@@ -73,7 +84,11 @@ function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | u
   // A few of a system's lines between an application's own JSON rows don't make the file that system's log.
   const tableRowCount = (rows.count * rows.ofTable) / Math.max(1, rows.sampled);
   if (count === 0 || tableRowCount > count * MAX_ROWS_PER_EVENT) return undefined;
-  return { system, isNewestFirst: direction.isNewestFirst, dates: [...dates.values()] };
+  present.delete(system);
+  if (system === sidekiq) present.delete(activeJob);
+  const leftOut = Array.from(present, ({ name }) => name);
+  const omissions = leftOut.length > 0 ? [{ kind: 'otherSystems', read: system.name, leftOut } as const] : [];
+  return { system, omissions, isNewestFirst: direction.isNewestFirst, dates: [...dates.values()] };
 }
 
 /** Reads what the workers of a known system print. Undefined if the text has no such line. */
@@ -90,7 +105,7 @@ export function readTextLog(
   const year = findYear(text);
   const survey = records && surveyLog(track(records.read(false), 0, 0.45), { order: dateOrder ?? 'month first', year });
   if (records === undefined || survey === undefined) return undefined;
-  const { system, isNewestFirst, dates } = survey;
+  const { system, omissions, isNewestFirst, dates } = survey;
   const order = dateOrder ?? detectDateOrder(dates);
   if (order === undefined)
     throw new LogParseError('file', `Does “${dates[0]}” begin with the day or with the month?`, {
@@ -116,7 +131,14 @@ export function readTextLog(
   const attempts = markUnlinkedFailures(filled, loggedIds, system);
   const retryWarning = findUnlinkedRetryWarning(attempts, loggedIds, system);
   if (retryWarning !== undefined) warnings.unshift(retryWarning);
-  return { attempts, clockFormat, findings, errorLines, report: counter.toReport(system.name, records.unit) };
+  return {
+    attempts,
+    clockFormat,
+    findings,
+    errorLines,
+    omissions,
+    report: counter.toReport(system.name, records.unit),
+  };
 }
 
 const NO_SYSTEM: LogSystem = { name: 'a text log', createParser: () => () => undefined };

@@ -1,5 +1,4 @@
 import { formatCounted } from '../../../format/format.ts';
-import { describeValue } from '../../../simulation/scenarios/validation.ts';
 import { LogParseError } from '../../file/logParseError.ts';
 import { UNIX_CLOCK } from '../../values/clock.ts';
 import type { ParsedAttempt, ParsedAttempts } from '../parsedAttempt.ts';
@@ -77,9 +76,6 @@ export function parseTraceAttempts(values: readonly unknown[], warnings: string[
       'No span in this file says that a message was processed: expected spans with messaging.operation.type "process".',
     );
   const queue = mostCommon(queues);
-  const others = new Set(queues).size - 1;
-  if (others > 0)
-    warnings.push(`We read the queue ${describeValue(queue)}, and leave out ${others} with fewer messages.`);
   warnings.push('If only some messages were traced, the real queue was longer.');
 
   const isInQueue = (span: Span | undefined) => span?.queue === queue;
@@ -87,12 +83,14 @@ export function parseTraceAttempts(values: readonly unknown[], warnings: string[
   const hasFailed = (work: Span) => work.isFailed || traced.requeued.has(work);
   const jobs = new Set(traced.jobs.filter(({ send, attempts }) => isInQueue(send) || attempts.some(isInQueue)));
   const attempts: ParsedAttempt[] = [];
+  const otherQueues = new Set<string>();
   let handledCount = 0;
   for (const span of spans) {
     const job = traced.getJob(span);
-    if (span.kind === 'send' ? !jobs.has(job) : !isInQueue(span))
+    if (span.kind === 'send' ? !jobs.has(job) : !isInQueue(span)) {
       report.skip('belong to another queue', span.number, span.kind === 'process' && hasFailed(span));
-    else if (span.kind === 'process') {
+      otherQueues.add(span.queue);
+    } else if (span.kind === 'process') {
       if (span.error !== undefined && !hasFailed(span)) handledCount++;
       attempts.push({
         job: job.send?.messageId || job.attempts[0]!.messageId || job.name,
@@ -117,6 +115,7 @@ export function parseTraceAttempts(values: readonly unknown[], warnings: string[
   return {
     attempts,
     clockFormat: UNIX_CLOCK,
+    omissions: otherQueues.size > 0 ? [{ kind: 'otherQueues', read: queue, leftOut: [...otherQueues] }] : [],
     report: report.build(`${rawSpans[0]!.format} traces`, 'span', rawSpans.length),
   };
 }

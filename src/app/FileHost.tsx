@@ -10,7 +10,7 @@ const close = () => useFileDialog.setState({ log: undefined, error: undefined })
 /** Opens a file that is dropped on any page, and shows the dialog of a log or of a refused file. */
 export function FileHost() {
   const { log, error } = useFileDialog();
-  useFileDrop(({ files }) => void openFileOrShowError(files[0]!));
+  useFileDrop(({ files }) => void openFileOrShowError(files[0]!, [...files].slice(1)));
   useCloseOnNavigation(close);
   if (log) return <LogImportDialog logFile={log} openOtherFile={loadAndOpenFile} onClose={close} />;
   if (error === undefined) return null;

@@ -1,6 +1,6 @@
 import type { Readable } from 'node:stream';
 import type { AnalysisWorker } from '../analysis/pool.ts';
-import { withoutFindingNames } from '../log-parser/jobs/findings/withoutNames.ts';
+import { toShareableScenario } from '../log-parser/replay/shareableScenario.ts';
 import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import { findWorld } from '../simulation/scenarios/catalogue.ts';
 import { DAY_MS } from '../simulation/scenarios/commands.ts';
@@ -63,7 +63,13 @@ export const RECORDED_RULE_MESSAGE =
 export const INCOMPLETE_RECORDING_MESSAGE =
   'This run follows recorded decisions, and asks something that none of them answers: expected a run that was recorded to its end';
 
-export type LoadedScenario = { readonly scenario: Scenario; readonly world: World; readonly link: ScenarioInput };
+export type LoadedScenario = {
+  readonly scenario: Scenario;
+  readonly world: World;
+  readonly link: ScenarioInput;
+  /** False for a log without `--keep-names`. A link or a scenario file keeps the names that it already has. */
+  readonly keepNames: boolean;
+};
 
 /**
  * Loads the command's single SCENARIO operand and applies `--seed`, `--until-ms`, `--set` and `--hold`. A link's
@@ -97,17 +103,23 @@ export async function loadScenarioOperand(
   if (!world.ok) return world;
   const unused = describeUnusedSettings(scenario.value, world.value);
   if (unused !== undefined) context.stderr.write(`${unused}\n`);
-  return accept({ scenario: scenario.value, world: withTerms(world.value, scenario.value), link: link.value });
+  const keepNames = !link.value.isLog || context.args.flags.has('--keep-names');
+  return accept({
+    scenario: scenario.value,
+    world: withTerms(world.value, scenario.value),
+    link: link.value,
+    keepNames,
+  });
 }
 
-/** For a command that prints the scenario. A log's error texts may hold private data, so they need `--keep-names`. */
+/** For a command that prints the scenario, or a link to it. */
 export async function loadScenarioToShare(
   context: CommandContext,
   operandName?: string,
 ): Promise<Checked<LoadedScenario>> {
   const loaded = await loadScenarioOperand(context, operandName);
-  if (!loaded.ok || !loaded.value.link.isLog || context.args.flags.has('--keep-names')) return loaded;
-  return accept({ ...loaded.value, scenario: withoutFindingNames(loaded.value.scenario) });
+  if (!loaded.ok) return loaded;
+  return accept({ ...loaded.value, scenario: toShareableScenario(loaded.value.scenario, loaded.value.keepNames) });
 }
 
 function applyOverrides(scenario: Scenario, { args, catalogue }: CommandContext): Checked<Scenario> {

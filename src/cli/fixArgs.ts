@@ -9,7 +9,12 @@ import { parseHoldOption, parseSetOption } from './settingOptions.ts';
 import type { SelectedSide } from './sides.ts';
 
 /** The run that a fix was found for, and the arguments that loaded it. */
-export type FixOrigin = { readonly args: ParsedArgs; readonly world: World; readonly side: SelectedSide };
+export type FixOrigin = {
+  readonly args: ParsedArgs;
+  readonly world: World;
+  readonly side: SelectedSide;
+  readonly keepNames: boolean;
+};
 
 const REPEATED_OPTIONS = ['--seed', '--until-ms'];
 

@@ -61,7 +61,10 @@ export const fixesCommand: CliCommand = async (context) => {
   if (!sides.ok) return sides;
   if (loaded.value.scenario.rule !== undefined) return refuse('SCENARIO', RECORDED_RULE_MESSAGE);
   const invariantId = invariantOption.value;
-  const options = sides.value.map((side) => ({ ...output.value, origin: { args, world, side } }));
+  const options = sides.value.map((side) => ({
+    ...output.value,
+    origin: { args, world, side, keepNames: loaded.value.keepNames },
+  }));
   if (log !== undefined && !log.isWhatIf) {
     await printLogAnswer(context, log, simulateFixes(log, loaded.value, invariantId), options[0]!);
     return accept(violatesInLog(log, loaded.value, invariantId) ? 0 : 1);

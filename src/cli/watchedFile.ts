@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { describeOversizedLog, hasLogName, isLog, MAX_LOG_BYTES } from '../log-parser/file/isLog.ts';
+import { describeOversizedLog, hasLogName, isLog, MAX_LOG_BYTES, NOT_A_LOG } from '../log-parser/file/isLog.ts';
 import { importLog } from '../log-parser/index.ts';
 import { describeJobs } from '../log-parser/report/describeReport.ts';
 import { IS_WORK_FILE, isWorkFile } from '../simulation/scenarios/workFileFormat.ts';
@@ -28,7 +28,7 @@ export function readWatchedFile(path: string): LogFileResult {
     return code === 'ENOENT' ? {} : { sentence: `The file can’t be read (${code}).` };
   }
   if (isWorkFile(bytes)) return { sentence: `The file ${IS_WORK_FILE}.` };
-  if (!isLog(path, bytes)) return hasLogName(path) ? { sentence: 'This is no log of a queue.' } : {};
+  if (!isLog(path, bytes)) return hasLogName(path) ? { sentence: `This ${NOT_A_LOG}.` } : {};
   const result = importLog(bytes);
   const log = { name: basename(path), bytes };
   if (result.ok) return { log, sentence: describeJobs(result.report), details: formatLogOverview(result) };

@@ -44,7 +44,7 @@ export const whyCommand: CliCommand = async (context) => {
   if (log !== undefined && !isAboutReplay && (!loaded.ok || !log.isWhatIf))
     return explainLog(context, log, loaded, output.value);
   if (!loaded.ok) return loaded;
-  const { scenario, world } = loaded.value;
+  const { scenario, world, keepNames } = loaded.value;
   const atOption = values.get('--at');
   const at = parseDurationOption('--at', atOption ?? String(scenario.untilMs), 0, scenario.untilMs);
   if (!at.ok) return at;
@@ -54,7 +54,10 @@ export const whyCommand: CliCommand = async (context) => {
   const atMicros = msToMicros(at.value);
   const subjects = getCandidateSubjects(aboutOption, atOption !== undefined, world);
   const answers = sides.value.map((side) => findAnswer(subjects, atMicros, side.scenario, world));
-  const options = sides.value.map((side) => ({ ...output.value, origin: { args: context.args, world, side } }));
+  const options = sides.value.map((side) => ({
+    ...output.value,
+    origin: { args: context.args, world, side, keepNames },
+  }));
   const noHarm = `Nothing went wrong in ${atOption === undefined ? 'this run' : `the first ${formatDuration(atMicros)}`}.`;
   const isAnswered = answers.some((answer) => answer !== undefined);
   const isJson = flags.has('--json');
@@ -91,7 +94,10 @@ async function explainLog(
   const sides = run && selectSides(context, run.scenario);
   if (sides?.ok === false) return sides;
   const simulated = run ? simulateFixes(log, run) : [];
-  const options = { ...output, origin: run && { args, world: run.world, side: { scenario: run.scenario } } };
+  const options = {
+    ...output,
+    origin: run && { args, world: run.world, side: { scenario: run.scenario }, keepNames: run.keepNames },
+  };
   const failures = listLogFailures(log, simulated);
   const isAnswered = failures.length > 0;
   if (args.flags.has('--json')) {

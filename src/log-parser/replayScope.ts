@@ -1,4 +1,5 @@
 import { formatCount, formatCounted } from '../format/format.ts';
+import { isOmission } from './formats/omission.ts';
 import type { ImportedLog } from './importLog.ts';
 import { countFailedJobs } from './replay/summary.ts';
 import { countGivenUp } from './report/logReport.ts';
@@ -13,6 +14,7 @@ const countUnshownFailures = ({ report, played }: ImportedLog): number =>
 export const needsReport = (log: ImportedLog): boolean =>
   log.overview.cut !== undefined ||
   log.overview.hasUnusedFailures ||
+  log.report.caveats.some(isOmission) ||
   countMissingJobs(log) > 0 ||
   countUnshownFailures(log) > 0;
 

@@ -29,7 +29,7 @@ describe('a file that is dropped on a log’s report', () => {
     const rows = Array.from({ length: jobCount }, (_, job) => `${prefix}-${job},10:15:0${job}.100,10:15:0${job}.400`);
     return new File([['job_id,started_at,finished_at', ...rows].join('\n')], `${prefix}.csv`);
   };
-  const drop = (file: File) => fireEvent.drop(window, { dataTransfer: { types: ['Files'], files: [file] } });
+  const drop = (...files: File[]) => fireEvent.drop(window, { dataTransfer: { types: ['Files'], files } });
   const findWorkers = () => screen.findByLabelText('Workers');
   const getNamesSwitch = () => screen.getByRole('switch', { name: /Keep the names/, hidden: true });
 
@@ -54,6 +54,16 @@ describe('a file that is dropped on a log’s report', () => {
     fireEvent.click(screen.getByRole('button', { name: 'Close' }));
     fireEvent.click(screen.getByRole('button', { name: 'Back to your log' }));
     expect(await findWorkers()).toHaveDisplayValue('7');
+  });
+
+  it('is named if it comes with another log, and is left out', async () => {
+    useFileDialog.setState({ log: undefined });
+    render(<FileHost />);
+    drop(new File(['%PDF-1.4'], 'scan.pdf'), createLog('monday', 3), createLog('tuesday', 4));
+    await screen.findByText(/left out “scan.pdf” and “tuesday.csv”/);
+    drop(createLog('wednesday', 5), createLog('thursday', 6));
+    await screen.findByText(/left out “thursday.csv”/);
+    await screen.findAllByText(/^5 jobs/);
   });
 
   it('starts afresh if it is another log', async () => {

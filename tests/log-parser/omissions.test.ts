@@ -54,3 +54,8 @@ test('reads a CSV whose first column is PK, which is how a ZIP file begins', () 
   const text = toCsv(['started_at', 'job_id', 'started_at', 'finished_at', 'status']).replace('started_at', 'PK');
   expect(readLog(new TextEncoder().encode(text))).toMatchObject({ ok: true, logReport: { jobCount: 3 } });
 });
+
+test('names the rows that it can’t read', () => {
+  const text = toJsonLines(ROWS).replace('\n', '\nThe worker restarts\n');
+  expect(parse(text).logReport.caveats).toEqual([{ kind: 'unreadRows', count: 1, firstLine: 2 }]);
+});

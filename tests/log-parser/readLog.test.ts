@@ -198,7 +198,7 @@ test.each([
     '12:M 24 Dec 2026 13:58:19.475 * Ready to accept connections\n12:M 24 Dec 2026 13:58:44.100 # Bye, bye\n',
   ],
 ])('rejects %s', (_, text) => {
-  expect(getErrorMessage(text)).toContain('This is no log that we can read');
+  expect(getErrorMessage(text)).toContain('This isn’t a log that we can read');
 });
 
 test('distinguishes two workers that hold the same job', () => {

@@ -1,16 +1,25 @@
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
 import { ExportQueries } from '../../features/log-import/ExportQueries.tsx';
 import { openFileOrShowError } from '../../features/share/lazyOpenFile.ts';
 import { useFileDialog } from '../../state/fileDialog.ts';
 import { to } from '../../state/route.ts';
 import { Button, LinkButton } from '../../ui/index.ts';
+import { toPastedFile, toPastedFiles, usePaste } from '../../ui/usePaste.ts';
 import { IMPORTED_LOG_PRESET } from '../../worlds/registry/worldIndex.ts';
+import styles from './ImportPage.module.css';
 import page from './page.module.css';
+
+function openPasted(data: DataTransfer): void {
+  const [file, ...others] = toPastedFiles(data);
+  if (file) void openFileOrShowError(file, others);
+}
 
 /** Opens the log of a real queue, or a scenario file, and shows the commands that export such a log. */
 export function ImportPage() {
   const lastLog = useFileDialog((state) => state.lastLog);
   const input = useRef<HTMLInputElement>(null);
+  const [typed, setTyped] = useState('');
+  usePaste(openPasted);
   return (
     <article className={page.page}>
       <header>
@@ -41,6 +50,24 @@ export function ImportPage() {
             target.value = '';
           }}
         />
+      </div>
+      {/* A phone can only paste into a field, and some of its keyboards type the text instead of pasting it. */}
+      <div className={styles.paste}>
+        <textarea
+          aria-label="Paste a log"
+          placeholder="Or paste a log here"
+          rows={2}
+          spellCheck={false}
+          autoCapitalize="none"
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+          onPaste={(event) => {
+            if (typed.trim() !== '') return;
+            event.preventDefault();
+            openPasted(event.clipboardData);
+          }}
+        />
+        {typed.trim() !== '' && <Button onClick={() => openFileOrShowError(toPastedFile(typed))}>Read this log</Button>}
       </div>
       <section className={page.prose} aria-labelledby="export">
         <h2 id="export" className={page.heading}>

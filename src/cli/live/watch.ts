@@ -1,5 +1,7 @@
 import { relative, resolve } from 'node:path';
 import process from 'node:process';
+import { hasLogName } from '../../log-parser/file/isLog.ts';
+import { describeOtherFiles } from '../../log-parser/formats/omission.ts';
 import { redactSecrets } from '../../utils/trainerLink.ts';
 import { COMMAND_TABLE } from '../commandTable.ts';
 import { formatCommandHelp } from '../help.ts';
@@ -71,18 +73,29 @@ export async function main(argv: readonly string[], environment: WatchCommandEnv
     if (details !== undefined) process.stderr.write(`${details}\n`);
     if (log !== undefined) publishLog(log);
   };
-  reportLatest(existingFiles, report);
+  const latest = reportLatest(existingFiles, report);
+  const leftOut = existingFiles
+    .filter((file) => file !== latest && hasLogName(file))
+    .map((file) => relative(path, file));
+  if (latest && leftOut.length > 0)
+    process.stdout.write(`${describeOtherFiles(relative(path, latest), leftOut.reverse())}\n`);
   openInBrowser(url, () => {});
   pollFolder(folder, name, (file) => report(file, readWatchedFile(file)));
   return undefined;
 }
 
-/** Of the files that existed at startup, only the latest log is reported. */
-function reportLatest(files: readonly string[], report: (file: string, result: LogFileResult) => void): void {
+/** Of the files that existed at startup, only the latest log is reported. Returns its path. */
+function reportLatest(
+  files: readonly string[],
+  report: (file: string, result: LogFileResult) => void,
+): string | undefined {
   for (const file of files.toReversed()) {
     const result = readWatchedFile(file);
-    if (result.log !== undefined) return report(file, result);
+    if (result.log === undefined) continue;
+    report(file, result);
+    return file;
   }
+  return undefined;
 }
 
 function pollFolder(folder: LogFolder, name: string, onFile: (file: string) => void, wasGone = false): void {

@@ -3,6 +3,7 @@ import type { ImportResult } from '../../log-parser/index.ts';
 import { asSentence } from '../../simulation/scenarios/validation.ts';
 import type { LogFile } from '../../state/logFile.ts';
 import { useFileDrop } from '../../ui/useFileDrop.ts';
+import { toPastedFiles, usePaste } from '../../ui/usePaste.ts';
 import { importInWorker } from './importInWorker.ts';
 import styles from './LogImportDialog.module.css';
 import { LogReview } from './LogReview.tsx';
@@ -39,11 +40,12 @@ export default function LogImportDialog({ logFile, openOtherFile, onClose }: Log
     setNotice(undefined);
   }
 
-  async function open(dropped: File, signal: AbortSignal): Promise<void> {
+  async function open(files: readonly File[], signal: AbortSignal): Promise<void> {
+    const dropped = files[0]!;
     const refuse = (sentence: string) =>
       setNotice({ role: 'alert', text: `${asSentence(sentence)} The log ${shown.file.name} is still open.` });
     setNotice({ role: 'status', text: `Reading ${dropped.name} …` });
-    const file = await readLogFile(dropped);
+    const file = await readLogFile(files);
     if (signal.aborted) return;
     if (file === undefined) {
       const problem = await openOtherFile(dropped);
@@ -56,9 +58,9 @@ export default function LogImportDialog({ logFile, openOtherFile, onClose }: Log
     setNotice(undefined);
   }
 
-  useLatestDrop((dropped, signal) =>
-    open(dropped, signal).catch(() => {
-      if (!signal.aborted) setNotice({ role: 'alert', text: `The file ${dropped.name} can’t be read.` });
+  useLatestFiles((files, signal) =>
+    open(files, signal).catch(() => {
+      if (!signal.aborted) setNotice({ role: 'alert', text: `The file ${files[0]!.name} can’t be read.` });
     }),
   );
 
@@ -83,16 +85,15 @@ function NoticeLine({ role, text }: Notice) {
   );
 }
 
-/** Takes each dropped file before the page behind the dialog can. The next drop, or unmounting, aborts `signal`. */
-function useLatestDrop(onFile: (file: File, signal: AbortSignal) => void): void {
+/** Takes dropped or pasted files before the page behind the dialog can. The next one, or unmounting, aborts `signal`. */
+function useLatestFiles(onFiles: (files: readonly File[], signal: AbortSignal) => void): void {
   const latest = useRef<AbortController>(undefined);
   useEffect(() => () => latest.current?.abort(), []);
-  useFileDrop(
-    ({ files }) => {
-      latest.current?.abort();
-      latest.current = new AbortController();
-      onFile(files[0]!, latest.current.signal);
-    },
-    { isExclusive: true },
-  );
+  const take = (files: readonly File[]) => {
+    latest.current?.abort();
+    latest.current = new AbortController();
+    onFiles(files, latest.current.signal);
+  };
+  useFileDrop(({ files }) => take([...files]), { isExclusive: true });
+  usePaste((data) => take(toPastedFiles(data)), { isExclusive: true });
 }

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { formatMs } from '../../format/duration.ts';
 import { formatCount, formatCounted } from '../../format/format.ts';
+import { describeOtherFiles } from '../../log-parser/formats/omission.ts';
 import {
   applyPolicy,
   type Column,
@@ -108,6 +109,7 @@ export function LogReview({ logFile: given, firstResult, notice, onClose }: LogR
       }
     >
       {notice}
+      {given.leftOut && <p className={styles.notice}>{describeOtherFiles(given.name, given.leftOut)}</p>}
       {report && <Report name={given.name} report={report} />}
       <section className={styles.replay}>
         {report && <h3>Replay</h3>}
@@ -147,7 +149,7 @@ export function LogReview({ logFile: given, firstResult, notice, onClose }: LogR
               )}
               <Switch
                 label="Keep the names"
-                description="Links and files then hold the ids of your jobs, the most frequent errors, and the name of a job class that never succeeds. Otherwise they have only numbers. Your log itself never leaves this page."
+                description="Everything that you share then has the file’s name, your jobs’ ids, the most frequent errors, and any job class that never succeeds. Otherwise it has only numbers. Your log itself never leaves this page."
                 checked={keepNames}
                 onChange={setKeepNames}
               />
@@ -248,7 +250,7 @@ function useScenario(
   // Derived while rendering: a press on a button first commits an edited field, and must then play the edited scenario.
   return useMemo(() => {
     if (log === undefined || catalogue === undefined) return undefined;
-    const options = { title: keepNames ? name : undefined, keepNames, hasDeadLetters };
+    const options = { title: name, keepNames, hasDeadLetters };
     return checkScenario(createScenarioFromLog(log.played, applyPolicy(log.settings, edits), options), catalogue);
   }, [catalogue, log, edits, name, keepNames, hasDeadLetters]);
 }

@@ -28,7 +28,7 @@ export function WatchedFolder({ keepNames }: { readonly keepNames: boolean }) {
 async function tryPlayLog({ name, bytes }: LogFile, keepNames: boolean, signal: AbortSignal): Promise<boolean> {
   const result = await importInWorker({ bytes, choices: {} }, { signal });
   if (!result.ok || needsReport(result)) return false;
-  const run = await loadLogScenario(result, { title: keepNames ? name : undefined, keepNames });
+  const run = await loadLogScenario(result, { title: name, keepNames });
   if (run.ok) playScenario(run.value, result, name);
   return run.ok;
 }

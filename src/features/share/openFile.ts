@@ -1,4 +1,11 @@
-import { describeOversizedLog, isLog, MAX_LOG_BYTES } from '../../log-parser/file/isLog.ts';
+import {
+  describeForeignFile,
+  describeOversizedLog,
+  isLog,
+  MAX_LOG_BYTES,
+  NOT_A_LOG,
+  SNIFF_BYTES,
+} from '../../log-parser/file/isLog.ts';
 import type { Catalogue } from '../../simulation/scenarios/catalogue.ts';
 import { checkLesson, linkToLesson, withoutPresenterNotes } from '../../simulation/scenarios/customLesson.ts';
 import { isJsonObject } from '../../simulation/scenarios/json.ts';
@@ -48,7 +55,7 @@ const IMAGE_PATTERN = /\.(?:png|jpe?g|webp|gif|avif)$/i;
 async function openPicture(file: InputFile): Promise<string | undefined> {
   const link = file.size > MAX_PICTURE_BYTES ? undefined : extractLinkFromPng(new Uint8Array(await file.arrayBuffer()));
   if (link === undefined)
-    return `there is no link to a run in the picture ${file.name}: “Share” stores a link inside each picture, but other programs may remove it`;
+    return `there is no link to a run in the picture ${file.name}, and a picture ${NOT_A_LOG}: “Share” stores a link inside each picture, but other programs may remove it`;
   openAfresh(link);
   return undefined;
 }
@@ -72,26 +79,28 @@ export async function isLockstepFile(file: InputFile): Promise<boolean> {
 
 /**
  * Recognises a file by its content, and opens it: a scenario, a lesson, an exported picture, saved work, a take-home or
- * a log. Returns a sentence on failure, and then nothing has changed.
+ * a log. Returns a sentence on failure, and then nothing has changed. A log among `others` goes first.
  */
-export async function openFile(file: InputFile): Promise<string | undefined> {
-  const problem = await openByContent(file).catch((error: unknown) => {
+export async function openFile(file: InputFile, others: readonly InputFile[] = []): Promise<string | undefined> {
+  const problem = await openByContent(file, others).catch((error: unknown) => {
     if (!(error instanceof DOMException)) throw error;
     return `the file ${file.name} could not be read: choose it again, and make sure that it isn’t a folder`;
   });
   return problem && asSentence(problem);
 }
 
-async function openByContent(file: InputFile): Promise<string | undefined> {
-  if (await isPicture(file)) return openPicture(file);
-  if (await holdsWork(file)) return openWorkFile(file);
-  const log = await readLogFile(file);
+async function openByContent(file: InputFile, others: readonly InputFile[]): Promise<string | undefined> {
+  const log = await readLogFile([file, ...others]);
   if (log !== undefined) {
     useFileDialog.setState({ log, lastLog: log });
     return undefined;
   }
+  if (await isPicture(file)) return openPicture(file);
+  if (await holdsWork(file)) return openWorkFile(file);
   const name = `the file ${file.name}`;
   if (file.size > MAX_LOG_BYTES) return describeOversizedLog(name, file.size);
+  const foreign = describeForeignFile(name, new Uint8Array(await file.slice(0, SNIFF_BYTES).arrayBuffer()));
+  if (foreign !== undefined) return foreign;
   const content = await readJson(file, name);
   if (!content.ok) return prefixWithFileName(name, content.problem.sentence);
   if (isJsonObject(content.value) && Object.hasOwn(content.value, 'cards')) {

@@ -1,3 +1,4 @@
+import { parseJson } from '../../simulation/scenarios/parseJson.ts';
 import { MAX_SCENARIO_FILE_BYTES } from '../../simulation/scenarios/scenarioFile.ts';
 import { isWorkFile } from '../../simulation/scenarios/workFileFormat.ts';
 
@@ -10,6 +11,8 @@ export function describeOversizedLog(name: string, bytes?: number): string {
   return `${name} is ${size}: expected a log of at most ${MAX_LOG_BYTES / 1_000_000} MB. Export a shorter period, or split the log`;
 }
 
+export const NOT_A_LOG = 'isn’t a log that we can read';
+
 /** How much of a file decides what it is: enough to get past a long banner or stack trace. */
 export const SNIFF_BYTES = 500_000;
 
@@ -20,7 +23,12 @@ const LOG_NAME = /\.(?:csv|tsv|tab|log|txt|jsonl|ndjson)(?:[.-][\d-]+)?$/i;
 const isArchive = ([first, second, third]: Uint8Array): boolean =>
   (first === 0x50 && second === 0x4b && third === 0x03) || (first === 0x1f && second === 0x8b);
 
-const PICTURE_START = /^(?:.PNG\r\n|GIF8[79]a|RIFF.{0,4}WEBP|\ufffd{3}.{0,4}(?:JFIF|Exif))/s;
+/** Pictures, PDF, RTF, HTML and XML, any of which may mention times and links. */
+const DOCUMENT_START =
+  /^(?:.PNG\r\n|GIF8[79]a|RIFF.{0,4}WEBP|\ufffd{3}.{0,4}(?:JFIF|Exif)|%PDF-|\{\\rtf|<(?:!doctype|!--|html|head|svg|\?xml))/is;
+
+/** Two or more short names with a separator between them, and a second line. */
+const TABLE_START = /^"?[\w@]+(?:[ .-]\w+){0,2}"?(?:([,;\t|]) ?"?[\w@]+(?:[ .-]\w+){0,2}"?)+\r?\n[^\n]*\1/;
 
 /** A JSON array of objects, Zipkin's array of such arrays, traces, or JSON Lines. */
 const JSON_LOG_START =
@@ -30,8 +38,11 @@ const JSON_START = /^(?:\{\s*(?:["'}/]|\w+\s*:|$)|\[\s*(?:["[\]]|$))/;
 const JSON_FIRST_LINE = /^\{[^\n]*\}[ \t\r]*\n\s*\S/;
 const SCENARIO_START = /^\{\s*"(?:format|preset|world|title|seed)"/i;
 const SCENARIO_FIELD = /"(?:preset|world|cards|script)"\s*:/;
+const ANY_SCENARIO_FIELD = /"(?:format|preset|world|cards|script|seed|untilMs|parameters)"\s*:/i;
 const OBJECT_ARRAY_FIELD = /"\s*:\s*\[\s*\{/;
 const LINK_MARKER = /#\/|%23/;
+/** Also a link that is encoded twice, a preview page's, or a URL alone. */
+const ANY_LINK = /#\/|%(?:25)?23|https?:\/\/\S*\/s\/|^https?:\S+$/i;
 
 const TIMED_LINE = /(?:\d:\d\d|\b\d{10,19}\b).*/g;
 /** A message that passes on a link may mention a few times, and a log may mention a URL. */
@@ -45,6 +56,27 @@ export const hasLogName = (name: string): boolean => LOG_NAME.test(name);
 const wrapsEntries = (text: string): boolean =>
   OBJECT_ARRAY_FIELD.test(text) && !SCENARIO_FIELD.test(text) && countTimedLines(text) > 0;
 
+/** The encoding is still unknown; removing NUL bytes and the byte order mark makes UTF-16 readable. */
+const sniff = (bytes: Uint8Array): string =>
+  new TextDecoder()
+    .decode(bytes.subarray(0, SNIFF_BYTES))
+    .replaceAll('\0', '')
+    .replace(/^\ufffd{2}(?!\ufffd)/, '')
+    .trim();
+
+/**
+ * For input that `isLog` has turned down: why it is no scenario either. Undefined if it may be a broken one, whose
+ * reader can say more. With `acceptsLink`, text around a link may be meant too.
+ */
+export function describeForeignFile(name: string, bytes: Uint8Array, acceptsLink = false): string | undefined {
+  const text = sniff(bytes);
+  const mayBeScenario = text === '' || /\.json$/i.test(name) || /^[[{]/.test(text) || SCENARIO_FIELD.test(text);
+  const hasLink = acceptsLink && ANY_LINK.test(text.slice(0, 1_000));
+  const isOtherJson = /^\{\s*"/.test(text) && !ANY_SCENARIO_FIELD.test(text) && parseJson(text).ok;
+  if (!DOCUMENT_START.test(text) && !isOtherJson && (mayBeScenario || hasLink)) return undefined;
+  return `${name} ${NOT_A_LOG}, or a scenario: expected a table or JSON with jobs and times, or what a worker prints`;
+}
+
 /**
  * Whether input is meant as a queue's log, rather than as a scenario, lesson, link or picture. The content decides. The
  * name only settles whose error is shown for content that is none of these.
@@ -52,16 +84,15 @@ const wrapsEntries = (text: string): boolean =>
 export function isLog(name: string, bytes: Uint8Array): boolean {
   if (isArchive(bytes)) return true;
   if (isWorkFile(bytes)) return false;
-  // The encoding is still unknown; removing NUL bytes and the byte order mark makes UTF-16 readable.
-  const decoded = new TextDecoder().decode(bytes.subarray(0, SNIFF_BYTES)).replaceAll('\0', '');
-  if (PICTURE_START.test(decoded)) return false;
-  const text = decoded.replace(/^\ufffd{2}/, '').trim();
+  const text = sniff(bytes);
+  if (DOCUMENT_START.test(text)) return false;
   if (JSON_LOG_START.test(text)) return true;
   if (JSON_FIRST_LINE.test(text) && countTimedLines(text) > 1) return true;
   if (SCENARIO_START.test(text)) return false;
   if (JSON_START.test(text)) return wrapsEntries(text) || (hasLogName(name) && !SCENARIO_FIELD.test(text));
   const hasLink = LINK_MARKER.test(text.slice(0, 1_000));
   if (hasLink && !/\s/.test(text)) return false;
+  if (TABLE_START.test(text.slice(0, 10_000))) return true;
   const isTooLargeForScenario = text !== '' && bytes.length > MAX_SCENARIO_FILE_BYTES;
   return (
     hasLogName(name) || isTooLargeForScenario || countTimedLines(text) >= (hasLink ? MIN_TIMED_LINES_BESIDE_LINK : 2)

@@ -28,8 +28,13 @@ const KNOWN_SYSTEMS: readonly KnownSystem[] = [
   { name: 'SQS', signature: /\bsqs\b/i, logsJobs: false },
 ];
 
+/** A line that begins with a time, perhaps after a prefix, or that is JSON. Source code and prose name systems too. */
+const LOG_LINE = /^(?:[^\n"'`]{0,80}\d:\d\d:\d\d|\{")/m;
+
 export const recognizeSystem = (sample: string): KnownSystem | undefined =>
   KNOWN_SYSTEMS.find(({ signature }) => signature.test(sample));
+
+export const hasLogLine = (sample: string): boolean => LOG_LINE.test(sample);
 
 /** Why a system's output holds nothing to replay. */
 export const describeJoblessLog = ({ name, logsJobs }: KnownSystem): string =>

@@ -1,4 +1,5 @@
 import { IS_WORK_FILE, isWorkFile } from '../../simulation/scenarios/workFileFormat.ts';
+import { NOT_A_LOG } from './isLog.ts';
 import { LogParseError } from './logParseError.ts';
 
 const startsWith = (bytes: Uint8Array, ...signature: readonly number[]): boolean =>
@@ -42,7 +43,10 @@ export function decodeLogText(file: Uint8Array | string): string {
   if (isWorkFile(file)) throw new LogParseError('file', `This file ${IS_WORK_FILE}.`);
   if (typeof file !== 'string') {
     if (startsWith(file, 0x50, 0x4b, 0x03, 0x04))
-      throw new LogParseError('file', 'This is an Excel workbook or a ZIP file. Save the sheet as CSV, and open that.');
+      throw new LogParseError(
+        'file',
+        `This ${NOT_A_LOG}, but a ZIP file, an Excel workbook or another Office file. Unpack it, or save the sheet as CSV.`,
+      );
     if (startsWith(file, 0x1f, 0x8b))
       throw new LogParseError('file', 'This file is compressed (gzip). Unpack it first.');
   }

@@ -42,7 +42,7 @@ const RETRY_SYMBOLS: { readonly [nextRetry in NextRetry]: string } = { announced
 /** The largest nine-digit value, longer than any run. */
 const MAX_ENCODED_MS = 999_999_999;
 
-export function encodeRecord({ jobs }: QueueLog, keepNames: boolean): EncodedRecord {
+export function encodeRecord({ jobs }: QueueLog): EncodedRecord {
   const attempts = jobs.flatMap((job) =>
     job.attempts.map((attempt, index) => {
       const previous = job.attempts[index - 1];
@@ -66,6 +66,6 @@ export function encodeRecord({ jobs }: QueueLog, keepNames: boolean): EncodedRec
     ...(jobs.some(({ hasFailingClass }) => hasFailingClass) && {
       failingClass: jobs.map(({ hasFailingClass }) => (hasFailingClass ? '!' : '.')).join(''),
     }),
-    ...(keepNames && { names: jobs.map(({ name }) => name.replace(/\s+/g, ' ')).join('\n') }),
+    names: jobs.map(({ name }) => name.replace(/\s+/g, ' ')).join('\n'),
   };
 }

@@ -3,15 +3,15 @@ import { DAY_MS, MAX_JOB_MS } from '../../simulation/scenarios/commands.ts';
 import type { Scenario, ScenarioEntry } from '../../simulation/scenarios/types.ts';
 import { clamp, maxOf } from '../../utils/math.ts';
 import { median } from '../collections/median.ts';
-import { withoutNames } from '../jobs/findings/withoutNames.ts';
 import { encodeRecord } from './encodeRecord.ts';
 import type { LostWorker, QueueLog, RecordedJob } from './history/log.ts';
 import type { LoggedOutage } from './history/outages.ts';
+import { ANONYMOUS_TITLE, toShareableScenario } from './shareableScenario.ts';
 import { isUnderWay } from './summary.ts';
 
 export type LogScenarioOptions = {
   readonly title?: string;
-  /** Include the file's job ids, its errors, and its findings' classes. Off by default, so that they stay out of links. */
+  /** Include the title, and the file's own texts. See `toShareableScenario`. */
   readonly keepNames?: boolean;
   /** Whether abandoned jobs are kept. By default, only if the log says so. */
   readonly hasDeadLetters?: boolean;
@@ -79,7 +79,7 @@ export const canReplay = (log: QueueLog, settings: Parameters): boolean =>
 export function createScenarioFromLog(
   log: QueueLog,
   settings: Parameters,
-  { title = 'Your queue', keepNames = false, hasDeadLetters = log.hasDeadSet }: LogScenarioOptions = {},
+  { title = ANONYMOUS_TITLE, keepNames = false, hasDeadLetters = log.hasDeadSet }: LogScenarioOptions = {},
 ): Scenario {
   const untilMs = Math.min(DAY_MS, Math.ceil((chooseEndMs(log) + END_PADDING_MS) / 1_000) * 1_000);
   const lostWorkers = log.lostWorkers.filter(({ worker }) => worker <= Number(settings.workers));
@@ -88,7 +88,7 @@ export function createScenarioFromLog(
     ...lostWorkers.flatMap(crashToScript),
   ];
   const failAfterMs = Math.round(median(log.outages.map((outage) => outage.failAfterMs)));
-  return {
+  const scenario: Scenario = {
     format: 1,
     world: 'work-queue',
     preset: 'your-queue',
@@ -104,9 +104,10 @@ export function createScenarioFromLog(
     },
     script: script.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.atMs - b.atMs),
     start: {
-      record: encodeRecord(log, keepNames),
-      ...(log.errorGroups && { errorGroups: keepNames ? log.errorGroups : log.errorGroups.map(withoutNames) }),
-      ...(log.findings && { findings: keepNames ? log.findings : log.findings.map(withoutNames) }),
+      record: encodeRecord(log),
+      ...(log.errorGroups && { errorGroups: log.errorGroups }),
+      ...(log.findings && { findings: log.findings }),
     },
   };
+  return toShareableScenario(scenario, keepNames);
 }

@@ -1,7 +1,7 @@
 import { formatMs } from '../../format/duration.ts';
 import { formatCount, formatCounted } from '../../format/format.ts';
 import { capitalize, formatList } from '../../utils/text.ts';
-import { describeOmission } from '../formats/omission.ts';
+import { describeOmission, isOmission } from '../formats/omission.ts';
 import { describeFinding } from '../jobs/findings/describeFinding.ts';
 import type { LogFinding } from '../jobs/findings/finding.ts';
 import { PAGE_IDS } from './knownErrors.ts';
@@ -151,11 +151,8 @@ function describeError(error: ReportedError, showsAll: boolean): ErrorText {
 }
 
 function describeCaveat(caveat: Caveat): string {
+  if (isOmission(caveat)) return describeOmission(caveat);
   switch (caveat.kind) {
-    case 'otherSystems':
-    case 'otherQueues':
-    case 'cutLine':
-      return describeOmission(caveat);
     case 'noJobLines':
       return 'No line starts or ends a job in a format that Lockstep knows, so jobs may be missing.';
     case 'onlyFailures':

@@ -68,7 +68,7 @@ test('the page plays the latest log in a folder, then each new one, and asks abo
   copyFileSync(join(SAMPLES, 'wrong/day-or-month.csv'), join(folder, 'export.csv'));
   const card = page.getByRole('dialog', { name: 'Is this right?' });
   await card.getByText('does "3/4/2026 10:00" begin with the day').waitFor();
-  await expect.poll(said).toContain('notes.txt: This is no log');
+  await expect.poll(said).toContain('notes.txt: This isn’t a log');
 
   // The replay would lack the jobs that were discarded before they started.
   await page.keyboard.press('Escape');

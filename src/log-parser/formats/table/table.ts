@@ -2,6 +2,7 @@ import { dsvFormat } from 'd3-dsv';
 import { formatCount, formatCounted } from '../../../format/format.ts';
 import { LazyRows, type Row } from '../../collections/lazyRows.ts';
 import { takeFirst } from '../../collections/lists.ts';
+import { NOT_A_LOG } from '../../file/isLog.ts';
 import { LogParseError, UnknownFormatError } from '../../file/logParseError.ts';
 import { LINES_PER_REPORT, type OnProgress } from '../../file/progress.ts';
 import { isTimestamp } from '../../values/dates.ts';
@@ -132,6 +133,13 @@ function findHeaderIndex(rows: readonly Row[]): number {
   return first.findIndex(({ cells }) => cells.some(isTimestamp)) - 1;
 }
 
+/** One known name and a constant width are enough to tell the user which column is missing. */
+const isUntimedTable = ([header, ...rows]: readonly Row[]): boolean =>
+  rows.length > 0 &&
+  header!.cells.length > 1 &&
+  header!.cells.some((cell) => getRoleCandidates(cell).length > 0) &&
+  rows.every(({ cells }) => cells.length === header!.cells.length && !cells.some(isTimestamp));
+
 /** Appended exports repeat the header. Looking for a time first spares nearly all rows the slow lookup of names. */
 const isRepeatedHeader = (cells: readonly string[]): boolean =>
   !cells.some((cell) => /\d:\d\d|\d{5}/.test(cell)) && looksLikeHeader(cells);
@@ -160,7 +168,7 @@ function isCutOff(text: string, { cells }: Row, headers: readonly string[], sepa
 const createNoTableError = () =>
   new UnknownFormatError(
     'file',
-    'This is no log that we can read: expected a table, lines of JSON, OpenTelemetry, or what a worker of MassTransit, Celery, Sidekiq, RQ, ActiveJob, Laravel, Oban, Azure Functions or AWS Lambda prints.',
+    `This ${NOT_A_LOG}: expected a table with times, lines of JSON, OpenTelemetry, or what a worker of MassTransit, Celery, Sidekiq, RQ, ActiveJob, Laravel, Oban, Azure Functions or AWS Lambda prints.`,
   );
 
 export function parseTable(text: string, onProgress?: OnProgress): Table {
@@ -170,12 +178,12 @@ export function parseTable(text: string, onProgress?: OnProgress): Table {
   const separator = named?.[1] ?? detectSeparator(body);
   const scan = () => scanRows(body, separator, named ? 2 : 1);
   const first = takeFirst(scan(), 2 * HEADER_SEARCH_ROWS);
-  const headerIndex = Math.max(-1, findHeaderIndex(first));
+  const headerIndex = isUntimedTable(first) ? 0 : Math.max(-1, findHeaderIndex(first));
   const header = first[headerIndex];
   const sample = first.slice(headerIndex + 1).slice(0, HEADER_SEARCH_ROWS);
   const headers = header?.cells ?? sample[0]?.cells.map((_, column) => `Column ${column + 1}`) ?? [];
   // Lines and commas alone don't make a table: require known column names, or timestamps and a constant width.
-  const hasKnownNames = looksLikeHeader(headers);
+  const hasKnownNames = looksLikeHeader(headers) || isUntimedTable(first);
   if (!hasKnownNames && !sample.some(({ cells }) => cells.some(isTimestamp))) throw createNoTableError();
 
   const lines: number[] = [];

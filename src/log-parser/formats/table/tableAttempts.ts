@@ -1,8 +1,10 @@
 import { describeValue } from '../../../simulation/scenarios/validation.ts';
+import { sumBy } from '../../../utils/math.ts';
 import { LazyRows } from '../../collections/lazyRows.ts';
 import { LogParseError } from '../../file/logParseError.ts';
 import type { OnProgress } from '../../file/progress.ts';
-import { listCutLine } from '../omission.ts';
+import type { ImportReport } from '../importReport.ts';
+import { listCutLine, type Omission } from '../omission.ts';
 import type { ParsedAttempts } from '../parsedAttempt.ts';
 import { ReportBuilder } from '../reportBuilder.ts';
 import { parseAttemptRows } from './attempts.ts';
@@ -21,6 +23,15 @@ function findMissingRole({ job, event, at, started, ended, lasted }: ColumnMappi
 }
 
 const MAX_LISTED_COLUMNS = 10;
+
+/** The reasons for which a row that may be about a job goes uncounted. */
+const UNREADABLE = new Set(['are not JSON', 'have no time', 'have a word that we don’t know']);
+
+function listUnreadRows({ skipped }: ImportReport): readonly Omission[] {
+  const unread = skipped.filter(({ reason }) => UNREADABLE.has(reason));
+  const firstLine = Math.min(...unread.map((rows) => rows.firstLine));
+  return unread.length === 0 ? [] : [{ kind: 'unreadRows', count: sumBy(unread, ({ count }) => count), firstLine }];
+}
 
 function parseRows(
   table: Table,
@@ -51,11 +62,12 @@ function parseRows(
       ? parseAttemptRows(columns, cells, readRetry, report, warnings)
       : parseEventRows(table, columns, cells, readRetry, report, warnings);
   warnings.push(...cells.describeIgnoredCells());
+  const rows = report.build('a table', 'row', table.rows.length + otherLines.length);
   return {
     attempts,
-    omissions: listCutLine(table.cutLine),
+    omissions: [...listUnreadRows(rows), ...listCutLine(table.cutLine)],
     clockFormat: cells.clockFormat(),
-    report: report.build('a table', 'row', table.rows.length + otherLines.length),
+    report: rows,
   };
 }
 

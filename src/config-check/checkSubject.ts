@@ -92,11 +92,14 @@ function refuse(reason: Refusal['reason'], { row, origin }: FieldValue, opening:
   return { reason, lines, settings: [row.setting], sentence: `${opening} ${key}${place}: ${why}.` };
 }
 
+const MISPLACED =
+  'has no effect on the trigger, because it stands beside sqs. Put it and the queue’s arn below sqs, indented further.';
+
 const reportIgnoredKey = (ignored: IgnoredKey): ConfigFinding => ({
   id: 'ignored-key',
-  title: 'The client ignores a key',
+  title: ignored.rightKey ? 'The client ignores a key' : 'The trigger ignores a key',
   threshold: AT_ANY_JOB_TIME,
-  explanation: `${ignored.key} (${formatPlace(ignored)}) has no effect, because Kafka doesn’t know it by that name. Write ${ignored.rightKey}.`,
+  explanation: `${ignored.key} (${formatPlace(ignored)}) ${ignored.rightKey ? `has no effect, because Kafka doesn’t know it by that name. Write ${ignored.rightKey}.` : MISPLACED}`,
   failure: undefined,
   fixes: [],
   scenario: undefined,

@@ -55,11 +55,14 @@ function findOwnFixes(finding: Finding): readonly Attempt[] {
     const alone = attempt(finding, candidate);
     if (!alone?.isTooSlow) return alone;
     if (isAboutTime(finding)) return undefined;
-    const more = stack.fitTimeLimits?.(getSetup(finding, alone.values), getKnownValues(stack, alone.values), facts);
+    const own = getSetup(finding, alone.values);
+    const more = stack.fitTimeLimits?.(own, getKnownValues(stack, alone.values), facts) ?? {};
+    const changesOthers = Object.entries(more).some(([id, value]) => !(id in candidate.changes) && value !== own[id]);
+    const reason = changesOthers ? 'The rest is for the time limit.' : 'This value also fits the time limit.';
     const whole = attempt(finding, {
       ...candidate,
-      changes: { ...candidate.changes, ...more },
-      note: (fixed) => `${getNote(candidate, fixed)} The rest is for the time limit.`,
+      changes: { ...candidate.changes, ...more, ...candidate.follow?.(Object.assign({}, own, more)) },
+      note: (fixed) => `${getNote(candidate, fixed)} ${reason}`.trim(),
     });
     // If no setting makes the jobs fit, their own finding says so.
     return whole && !whole.isTooSlow ? whole : alone;
@@ -116,7 +119,15 @@ export function createFixes(finding: Finding, others: readonly Subject[]): Confi
     jobs,
     getOwnFixes: (other) => listOwnChanges(stack, other, jobs),
   });
-  const results = findOwnFixes(finding).map((own) => ({ own, shared: share(own.candidate.changes) }));
+  function shareAndFollow({ changes, follow }: Candidate<Settings>) {
+    const shared = share(changes);
+    if (shared.kind !== 'fits' || follow === undefined) return shared;
+    return share({
+      ...shared.changes,
+      ...follow(Object.assign({}, getSetup(finding, subject.values), shared.changes)),
+    });
+  }
+  const results = findOwnFixes(finding).map((own) => ({ own, shared: shareAndFollow(own.candidate) }));
   const fitting = results.flatMap(({ own, shared }) => {
     if (shared.kind !== 'fits') return [];
     const fix = attempt(finding, { ...own.candidate, changes: shared.changes });

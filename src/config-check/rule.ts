@@ -32,6 +32,8 @@ type NoteWriter<S extends Settings> = { write(fixed: Setup<S>): string };
 /** New values for some fields. Those that stay the same are dropped. */
 export type Candidate<S extends Settings> = {
   readonly changes: Partial<S>;
+  /** Computes the changes again, if a time limit or another subject changes the settings that they depend on. */
+  follow?(fitted: Setup<S>): Partial<S>;
   /** The trade-off. If it quotes a new value it is a function, because a shared setting may get another value. */
   readonly note: string | NoteWriter<S>['write'];
   readonly code?: FixCode | undefined;

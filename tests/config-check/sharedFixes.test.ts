@@ -80,27 +80,27 @@ describe('a timeout in Globals', () => {
     const fix = getFixes(create(20, 30, 30, 1)).find(({ key }) => key === 'Timeout');
     expect(fix).toMatchObject({
       value: '240',
-      also: [{ key: 'VisibilityTimeout', value: '1440' }],
-      elsewhere: [{ subject: 'B/QueueB', key: 'VisibilityTimeout', value: '1440' }],
+      also: [{ key: 'VisibilityTimeout', value: '1443' }],
+      elsewhere: [{ subject: 'B/QueueB', key: 'VisibilityTimeout', value: '1443' }],
     });
-    expect(countFindings(create(240, 1440, 30, 1))).toBe(1);
-    expect(countFindings(create(240, 1440, 1440, 1))).toBe(0);
+    expect(countFindings(create(240, 1443, 30, 1))).toBe(1);
+    expect(countFindings(create(240, 1443, 1443, 1))).toBe(0);
   });
 
   test('gives a queue one visibility timeout, although its other function has a timeout of its own', () => {
     const text = create(20, 30, 30, 15) + lambda('C', 100, trigger('Jobs', '!GetAtt QueueB.Arn', 1));
-    expect(getValues(text, 'VisibilityTimeout')).toEqual([1440, 1440, 1440]);
+    expect(getValues(text, 'VisibilityTimeout')).toEqual([1443, 1443, 1443]);
   });
 
   test('sizes each visibility timeout for the common timeout', () => {
-    expect(getValues(create(20, 30, 30, 15), 'VisibilityTimeout')).toEqual([1440, 1440]);
+    expect(getValues(create(20, 30, 30, 15), 'VisibilityTimeout')).toEqual([1443, 1443]);
   });
 });
 
 test('a queue with two functions gets the visibility timeout of the slower one', () => {
   const jobs = trigger('Jobs', '!GetAtt Jobs.Arn', 1);
   const text = template(lambda('A', 60, jobs), lambda('B', 500, jobs), queue('Jobs', 30));
-  expect(getValues(text, 'VisibilityTimeout')).toEqual([3000, 3000]);
+  expect(getValues(text, 'VisibilityTimeout')).toEqual([3003, 3003]);
 });
 
 describe('a pod with two containers', () => {

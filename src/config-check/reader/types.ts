@@ -87,8 +87,8 @@ export type Facts = HookFacts & {
   readonly otherTriggersCap?: number | undefined;
 };
 
-/** A key that looks like a field's, but that the client never sees as that. */
-export type IgnoredKey = Place & { readonly fieldId: string; readonly key: string; readonly rightKey: string };
+/** A key that looks like a field's, but that the client never sees as that. Without a `rightKey`, it is misplaced. */
+export type IgnoredKey = Place & { readonly fieldId: string; readonly key: string; readonly rightKey?: string };
 
 /** A consumer, a queue with its function, a workload or a lease. Each is judged alone. */
 export type Subject = Place & {

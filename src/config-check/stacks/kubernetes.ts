@@ -265,10 +265,9 @@ const sidekiqTimeout: ConfigRule<PodSettings> = {
 };
 
 function describeAssumption({ id, value, origin }: FieldValue): string {
-  if (id === SIDEKIQ_TIMEOUT.setting) return 'sidekiq.yml doesn’t set another timeout';
   // A key of the host's configuration may count only under a condition.
   const isHostConfig = id === HOST_TIMEOUT.setting && !HOST_TIMEOUT.keys.includes(origin.key);
-  if (isHostConfig && origin.kind === 'assumed') return origin.why;
+  if ((isHostConfig || id === SIDEKIQ_TIMEOUT.setting) && origin.kind === 'assumed') return origin.why;
   if (id !== PRE_STOP.setting) return `nothing else sets ${origin.key}`;
   if (value === 0) return 'a preStop hook takes no time';
   return `the preStop hook takes ${time(Number(value))}`;

@@ -60,6 +60,14 @@ const getMaxTimeoutMs = (facts: Facts): number =>
 
 const getInvocationMs = (setup: Lambda): number => getWorstCaseMs(setup.fetchCount, setup);
 
+const getAdvisedVisibilityMs = ({ jobTimeoutMs = 0, batchWindowMs = 0 }: Partial<LambdaSettings>): number =>
+  RECOMMENDED_VISIBILITY_FACTOR * jobTimeoutMs + batchWindowMs;
+
+const describeAdvisedVisibility = ({ batchWindowMs = 0 }: Partial<LambdaSettings>): string =>
+  `six times the function’s timeout${batchWindowMs > 0 ? ' plus the batch window' : ''}`;
+
+const followAdvice = (setup: Lambda) => ({ visibilityTimeoutMs: getAdvisedVisibilityMs(setup) });
+
 /** Timeouts that are long enough. If the batch is too long for any timeout, it shrinks as well. */
 function raiseTimeouts(setup: Lambda, known: Partial<LambdaSettings>, facts: Facts): Partial<LambdaSettings> {
   // A fix relies on a higher limit only if the function already does.
@@ -75,7 +83,7 @@ function raiseTimeouts(setup: Lambda, known: Partial<LambdaSettings>, facts: Fac
   const isVisibleTooSoon = known.visibilityTimeoutMs !== undefined && known.visibilityTimeoutMs < jobTimeoutMs;
   return {
     jobTimeoutMs,
-    ...(isVisibleTooSoon && { visibilityTimeoutMs: RECOMMENDED_VISIBILITY_FACTOR * jobTimeoutMs }),
+    ...(isVisibleTooSoon && followAdvice({ ...setup, jobTimeoutMs })),
     fetchCount,
   };
 }
@@ -91,9 +99,9 @@ function getTimeoutCandidates(
     { changes: { fetchCount }, note: (fixed) => `A full batch then takes ${time(getInvocationMs(fixed))}.` },
     {
       changes: longer,
-      note: ({ jobTimeoutMs }) =>
+      note: (fixed) =>
         known.visibilityTimeoutMs === undefined
-          ? `The queue’s VisibilityTimeout must be at least ${jobTimeoutMs / 1_000}, and AWS advises ${(RECOMMENDED_VISIBILITY_FACTOR * jobTimeoutMs) / 1_000}.`
+          ? `The queue’s VisibilityTimeout must be at least ${fixed.jobTimeoutMs / 1_000}, and AWS advises ${getAdvisedVisibilityMs(fixed) / 1_000}.`
           : 'A batch that hangs or fails is then retried later.',
     },
   ];
@@ -193,9 +201,19 @@ const batchFailure: ConfigRule<LambdaSettings> = {
   },
 };
 
+/** A time limit or another trigger may call for another value, of which the reason isn't true. */
+const setTo = (
+  id: keyof LambdaSettings,
+  value: number,
+  reason = 'That is the maximum.',
+): Candidate<LambdaSettings> => ({
+  changes: { [id]: value },
+  note: (fixed) => (fixed[id] === value ? reason : ''),
+});
+
 const maximumRule = (id: keyof LambdaSettings, max: number, explanation: string) =>
   validityRule<LambdaSettings>(explanation, ({ values }) => Number(values[id]) > max, {
-    getCandidates: () => [{ changes: { [id]: max }, note: 'That is the maximum.' }],
+    getCandidates: () => [setTo(id, max)],
   });
 
 const timeoutRangeRule = validityRule<LambdaSettings>(
@@ -204,8 +222,8 @@ const timeoutRangeRule = validityRule<LambdaSettings>(
   {
     getCandidates(setup, _, facts) {
       if (!facts.isOnManagedInstances && getInvocationMs(setup) < SAFE_TIMEOUT_MS)
-        return [{ changes: { jobTimeoutMs: SAFE_TIMEOUT_MS }, note: 'Every function can have that.' }];
-      return [{ changes: { jobTimeoutMs: getMaxTimeoutMs(facts) }, note: 'That is the maximum in AWS’s SDK.' }];
+        return [setTo('jobTimeoutMs', SAFE_TIMEOUT_MS, 'Every function can have that.')];
+      return [setTo('jobTimeoutMs', getMaxTimeoutMs(facts), 'That is the maximum in AWS’s SDK.')];
     },
   },
 );
@@ -219,13 +237,13 @@ function noteLongTimeout({ jobTimeoutMs = 0 }: Partial<LambdaSettings>, facts: F
 }
 
 /** A timeout above the visibility timeout is a finding, whose fix has the same advice. */
-function adviseVisibility({ jobTimeoutMs, visibilityTimeoutMs, batchWindowMs = 0 }: Partial<LambdaSettings>): string[] {
+function adviseVisibility(known: Partial<LambdaSettings>): string[] {
+  const { jobTimeoutMs, visibilityTimeoutMs } = known;
   if (jobTimeoutMs === undefined) return [];
-  const advisedMs = RECOMMENDED_VISIBILITY_FACTOR * jobTimeoutMs + batchWindowMs;
+  const advisedMs = getAdvisedVisibilityMs(known);
   const isKnown = visibilityTimeoutMs !== undefined;
   if (isKnown && (visibilityTimeoutMs >= advisedMs || visibilityTimeoutMs < jobTimeoutMs)) return [];
-  const window = batchWindowMs > 0 ? ' plus the batch window' : '';
-  const advice = `AWS advises a visibility timeout of at least six times the function’s timeout${window}, here ${time(advisedMs)}, so that Lambda can retry a throttled batch.`;
+  const advice = `AWS advises a visibility timeout of at least ${describeAdvisedVisibility(known)}, here ${time(advisedMs)}, so that Lambda can retry a throttled batch.`;
   return [isKnown ? `${advice} The queue’s is ${time(visibilityTimeoutMs)}.` : advice];
 }
 
@@ -260,10 +278,14 @@ export const lambda: StackCheck<LambdaSettings> = {
       ({ values }) => values.jobTimeoutMs > values.visibilityTimeoutMs,
       {
         failure: FAILURES.visibilityTooShort,
-        getCandidates: ({ jobTimeoutMs }) => [
+        getCandidates: (setup) => [
           {
-            changes: { visibilityTimeoutMs: RECOMMENDED_VISIBILITY_FACTOR * jobTimeoutMs },
-            note: 'AWS advises six times the function’s timeout. A batch that fails is then retried later.',
+            changes: followAdvice(setup),
+            follow: followAdvice,
+            note(fixed) {
+              const atLeast = fixed.visibilityTimeoutMs > getAdvisedVisibilityMs(fixed) ? 'at least ' : '';
+              return `AWS advises ${atLeast}${describeAdvisedVisibility(fixed)}. A batch that fails is then retried later.`;
+            },
           },
         ],
       },
@@ -271,7 +293,7 @@ export const lambda: StackCheck<LambdaSettings> = {
     validityRule(
       'Lambda rejects a batch above 10 from a FIFO queue.',
       ({ values, facts }) => facts.isFifo && values.fetchCount > MAX_BATCH_WITHOUT_WINDOW,
-      { getCandidates: () => [{ changes: { fetchCount: MAX_BATCH_WITHOUT_WINDOW }, note: 'That is the maximum.' }] },
+      { getCandidates: () => [setTo('fetchCount', MAX_BATCH_WITHOUT_WINDOW)] },
     ),
     validityRule(
       'Lambda rejects a batch above 10 without a batch window.',

@@ -80,7 +80,6 @@ test.each([
   ['    events:\n      - http: GET /\n      - sqs: # later\n\n      - http: GET /a\n', 6],
   ['    events:\n      - sqs: {}\n', 5],
   ['    events:\n      - sqs:\n        arn: a\n        batchSize: 1\n', 5],
-  ['    events:\n      - sqs:\n          arn: a\n        batchSize: 1\n', 5],
   ['    events:\n      - sqs:\n          - arn: a\n', 5],
   ['    events:\n      sqs:\n        arn: a\n', 5],
   ['    events:\n    sqs:\n      arn: a\n', 5],
@@ -89,6 +88,18 @@ test.each([
   expect(checkFiles(`provider: {name: aws}\nfunctions:\n  f:\n${events}`).subjects).toMatchObject([
     { findings: [], refusals: [{ lines: [line], sentence: expect.stringContaining(`Line ${line} has an`) }] },
   ]);
+});
+
+test.each([
+  ['      - sqs: !GetAtt Q.Arn\n        batchSize: 1\n', 1],
+  ['      - sqs:\n          arn: !GetAtt Q.Arn\n        batchSize: 1\n', 1],
+  ['      - batchSize: 1\n        functionResponseType: ReportBatchItemFailures\n        sqs: !GetAtt Q.Arn\n', 2],
+])('reports the keys beside sqs in %j, and checks the trigger without them', (event, count) => {
+  const text = `provider: {name: aws}\nfunctions:\n  f:\n    events:\n${event}`;
+  const [subject, ...others] = checkFiles({ 'a.yml': text, 'q.yml': OTHER }).subjects;
+  const ids = [...Array(count).fill('ignored-key'), 'no-redrive-policy', 'whole-batch'];
+  expect(subject!.findings.map(({ id }) => id)).toEqual(ids);
+  expect([subject!.fields.fetchCount, subject!.refusals, others]).toEqual(['default 10', [], []]);
 });
 
 test.each([

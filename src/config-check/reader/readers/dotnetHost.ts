@@ -28,9 +28,14 @@ export type DotnetContainer = {
 };
 
 /** What the application's own files set. */
-export type HostSettings = { readonly inCode: Found | undefined; readonly inAppSettings: Found | undefined };
+export type HostSettings = {
+  readonly hasCode: boolean;
+  readonly inCode: Found | undefined;
+  readonly inAppSettings: Found | undefined;
+};
 
 export const findHostSettings = (files: readonly ParsedFile[]): HostSettings => ({
+  hasCode: files.some(({ isCSharp }) => isCSharp),
   inCode: agreeOn(files.filter(({ isCSharp }) => isCSharp).flatMap(findAssignments)),
   inAppSettings: agreeOn(files.filter(isProductionSettings).flatMap(findConfigKeys)),
 });
@@ -73,7 +78,8 @@ export function readHostTimeout(field: Field, container: DotnetContainer, settin
     .map((entry) => ({ ...entry, file: container.file }));
   // Variables with a prefix configure the host itself, and are read before the appsettings.
   const found = entries.findLast(({ key }) => !DOTNET_VARIABLE.test(key)) ?? settings.inAppSettings ?? entries.at(-1);
-  if (found === undefined) return absentValue(field, PROPERTY, 'your code may set it');
+  if (found === undefined)
+    return absentValue(field, PROPERTY, `${settings.hasCode ? 'code that you didn’t give' : 'your code'} may set it`);
   if (SECTION_KEY.test(normalizeKey(found.key)))
     return readValue(field, codeRow, { ...found, assumption: { why: 'your code binds the section HostOptions' } });
   const assumption = /^ASPNETCORE_/i.test(found.key) ? { why: 'this is a web application' } : undefined;

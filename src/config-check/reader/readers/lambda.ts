@@ -25,6 +25,7 @@ import { type ConcurrencyKeys, readConcurrency, type ScalingTrigger } from './tr
 const SERVERLESS_TIMEOUT_MS = 6_000;
 /** SQS API reference, “SetQueueAttributes”: for a redrive policy that names no count. */
 const REDRIVE_RECEIVE_COUNT = 10;
+const MAX_STRAY_KEYS = 10;
 
 type EventKeys = ConcurrencyKeys & Readonly<Record<'fetchCount' | 'batchWindowMs' | 'batchFailure', string>>;
 
@@ -62,6 +63,8 @@ type Trigger = ScalingTrigger & {
   readonly name?: string;
   readonly queue: Tree | undefined;
   readonly keys: EventKeys;
+  /** The keys beside Serverless Framework's `sqs`, which it doesn't read (lib/plugins/aws/package/compile/events/sqs.js). */
+  readonly strayKeys?: readonly (readonly [key: string, value: Tree])[];
   /** Undefined if the function is not in the template. */
   readonly timeout: Source | undefined;
 };
@@ -99,7 +102,6 @@ const refuseMisplacedEvents = (
 const MISTAKES = {
   empty:
     'has an empty sqs event: expected a queue’s ARN after sqs:, or arn: on the next line, indented further than sqs.',
-  keysBeside: 'has an sqs event with keys beside it: expected arn, batchSize and the others indented further than sqs.',
   outsideList: 'has an sqs event in the wrong place: expected “- sqs:” as an item of a function’s events.',
 };
 
@@ -158,7 +160,7 @@ function readTemplate(template: Template, queues: QueueIndex, stack: StackKeys):
   }
 
   function toSubject(trigger: Trigger, arn: Tree | undefined): Subject {
-    const { functionName, line, event, keys, timeout } = trigger;
+    const { functionName, line, event, keys, timeout, strayKeys = [] } = trigger;
     const candidates = queues.find(arn, template);
     const queue = candidates.length === 1 ? candidates[0] : undefined;
     const whyNoQueue = candidates.length > 1 ? 'several files define the queue' : 'the queue is not in the given files';
@@ -184,6 +186,12 @@ function readTemplate(template: Template, queues: QueueIndex, stack: StackKeys):
       file: trigger.file ?? file,
       line,
       values: [...values, ...concurrency.values],
+      ignoredKeys: strayKeys.map(([key, value]) => ({
+        fieldId: values.find(({ origin }) => origin.key === key)?.id ?? key,
+        key,
+        file: value.file ?? file,
+        line: value.line,
+      })),
       facts: {
         ...concurrency.facts,
         isOnManagedInstances: trigger.functionProperties.some(hasCapacityProvider),
@@ -256,6 +264,9 @@ function readTemplate(template: Template, queues: QueueIndex, stack: StackKeys):
           queue: isArn ? sqs : get(sqs, 'arn'),
           event: isArn ? undefined : sqs,
           keys: SERVERLESS_KEYS,
+          strayKeys: getPairs(trigger)
+            .filter(([key]) => key !== 'sqs' && toName(key))
+            .slice(0, MAX_STRAY_KEYS),
           functionProperties: [definition],
           timeout: {
             key: 'timeout',

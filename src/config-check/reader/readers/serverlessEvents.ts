@@ -6,22 +6,20 @@ import { MAX_TRIGGERS } from './templateQueues.ts';
 
 /* Serverless Framework's `sqs` events that a slip of the indentation has emptied or moved. */
 
-type Mistake = 'empty' | 'keysBeside' | 'outsideList';
+type Mistake = 'empty' | 'outsideList';
 
 export type MisplacedEvent = Place & { readonly functionName: string; readonly mistake: Mistake };
 
 /** Unlike `get`, this finds a key without a value. */
 const findSqs = (tree: Tree | undefined): Tree | undefined => getPairs(tree).find(([key]) => key === 'sqs')?.[1];
 
-function findMistake(event: Tree): Mistake | undefined {
-  const sqs = findSqs(event);
-  if (sqs === undefined) return undefined;
-  if (!getText(sqs) && getPairs(sqs).length === 0) return 'empty';
-  return getPairs(event).length > 1 ? 'keysBeside' : undefined;
-}
+const isEmpty = (sqs: Tree): boolean => !getText(sqs) && getPairs(sqs).length === 0;
 
-/** Whether an item of a function's events is a well-formed `sqs` event. */
-export const isSqsEvent = (event: Tree): boolean => findSqs(event) !== undefined && findMistake(event) === undefined;
+/** Whether an item of a function's events creates an SQS trigger. */
+export function isSqsEvent(event: Tree): boolean {
+  const sqs = findSqs(event);
+  return sqs !== undefined && !isEmpty(sqs);
+}
 
 export function findMisplacedEvents(root: Tree, service: ParsedFile, files: readonly ParsedFile[]): MisplacedEvent[] {
   // A tree has only the lines of values, and a nested value begins below its key.
@@ -35,8 +33,8 @@ export function findMisplacedEvents(root: Tree, service: ParsedFile, files: read
     const events = get(definition, 'events');
     const items = getItems(events).slice(0, MAX_TRIGGERS);
     for (const event of items) {
-      const mistake = findMistake(event);
-      if (mistake !== undefined) yield { functionName, ...locateKey(findSqs(event)!), mistake };
+      const sqs = findSqs(event);
+      if (sqs !== undefined && isEmpty(sqs)) yield { functionName, ...locateKey(sqs), mistake: 'empty' };
     }
     // Without its dash, beside `events`, or in an `events` that stands among the functions.
     for (const owner of [events, definition, ...getItems(definition).slice(0, MAX_TRIGGERS)]) {

@@ -10,7 +10,7 @@ import {
 } from '../shell.ts';
 import type { Field, FieldValue } from '../types.ts';
 import { absentValue, readValue } from '../values.ts';
-import { readConfiguredTimeout } from './sidekiqConfig.ts';
+import { includesUnseenText, readConfiguredTimeout } from './sidekiqConfig.ts';
 
 /* Sidekiq's shutdown timeout, by its lib/sidekiq/cli.rb: the last `-t` beats the configuration file. */
 
@@ -59,8 +59,14 @@ function findOption(words: readonly Word[], short: string, long: string): Word |
   return { text: attached ?? assigned ?? words[index + 1]?.text ?? '', line };
 }
 
-function findConfigFiles({ words, isAssumed }: SidekiqStart, files: readonly ParsedFile[]): readonly ParsedFile[] {
-  const name = getProgram(findOption(words, 'C', 'config'));
+const getConfigName = ({ words }: SidekiqStart): string => getProgram(findOption(words, 'C', 'config'));
+
+/** A variable that isn't an option's value may hold further options. */
+const isUnseenArgument = ({ text }: Word, index: number, words: readonly Word[]): boolean =>
+  text.startsWith('$') && !words[index - 1]?.text.startsWith('-');
+
+function findConfigFiles(start: SidekiqStart, files: readonly ParsedFile[]): readonly ParsedFile[] {
+  const name = getConfigName(start);
   if (name !== '') return files.filter(({ baseName }) => baseName === name);
   const configs = files.filter(isSidekiqConfig);
   for (const defaultName of ['sidekiq.yml', 'sidekiq.yml.erb']) {
@@ -68,13 +74,18 @@ function findConfigFiles({ words, isAssumed }: SidekiqStart, files: readonly Par
     if (found.length > 0) return found;
   }
   // An unseen script may name any file.
-  return isAssumed ? configs : [];
+  return start.isAssumed ? configs : [];
 }
 
 export function readSidekiqTimeout(field: Field, start: SidekiqStart, files: readonly ParsedFile[]): FieldValue {
   const timeout = findOption(start.words, 't', 'timeout');
   if (timeout !== undefined) return readValue(field, field.rows[0], { ...timeout, key: KEY, file: start.file });
-  const [config, ...namesakes] = findConfigFiles(start, files);
-  const configured = config !== undefined && namesakes.length === 0 ? readConfiguredTimeout(field, config) : undefined;
-  return configured ?? absentValue(field, KEY, 'Sidekiq’s default, and sidekiq.yml may set another timeout');
+  const configs = findConfigFiles(start, files);
+  const [configured] = configs.flatMap((config) => readConfiguredTimeout(field, config) ?? []);
+  if (configured !== undefined && configs.length === 1) return configured;
+  const assumeDefault = (source: string) => absentValue(field, KEY, `${source} doesn’t set another timeout`);
+  if (configs.length === 0 || configured !== undefined) return assumeDefault(getConfigName(start) || 'sidekiq.yml');
+  if (configs.some(includesUnseenText)) return assumeDefault('the configuration’s ERB');
+  const hasUnseenArguments = start.isAssumed || start.words.some(isUnseenArgument);
+  return hasUnseenArguments ? assumeDefault('the command that starts Sidekiq') : absentValue(field, KEY);
 }

@@ -9,6 +9,9 @@ const ERB_STATEMENT = /<%(?![=#])/;
 /** Sections of Sidekiq and its plug-ins. Any other may be named after an environment. */
 const OPTION_SECTION = /^:?(scheduler?|queues|(process_)?limits|redis|capsules|cron)$/;
 
+/** An expression at the start of a line can print any keys. */
+export const includesUnseenText = ({ text }: ParsedFile): boolean => /^<%=/m.test(text);
+
 export function readConfiguredTimeout(field: Field, { name: file, text }: ParsedFile): FieldValue | undefined {
   const lines = text.split('\n');
   const firstStatement = lines.findIndex((content) => ERB_STATEMENT.test(content));

@@ -13,6 +13,8 @@ const CONSUMER_KEY = /^spring\.kafka\.(consumer\.|listener\.|properties\.(max.po
 const PROFILE_KEY = /^spring\.(config\.activate\.on-?profile|profiles)$/i;
 const MAX_PROFILES = 50;
 
+const IMPORT_KEY = 'spring.config.import';
+
 type Document = {
   readonly entries: readonly FileEntry[];
   /** The profile in its file's name. */
@@ -85,9 +87,10 @@ function readApplication(files: readonly ParsedFile[], stack: StackKeys): Subjec
       .set(normalizeKey(entry.key), variables.get(normalizeKey(entry.key)) ?? [])
       .get(normalizeKey(entry.key))!
       .push(entry);
-  const hasBase = documents.some(
-    ({ fileProfile, entries }) => !fileProfile && entries.some(({ key }) => key.includes('.')),
-  );
+  const givenNames = files.map(({ baseName }) => baseName);
+  const hasBase =
+    givenNames.some((name) => /^application\.(ya?ml|properties)$/.test(name)) ||
+    documents.some(({ fileProfile, entries }) => !fileProfile && entries.some(({ key }) => key.includes('.')));
 
   const profiles = takeWithinLimit(files[0]!, [...new Set(getProfileChoices(documents))], MAX_PROFILES, 'profiles');
   const choices = profiles.flatMap((choice) => {
@@ -101,10 +104,11 @@ function readApplication(files: readonly ParsedFile[], stack: StackKeys): Subjec
     return entries.some(isConsumerKey) ? { choice, entries } : [];
   });
   return choices.flatMap(({ choice, entries }) =>
-    readConsumers({ application: toDefinition(documents), entries, variables, hasBase }, stack).map((subject) =>
-      choice !== '' && choices.length > 1
-        ? { ...subject, name: `${subject.name}/${toName(choice) ?? 'profile'}` }
-        : subject,
+    readConsumers({ application: toDefinition(documents), entries, variables, hasBase, givenNames }, stack).map(
+      (subject) =>
+        choice !== '' && choices.length > 1
+          ? { ...subject, name: `${subject.name}/${toName(choice) ?? 'profile'}` }
+          : subject,
     ),
   );
 }
@@ -117,12 +121,16 @@ type Environment = {
   readonly variables: ReadonlyMap<string, readonly FileEntry[]>;
   /** Not only files of profiles were given. */
   readonly hasBase: boolean;
+  readonly givenNames: readonly string[];
 };
 
 /** Relaxed binding ignores case, dashes and underscores, but not dots. */
 const toBoundName = (key: string): string => key.toLowerCase().replace(/[-_]/g, '');
 
-function readConsumers({ application, entries, variables, hasBase }: Environment, stack: StackKeys): Subject[] {
+function readConsumers(
+  { application, entries, variables, hasBase, givenNames }: Environment,
+  stack: StackKeys,
+): Subject[] {
   const byBoundName = new Map(entries.map((entry) => [toBoundName(entry.key), entry]));
   const byKey = new Map(entries.map((entry) => [entry.key, entry]));
   const findVariable = (key: string) => agreeOn(variables.get(normalizeKey(key)) ?? []);
@@ -132,9 +140,12 @@ function readConsumers({ application, entries, variables, hasBase }: Environment
   const findInMap = (prefix: string, key: string) =>
     findVariable(`${prefix}properties.${key}`) ?? byKey.get(`${prefix}properties.${key}`);
 
-  const elsewhere = !hasBase
-    ? 'application.yml may set it, so give that file too'
-    : findBound('spring.config.import') && 'an imported file may set it';
+  const imports = [findVariable(IMPORT_KEY) ?? [], entries.filter(({ key }) => key.startsWith(IMPORT_KEY))].flat();
+  const isGiven = (location: string) => givenNames.includes(location.trim().split(/[:/]/).at(-1)!);
+  const importDoubt = imports.every(({ text }) => text.split(',').every(isGiven))
+    ? undefined
+    : 'an imported file may set it';
+  const elsewhere = hasBase ? importDoubt : 'application.yml may set it, so give that file too';
   function read(field: Field): FieldValue {
     const clientRow = getClientRow(field);
     const clientKey = clientRow.keys[0]!;

@@ -37,11 +37,12 @@ public abstract class KubernetesRecipes(IKubernetes kubernetes, ILogger log)
         #endregion
     }
 
-    public static async Task ReadFencingTokenAsync(LeaseLock leaseLock)
+    public async Task ReadFencingTokenAsync()
     {
         #region fencing-kubernetes
-        var lease = await leaseLock.GetAsync();
-        if (lease.HolderIdentity != leaseLock.Identity) return;
+        var reader = new LeaseLock(kubernetes, "default", "scheduler", Environment.MachineName);
+        var lease = await reader.GetAsync();
+        if (lease.HolderIdentity != reader.Identity) return;
         var token = lease.LeaderTransitions;
         #endregion
     }

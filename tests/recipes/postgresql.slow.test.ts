@@ -1,5 +1,6 @@
 import { PGlite } from '@electric-sql/pglite';
 import { afterAll, beforeEach, expect, test } from 'vitest';
+import { elections } from '../../src/failures/unsimulated/elections.ts';
 import { RECIPES } from '../../src/recipes/index.ts';
 import type { Block } from '../../src/recipes/recipe.ts';
 
@@ -173,3 +174,13 @@ test('eight deliveries through the inbox have one effect', async () => {
   ).toEqual(ONE_OF_EIGHT);
   expect(await read('SELECT likes FROM photos')).toBe(1);
 });
+
+test.each(['42', '-1', '5000000000', '-9223372036854775807'])(
+  'the query for advisory locks shows the key %s',
+  async (key) => {
+    const { confirm } = elections['leader-election/advisory-lock-lost']!.page;
+    const [query] = /SELECT [^`]*pg_locks[^`]*/.exec(confirm.join(' '))!;
+    await database.exec(`SELECT pg_advisory_unlock_all(), pg_advisory_lock(${key})`);
+    expect(await read(`SELECT key::text FROM (${query}) AS locks`)).toBe(key);
+  },
+);

@@ -10,6 +10,7 @@ export const SYNONYMS: readonly (readonly string[])[] = [
   ['partition', 'shard'],
   ['tenant', 'customer', 'merchant'],
   ['database', 'DB', 'SQL'],
+  ['mutex', 'mutual exclusion', 'critical section'],
   ['DLQ', 'dead letter', 'poison queue', 'error queue'],
   ['cron', 'scheduled', 'nightly', 'daily', 'hourly', 'recurring', 'periodic'],
   ['health check', 'healthcheck', 'probe'],

@@ -48,11 +48,12 @@ export const elections: UnsimulatedFailures = {
         'A session-level advisory lock belongs to one connection to one database server. PostgreSQL doesn’t replicate it, so a failover loses it, as does a restart or a dropped connection. The holder notices nothing until it uses that connection again, and keeps working while another instance takes the lock.',
       confirm: [
         'An instance still acts as the leader, but the database session in which it took the lock has ended or is no longer its own.',
-        "In PostgreSQL, run `SELECT pid, objid, granted FROM pg_locks WHERE locktype = 'advisory'` on the primary. Compare `pid` with `pg_backend_pid()` on each leader’s connection. A standby grants the same lock independently, so check where each instance connects.",
+        "In PostgreSQL, run `SELECT pid, (classid::bigint << 32) | objid::bigint AS key, classid::int, objid::int, objsubid, granted FROM pg_locks WHERE locktype = 'advisory'` on the primary. `key` is your 64-bit key. If `objsubid` is 2, you passed two keys, which are `classid` and `objid`. Compare `pid` with `pg_backend_pid()` on each leader’s connection. A standby grants the same lock independently, so check where each instance connects.",
         'PgBouncer doesn’t support session-level locks with `pool_mode = transaction`. The lock stays on a server connection that other clients then use, and your unlock may reach a different one.',
       ],
       confirmSources: [
         'https://www.postgresql.org/docs/current/functions-admin.html',
+        'https://www.postgresql.org/docs/current/view-pg-locks.html',
         'https://github.com/postgres/postgres/blob/00c5f55061/doc/src/sgml/high-availability.sgml',
         'https://github.com/pgbouncer/pgbouncer.github.io/blob/885bac9e53/features.md',
         'https://github.com/goauthentik/authentik/issues/23876',
@@ -63,7 +64,7 @@ export const elections: UnsimulatedFailures = {
         {
           product: 'SQL Server',
           check:
-            "A lock from `sp_getapplock` ends with its transaction by default. With `@LockOwner = 'Session'`, it ends when the session logs out or the server shuts down.",
+            "If `sp_getapplock` returns a negative number, you never got the lock, so check that your code reads the result. The lock ends with its transaction by default. With `@LockOwner = 'Session'`, it ends when the session logs out or the server shuts down.",
           sources: [
             'https://learn.microsoft.com/sql/relational-databases/system-stored-procedures/sp-getapplock-transact-sql',
           ],
@@ -71,7 +72,7 @@ export const elections: UnsimulatedFailures = {
         {
           product: 'MySQL',
           check:
-            'A lock from `GET_LOCK` is released when its session ends, even abnormally. `IS_USED_LOCK` returns the id of the connection that holds it.',
+            'You have the lock only if `GET_LOCK` returns 1. It is released when its session ends, even abnormally. `IS_USED_LOCK` returns the id of the connection that holds it.',
           sources: ['https://dev.mysql.com/doc/refman/9.7/en/locking-functions.html'],
         },
       ],

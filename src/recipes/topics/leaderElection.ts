@@ -8,7 +8,11 @@ const MARGIN_TRAP =
   'With these values, your margin for clock drift is 3 s: the 15 s lease, minus the 10 s renew deadline, minus one 2 s retry period, which the Go, C# and Java clients wait before that deadline starts.';
 
 const describeToken = (name: string): string =>
-  `\`${name}\` is the fencing token, a number that rises with each new leader. Get it from your lease once, when you start to lead. A Kubernetes Lease counts it in \`leaseTransitions\` (\`LeaderTransitions\` in the C# client). Check in the same read that you’re the holder. In a lease table, add 1 to a column whenever the holder changes.`;
+  `\`${name}\` is the fencing token, a number that rises with each new leader. Get it from your lease once, when you start to lead. A Kubernetes Lease counts it in \`leaseTransitions\` (\`LeaderTransitions\` in the C# and Java clients). Check in the same read that you’re the holder. In a lease table, add 1 to a column whenever the holder changes.`;
+
+/** Source: `LeaseLock` in kubernetes-client/java, and `MetaObjectLock` in /csharp, which cache the version that they read. */
+const LEASE_TOKEN_TRAP =
+  'Read it once, when you start to lead. Check the holder in the same read, or a frozen leader gets its successor’s fencing token. Don’t share the elector’s `LeaseLock`, because a read changes the version that its next update expects. Use a new identity at each start. Deleting the Lease resets the number.';
 
 export const leaderElectionRecipes = {
   lease: {
@@ -122,7 +126,18 @@ WHERE assignments.token <= excluded.token; -- 0 rows: step down`,
         check: compiled('KubernetesClient 21.0'),
         language: 'csharp',
         code: getRegion('fencing-kubernetes'),
-        trap: 'Read it once, when you start to lead. Check the holder in the same read, or a frozen leader gets its successor’s fencing token. Use a new identity at each start. Deleting the Lease resets the number.',
+        trap: LEASE_TOKEN_TRAP,
+      },
+      {
+        stacks: ['java'],
+        label: 'The fencing token, from a Kubernetes Lease',
+        check: run('Kubernetes’ Java client, with a stand-in for its HTTP layer and the API server'),
+        language: 'java',
+        code: `\
+var lease = new LeaseLock("default", "scheduler", podName, apiClient).get(); // throws ApiException
+if (!podName.equals(lease.getHolderIdentity())) return;
+int token = lease.getLeaderTransitions();`,
+        trap: LEASE_TOKEN_TRAP,
       },
     ],
     related: ['lease'],

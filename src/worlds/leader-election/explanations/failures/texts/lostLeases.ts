@@ -51,6 +51,7 @@ export const lostLeases = {
       'ShedLock, Redlock or gocron lets another node in before the first one has finished',
       'The leader loses its lease at regular intervals although nothing is slow or down',
       'Unlocking fails because the lock is already gone or belongs to somebody else',
+      'One process releases or deletes the Redis lock that another holds, and several workers enter the critical section',
     ],
     errorTexts: [
       {
@@ -91,17 +92,19 @@ export const lostLeases = {
       group: 'twice',
       title: 'Lock expires during the work',
       cause:
-        'The lock or claim has a time to live, and its holder doesn’t renew it in time. It expires while the task still runs, and a second instance takes it.',
+        'The lock or claim has a time to live, and its holder doesn’t renew it in time. It expires while the task still runs, and a second instance takes it. If the first then releases the lock without checking who owns it, it deletes the second’s lock, and a third gets in too.',
       confirm: [
         'The second run starts when the lock’s time to live runs out, while the first run hasn’t finished.',
         'In Redis, repeat `PTTL` on the lock’s key during the work. You’ll see it count down until the lock expires, without jumping back up before then. Redisson doesn’t renew a lock that you took with a `leaseTime`.',
+        'Look at how you unlock. `SETNX` followed by a plain `DEL`, or a value that all owners share, lets one process remove another’s lock. So does an unlock in `finally` after a failed attempt to lock.',
       ],
       confirmSources: [
         'https://github.com/redis/redis-doc/blob/1044224477/commands/pttl.md',
+        'https://github.com/redis/redis-doc/blob/0f952ce96e/commands/set.md',
         'https://github.com/redisson/redisson/issues/4869',
       ],
       confusedWith: ['shared-state/cron-lock-released-early', 'leader-election/zombie-leader'],
-      fixes: ['renew-in-time', 'fencing-token', 'idempotent'],
+      fixes: ['renew-in-time', 'release-own-lock', 'fencing-token', 'idempotent'],
       productNotes: [
         {
           product: 'Redis',

@@ -133,6 +133,7 @@ export const delays = {
       'Lambda does not scale out on our SQS FIFO queue',
       'All messages have the same message group id or session id, and throughput is low',
       'The FIFO queue has messages available, but a receive returns nothing while one is in flight',
+      'A bulk import or a redrive from the dead-letter queue drains serially from a FIFO queue, with one consumer busy and the others idle',
     ],
     page: {
       group: 'backlog',
@@ -141,6 +142,7 @@ export const delays = {
       confirm: [
         'The number of busy consumers equals the number of group or session ids.',
         'In SQS, `ApproximateNumberOfGroupsWithInflightMessages` stays low while `ApproximateNumberOfMessagesVisible` grows.',
+        'If it began when you imported messages, or moved them back from a dead-letter queue, check whether your script or tool gave them all the same group id.',
       ],
       confirmSources: [QUEUE_SOURCES.sqsMetrics],
       confusedWith: ['streams/too-few-partitions', 'work-queue/poison-message'],

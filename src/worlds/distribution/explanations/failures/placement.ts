@@ -11,7 +11,12 @@ import { hasConnections } from '../../model/parameters.ts';
 import { getCopyId } from '../../model/protocol/index.ts';
 import { describePending } from '../why/pods.ts';
 import { procedures } from './procedures.ts';
-import { CONGESTION_HARMS, type DistributionEvidence, type DistributionFailure } from './types.ts';
+import {
+  CONGESTION_HARMS,
+  type DistributionEvidence,
+  type DistributionFailure,
+  type DistributionFix,
+} from './types.ts';
 
 /* There is enough capacity, but the work can't get to it. */
 
@@ -82,16 +87,18 @@ export const stickyConnections: DistributionFailure = {
       roundUp(Math.max(SECOND_MS, JOBS_PER_CONNECTION_AGE * run.usualJobMs)),
     );
     const age = connectionMaxAgeMs === 0 ? 'no maximum age' : `a maximum age of ${formatExactMs(connectionMaxAgeMs)}`;
+    const fixes: (DistributionFix | false)[] = [
+      (connectionMaxAgeMs === 0 || connectionMaxAgeMs > ageMs) && {
+        id: 'connection-max-age',
+        changes: { connectionMaxAgeMs: ageMs },
+      },
+      { id: 'balance-requests', changes: { connections: 0 } },
+    ];
+    // If each connection already has a worker to itself, renewing it only moves its load.
+    const canSpread = connections > workers - idle.length;
     return {
       cause: `The clients keep ${formatCounted(connections, 'connection')} open, with ${age}, and each stays with its worker. ${capitalize(formatProcesses(idle, run.name))} had none, and got no jobs while others had a queue.`,
-      fixes: [
-        connections >= workers &&
-          (connectionMaxAgeMs === 0 || connectionMaxAgeMs > ageMs) && {
-            id: 'connection-max-age',
-            changes: { connectionMaxAgeMs: ageMs },
-          },
-        { id: 'balance-requests', changes: { connections: 0 } },
-      ],
+      fixes: canSpread ? fixes : fixes.toReversed(),
     };
   },
 };

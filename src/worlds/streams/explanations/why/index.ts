@@ -29,16 +29,16 @@ import { explainInactive, explainProcess } from './processes.ts';
 import { explainRebalance, findRebalance } from './rebalances.ts';
 import { explainFailedCommit, explainMissedPoll, explainRefusal, explainRemoved, findRemoval } from './removals.ts';
 import { getBacklog } from './waitGroups.ts';
-import { explainUnsent, explainWait } from './waits.ts';
+import { explainPastWait, explainUnsent, explainWait } from './waits.ts';
 
 /** Explains the most significant thing that has happened to a record, or is about to. */
 function explainRecord(itemId: number, run: StreamsHistory): StreamsReason | undefined {
   const isThisRecord = isAboutRecord(itemId);
   const append = findAppend(itemId, run);
   if (append === undefined) return explainUnsent(itemId, run);
-  const isDone = findResult(itemId, run) !== undefined;
+  const result = findResult(itemId, run);
   const loss = run.last('jobLost', isThisRecord);
-  if (loss !== undefined && !isDone) return explainLoss(loss, run);
+  if (loss !== undefined && result === undefined) return explainLoss(loss, run);
   const deadLetter = findForward(itemId, 'deadLetters', run);
   if (deadLetter !== undefined) return explainForward(deadLetter, run);
   const repeat =
@@ -46,11 +46,12 @@ function explainRecord(itemId: number, run: StreamsHistory): StreamsReason | und
     run.last('duplicateRecognised', isThisRecord);
   const duplicate = repeat && explainDuplicate(repeat, run);
   if (duplicate !== undefined) return duplicate;
-  if (!isDone) return explainWait(append, run);
+  if (result === undefined) return explainWait(append, run);
   const work = findWorkToRepeat(itemId, run);
   if (work !== undefined) return explainComingDuplicate(work, run);
   const overtaking = findOvertaking(itemId, run);
-  return overtaking ? explainOvertaking(overtaking, run) : explainPartition(append);
+  if (overtaking !== undefined) return explainOvertaking(overtaking, run);
+  return explainPastWait(append, result, run) ?? explainPartition(append);
 }
 
 const explainItsRecord = ({ data }: { readonly data: { readonly itemId: number } }, run: StreamsHistory) =>

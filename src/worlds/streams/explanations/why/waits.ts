@@ -1,5 +1,6 @@
 import { findProcessFault } from '../../../../narration/activeFaults.ts';
 import { findNetworkObstacle, findProcessObstacle, type Obstacle } from '../../../../narration/obstacles.ts';
+import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { cite, type ExplanationSentence } from '../../../../narration/runHistory.ts';
 import { getProcesses } from '../../../../simulation/kernel/processLookup.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
@@ -13,16 +14,18 @@ import { getCurrentRecord } from '../../model/protocol/consumer.ts';
 import { findOwner } from '../../model/protocol/coordinator.ts';
 import { formatPartition, type Partition, RETRY_TOPIC } from '../../model/protocol/records.ts';
 import { type Consumer, getGroup, getLiveConsumers } from '../../model/queries.ts';
+import type { AnyEntry } from '../../model/types.ts';
+import { getWaitFloorMs } from '../waitFloor.ts';
 import { type BacklogCauses, findBacklogCauses } from './backlogs.ts';
 import { explainDelay, explainRepeatedBatch } from './delays.ts';
 import { describeBlock, describeJump } from './failures.ts';
 import { findForward, isAboutRecord, isAt, joinSentences, type StreamsHistory, type StreamsReason } from './history.ts';
 import { findPartitionImpediments } from './impediments.ts';
 import { explainFreeLease } from './leases.ts';
-import type { Append } from './places.ts';
+import { type Append, describePlace } from './places.ts';
 import { explainAbsence, explainPendingRebalance } from './rebalances.ts';
 
-/* What a record in the log waits for now. */
+/* What a record in the log waits for now, or has waited for. */
 
 const HUBS: readonly Address[] = [BROKER, COORDINATOR, RESULT_STORE];
 
@@ -139,6 +142,21 @@ export function explainWait(append: Append, run: StreamsHistory): StreamsReason 
       faults,
       run,
     ),
+  };
+}
+
+/** Undefined unless a record that is done has waited longer than in a healthy group. */
+export function explainPastWait(append: Append, result: AnyEntry, run: StreamsHistory): StreamsReason | undefined {
+  const { itemId } = append.data;
+  const created = run.first('itemCreated', isAboutRecord(itemId)) ?? append;
+  const isLong = (from: AnyEntry) =>
+    getEntryMs(result) - getEntryMs(from) >= getWaitFloorMs(run.recorded.end.parameters);
+  if (!isLong(created)) return undefined;
+  const delay = isLong(append) ? explainDelay(append, result, run) : undefined;
+  return {
+    kind: 'trouble',
+    question: `Why did record ${itemId} wait?`,
+    sentences: afterFaults([delay, describePlace(append)], findSubmissionImpediments(itemId, run, append.id), run),
   };
 }
 

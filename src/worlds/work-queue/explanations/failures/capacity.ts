@@ -210,12 +210,20 @@ export const fifoBottleneck: WorkQueueFailure = {
     const { fifoGroups } = run.parameters;
     const workers = maxOf(run.periods.map((period) => period.workers));
     const load = getPeakLoad(run);
-    if (fifoGroups === 0 || fifoGroups > workers || fifoGroups >= load) return undefined;
-    const needed = workersFor(run, load);
+    if (fifoGroups === 0 || fifoGroups > workers) return undefined;
+    const waitMs = getQueueingMs(run, fifoGroups);
+    const isOverloaded = fifoGroups < load;
+    const slowsPeaks = waitMs - getQueueingMs(run, workers) > getLongestJobMs(run);
+    if (!isOverloaded && !slowsPeaks) return undefined;
+
+    const needed = isOverloaded ? workersFor(run, load) : workers;
+    const effect = isOverloaded
+      ? `The jobs need ${round1(load)} at a time, so more workers alone don’t help.`
+      : `So only ${fifoGroups} of the ${workers} workers can work off a burst.`;
     return {
-      cause: `The FIFO queue has ${formatCounted(fifoGroups, 'group')}, and only one job of a group is in flight at a time. The jobs need ${round1(load)} at a time, so more workers alone don’t help.`,
+      cause: `The FIFO queue has ${formatCounted(fifoGroups, 'group')}, and only one job of a group is in flight at a time. ${effect}`,
       fixes: [{ id: 'more-groups', changes: { fifoGroups: HEADROOM * needed, workers: Math.max(workers, needed) } }],
-      expectedDelayMs: getQueueingMs(run, fifoGroups) + getHoldMs(run),
+      expectedDelayMs: waitMs + getHoldMs(run),
     };
   },
 };

@@ -104,6 +104,8 @@ export const noisyTenant: WorkQueueFailure = {
       ({ id, data }) => id < victim.id && imported.has(data.itemId) && (firstMs.get(data.itemId) ?? Infinity) >= atMs,
     );
     if (ahead.length === 0 || isFair(parameters)) return undefined;
+    // If the groups leave many workers idle, they are the failure to name.
+    if (parameters.fifoGroups > 0 && capacityFor(parameters.fifoGroups) <= parameters.workers) return undefined;
     return {
       cause: `One tenant began a bulk import ${timeLink(imports[0]!)}. The queue delivers in order of arrival, so job ${victim.data.itemId} of another tenant had ${formatCounted(ahead.length, 'imported job')} ahead of it.`,
       fixes: [

@@ -38,7 +38,7 @@ import { findDelivery, findResultSource, traceDelivery } from './deliveries.ts';
 import { describeFailedAttempt } from './failures.ts';
 import { explainHandBack } from './handBacks.ts';
 import { findDeliveriesImpediments, findJobImpediments } from './impediments.ts';
-import { explainFirstWait, explainImportAhead } from './limits.ts';
+import { explainFirstWait, explainGroupWait, explainImportAhead } from './limits.ts';
 import { explainCutOff, findCutOff } from './stops.ts';
 import type { Entry, WorkQueueHistory } from './types.ts';
 import { explainHeldJob, explainNoFreeWorker } from './workers.ts';
@@ -107,6 +107,7 @@ function explainDone(done: Entry<'effectApplied'>, run: WorkQueueHistory): Reaso
       explainAwaitedBatch(itemId, run) ??
         (batch && explainReturnWithBatch(batch, itemId)) ??
         explainBufferedWait(done, run) ??
+        explainGroupWait(itemId, run) ??
         explainFirstWait(itemId, run),
     ],
   };
@@ -126,7 +127,7 @@ function explainBufferedWait(done: Entry<'effectApplied'>, run: WorkQueueHistory
   return cite(text, arrived, started);
 }
 
-/** Adds why the job is not done yet: its broken file, a planned stop that cut it off, or its batch. */
+/** Adds why the job is not done yet: its broken file, a planned stop that cut it off, its batch or its FIFO group. */
 function withEarlierAttempts(sentences: Sentences, itemId: number, run: WorkQueueHistory): Sentences {
   const poison = explainPoison(itemId, run);
   const [status, ...details] = sentences.filter((sentence) => sentence !== undefined);
@@ -137,7 +138,7 @@ function withEarlierAttempts(sentences: Sentences, itemId: number, run: WorkQueu
     batch !== undefined && batch.id > (cutOff?.id ?? 0)
       ? [explainReturnWithBatch(batch, itemId)]
       : cutOff === undefined
-        ? []
+        ? [explainGroupWait(itemId, run)]
         : explainCutOff(cutOff, run, itemId);
   return [status, ...details, ...setback];
 }

@@ -9,7 +9,7 @@ import { countTokens, getDispatchLimit } from '../../model/protocol/tokenBucket.
 import { isAboutItem } from '../runQueries.ts';
 import type { WorkQueueHistory } from './types.ts';
 
-/* What the dispatch rate and a bulk import do to a job's wait. */
+/* What the dispatch rate, a FIFO group and a bulk import do to a job's wait. */
 
 const describeRate = (perSecond: number): string =>
   `The queue delivers at most ${perSecond} ${perSecond === 1 ? 'job' : 'jobs'}/s`;
@@ -35,6 +35,20 @@ export function explainImportAhead(
       : undefined;
   const { length } = ahead.filter((message) => message.item.isBulk);
   return length === 0 ? undefined : cite(`A bulk import has ${formatCounted(length, 'job')} ahead of it.`);
+}
+
+/** Undefined unless a job's first delivery had to wait for several others of its FIFO group. */
+export function explainGroupWait(itemId: number, run: WorkQueueHistory): ExplanationSentence | undefined {
+  const { fifoGroups } = run.recorded.end.parameters;
+  const enqueued = run.first('itemEnqueued', isAboutItem(itemId));
+  const delivered = run.first('itemDelivered', isAboutItem(itemId));
+  if (fifoGroups === 0 || enqueued === undefined || delivered === undefined) return undefined;
+  const meanwhile = run.all('itemDelivered', ({ id }) => id > enqueued.id && id < delivered.id);
+  const ahead = new Set(
+    meanwhile.map(({ data }) => data.itemId).filter((id) => id % fifoGroups === itemId % fifoGroups),
+  );
+  const text = `Job ${itemId} waited from {${enqueued.atMicros}} until {${delivered.atMicros}}, behind ${ahead.size} jobs of its FIFO group, which run one at a time.`;
+  return ahead.size > 1 ? cite(text, enqueued, delivered) : undefined;
 }
 
 /** What held a job back until its first delivery. */

@@ -7,7 +7,7 @@ import type { ImportedLog } from '../log-parser/index.ts';
 import { quote } from '../log-parser/jobs/findings/describeFinding.ts';
 import { describeLog } from '../log-parser/replay/describeLog.ts';
 import { describeLogReport, type ErrorText } from '../log-parser/report/describeReport.ts';
-import { countGivenUp, countUndone, type LogReport } from '../log-parser/report/logReport.ts';
+import { countUndone, type LogReport } from '../log-parser/report/logReport.ts';
 import type { Diagnosis } from '../narration/fix.ts';
 import type { Problem } from '../simulation/scenarios/types.ts';
 import { accept } from '../simulation/scenarios/validation.ts';
@@ -43,7 +43,7 @@ export async function loadWithReport(context: CommandContext, base?: string) {
       report,
       imported: result.ok ? result : undefined,
       isWhatIf,
-      isViolated: !isWhatIf && countGivenUp(report) > 0,
+      isViolated: !isWhatIf && countUndone(report) > 0,
     };
     if (base === undefined || args.flags.has('--json')) return printLogSummary(stderr, name, result);
     stdout.write(formatLogReport(report, { name, base, showsAll: args.flags.has('--all') }));

@@ -29,8 +29,10 @@ function formatTable({ headings, rows }: NonNullable<ReportText['table']>): read
 
 const getLink = (pageId: string, base: string): string => base + getPageAddress(pageId as PageId);
 
-function formatError({ count, message, companions, classes, place, sentences, pageId }: ErrorText, base: string) {
+function formatError(error: ErrorText, base: string) {
+  const { count, message, example, companions, classes, place, sentences, pageId } = error;
   const details = [
+    example && `including ${example}`,
     ...companions.map((companion) => `with ${companion}`),
     [classes, place].filter(Boolean).join(' · '),
     sentences,

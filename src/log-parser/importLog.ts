@@ -6,7 +6,7 @@ import type { QueueLog } from './replay/history/log.ts';
 import { createOverview, type LogOverview } from './replay/overview.ts';
 import { type InferredQueue, inferQueue } from './replay/settings/settings.ts';
 import { findExcerpt } from './replay/worstHour.ts';
-import { countUndone, type LogReport } from './report/logReport.ts';
+import type { LogReport } from './report/logReport.ts';
 
 /** All that the page and the terminal need of a log. It stays small however large the file is. */
 export type ImportedLog = InferredQueue & {
@@ -32,13 +32,11 @@ export function importLog(
   onProgress?.(0.95);
   const excerpt = findExcerpt(parsed.log);
   const played = excerpt?.log ?? parsed.log;
-  const { kept } = parsed.logReport.fates;
-  const hasDeadSet = kept > 0 && kept === countUndone(parsed.logReport);
   return {
     ok: true,
     columns: parsed.columns,
     report: parsed.logReport,
-    played: hasDeadSet ? { ...played, hasDeadSet } : played,
+    played,
     ...inferQueue(played),
     overview: createOverview(parsed, excerpt),
   };

@@ -1,22 +1,15 @@
 import { formatCount, formatCounted } from '../format/format.ts';
 import { isOmission } from './formats/omission.ts';
 import type { ImportedLog } from './importLog.ts';
-import { countFailedJobs } from './replay/summary.ts';
-import { countGivenUp } from './report/logReport.ts';
 
 const countMissingJobs = ({ report, played }: ImportedLog): number => report.jobCount - played.jobs.length;
-
-/** Such as cancelled jobs, which never start in the replay. */
-const countUnshownFailures = ({ report, played }: ImportedLog): number =>
-  countGivenUp(report) - countFailedJobs(played);
 
 /** Whether the replay alone would hide a part of the log that matters. */
 export const needsReport = (log: ImportedLog): boolean =>
   log.overview.cut !== undefined ||
-  log.overview.hasUnusedFailures ||
-  log.report.caveats.some(isOmission) ||
-  countMissingJobs(log) > 0 ||
-  countUnshownFailures(log) > 0;
+  log.report.errors.some(({ kind }) => kind === 'line') ||
+  log.report.caveats.some((caveat) => isOmission(caveat) || caveat.kind === 'unreadFailures') ||
+  countMissingJobs(log) > 0;
 
 /** Which part of the log the replay plays. */
 export function describeScope(log: ImportedLog): string {
@@ -28,9 +21,6 @@ export function describeScope(log: ImportedLog): string {
   const missing = countMissingJobs(log);
   if (missing > 0)
     return `The replay plays the log, except for ${formatCounted(missing, 'job')} that ended without starting.`;
-  const unshown = countUnshownFailures(log);
-  if (unshown > 0)
-    return `The replay plays the whole log, but it can’t show that ${formatCounted(unshown, 'job was', 'jobs were')} given up.`;
   return 'The replay plays the whole log.';
 }
 

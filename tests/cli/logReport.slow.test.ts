@@ -119,3 +119,26 @@ describe('a log with nothing to replay', () => {
     expect(stderr).not.toBe('');
   });
 });
+
+describe('a replay guesses nothing', () => {
+  const readLog = (name: string) => readFileSync(`tests/log-parser/reports/${name}`, 'utf8');
+
+  test.each(['sidekiq-code-error-backoff.log', 'sidekiq-row-not-committed.log'])(
+    '%s doesn’t show that the backoff is too long',
+    async (name) => {
+      const { failures } = await ask('fixes', readLog(name));
+      expect(failures.map(({ id }) => id)).not.toContain('backoff-too-long');
+    },
+  );
+
+  test('a missing row that appears later points to its transaction', async () => {
+    const { failures } = await ask('fixes', readLog('sidekiq-row-not-committed.log'));
+    expect(failures.map(({ id }) => id)).toEqual(['enqueue-before-commit']);
+  });
+
+  test.each([[], ['--short']])('a failed job is neither deleted nor lost: tell %s', async (...options) => {
+    const { stdout } = await runCli(['tell', '-', ...options], readLog('rq-failed.log'));
+    expect(stdout).toMatch(/Job 1 (?:has failed|fails)/);
+    expect(stdout.replace('No job is lost', '')).not.toMatch(/Job 1 is deleted|deleted it|lost/i);
+  });
+});

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import type { ParsedAttempt } from '../../src/log-parser/formats/parsedAttempt.ts';
 import { buildJobs } from '../../src/log-parser/jobs/jobs.ts';
 import { buildLog } from '../../src/log-parser/replay/history/buildLog.ts';
+import { isRunning } from '../../src/log-parser/replay/history/failedJobs.ts';
 import { toStartedJobs } from '../../src/log-parser/replay/history/startedJobs.ts';
 import { createScenarioFromLog } from '../../src/log-parser/replay/scenario.ts';
 import { inferSettings } from '../../src/log-parser/replay/settings/settings.ts';
-import { summarizeLog } from '../../src/log-parser/replay/summary.ts';
 import { formatClockTime } from '../../src/log-parser/values/clock.ts';
 import { parse } from './parsedLog.ts';
 
@@ -19,6 +19,7 @@ const build = (count: number, create: (index: number) => ParsedAttempt) =>
         Array.from({ length: count }, (_, index) => create(index)),
         [],
       ),
+      new Map(),
       [],
     ),
     [],
@@ -73,14 +74,13 @@ test.each([3, 60, 400])('%i jobs that are running when the log ends are neither 
   const log = build(5 + count, (index) => (index < 5 ? done(index) : open(index)));
   expect(log.lostWorkers).toEqual([]);
   expect(log.jobs.flatMap(({ attempts }) => attempts).filter(({ end }) => end !== 'unknown')).toHaveLength(5);
-  expect(summarizeLog(log)).toMatch(new RegExp(`\\. ${count} jobs were still running when the log ended\\.$`));
-  expect(summarizeLog(log)).not.toMatch(/done/);
+  expect(log.jobs.filter(isRunning)).toHaveLength(count);
 });
 
 test('a worker that has long since moved on has crashed', () => {
   const log = build(10, (index) => (index === 2 ? open(index) : done(index)));
   expect(log.lostWorkers).toHaveLength(1);
-  expect(summarizeLog(log)).toContain('1 job never got done in this log.');
+  expect(log.jobs.filter(isRunning)).toEqual([]);
 });
 
 test('invents no successes if more than 100 attempts have no end', () => {

@@ -135,10 +135,10 @@ test('a retry that cured another error is no evidence that a burst passed', () =
   expect(played.bursts).toMatchObject([{ evidence: { failedCount: 24, hasRecovered: false } }]);
 });
 
-test('an error line is a possible failure only if no finished job owns it', () => {
+test('an error line with another job’s id belongs to no job of the log', () => {
   const [text] = readCase('own-error.log');
-  expect(read([text!]).overview).toMatchObject({ hasUnusedFailures: false, findings: [] });
-  expect(read([text!.replace(/jid=\w+ ERROR/, 'jid=0123456789ab ERROR')]).overview.hasUnusedFailures).toBe(true);
+  const { errors } = read([text!.replace(/tid=\w+ (.*)jid=\w+ ERROR/, 'tid=z9 $1jid=0123456789ab ERROR')]).report;
+  expect(errors).toMatchObject([{ kind: 'line', count: 2, jobCount: 1 }]);
 });
 
 test('a quoted id has no control characters or time links', () => {
@@ -147,8 +147,8 @@ test('a quoted id has no control characters or time links', () => {
 });
 
 test('counts the jobs that logged an error and then finished, not their lines', () => {
-  const { notes, lines } = read([readCase('own-error.log')[0]!.replace(/.*ERROR.*/, '$&\n$& again')]).overview;
-  expect([...notes, ...lines].filter((text) => text.includes('error'))).toEqual([expect.stringMatching(/^2 jobs/)]);
+  const { errors } = read([readCase('own-error.log')[0]!.replace(/.*ERROR.*/, '$&\n$&')]).report;
+  expect(errors).toMatchObject([{ kind: 'line', count: 3, jobCount: 2, fates: { done: 2 } }]);
 });
 
 test('counts a third completion', () => {

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readLog } from '../../src/log-parser/readLog.ts';
+import { listUndoneJobs } from '../../src/log-parser/replay/history/failedJobs.ts';
 import { createOverview } from '../../src/log-parser/replay/overview.ts';
-import { countFailedJobs } from '../../src/log-parser/replay/summary.ts';
 import { findExcerpt } from '../../src/log-parser/replay/worstHour.ts';
 import { expectReplayMatchesLog } from '../support/logReplay.ts';
 
@@ -35,7 +35,7 @@ test.each(CASES.filter(([, { refused }]) => refused === undefined))(
       crashes: log.lostWorkers.length,
       workers: log.workers.length,
       outages: log.outages.length,
-      lost: countFailedJobs(log),
+      lost: listUndoneJobs(log).length,
       maxWaitMs: Math.max(...log.jobs.map((job) => (job.attempts[0]?.startMs ?? 0) - job.arrivedMs)),
     }).toMatchObject({ crashes: 0, ...counts });
     expect(Math.min(...attempts.map(({ workMs }) => workMs))).toBeGreaterThanOrEqual(minAttemptMs);

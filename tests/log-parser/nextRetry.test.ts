@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { listUndoneJobs } from '../../src/log-parser/replay/history/failedJobs.ts';
 import { inferQueue } from '../../src/log-parser/replay/settings/settings.ts';
-import { countFailedJobs } from '../../src/log-parser/replay/summary.ts';
 import { at, parse, START_MS, toJsonLines } from './parsedLog.ts';
 
 /* Each log has one job, whose only attempt fails. */
@@ -97,9 +97,6 @@ const CASES = {
     'a sentence': events('Job 7 failed: closed, retry in 60 s'),
     'a Celery span': celerySpan('RETRY'),
   },
-  assumed: {
-    'attempts are left': row({ status: 'failed', attempt: 1, max_attempts: 5 }),
-  },
   ruledOut: {
     'Sidekiq, retries are off': sidekiq(sidekiqJob({ retry: false })),
     'Sidekiq, no retry left': sidekiq(sidekiqJob({ retry: 3, retry_count: 2 })),
@@ -116,6 +113,7 @@ const CASES = {
     'a Celery span': celerySpan('FAILURE'),
   },
   unknown: {
+    'attempts are left': row({ status: 'failed', attempt: 1, max_attempts: 5 }),
     'Sidekiq, without the job': sidekiq('WARN: reconnecting'),
     'Sidekiq, an argument named retry': sidekiq(sidekiqJob({ args: [{ retry: true }], retry: false })),
     RQ: rq(),
@@ -134,7 +132,7 @@ test.each(
 )('the retry is $expected: $name', ({ expected, text }) => {
   const { log } = parse(text);
   expect(log.jobs.map(({ attempts, nextRetry = 'unknown' }) => [attempts.length, nextRetry])).toEqual([[1, expected]]);
-  expect(countFailedJobs(log)).toBe(expected === 'announced' || expected === 'assumed' ? 0 : 1);
+  expect(listUndoneJobs(log).length).toBe(expected === 'announced' ? 0 : 1);
 });
 
 /** Each job is its start in seconds and its attempts, 20 s apart: `f` fails, and `d` is done. */
@@ -148,14 +146,10 @@ function parseJobs(...jobs: (readonly [second: number, ends: string])[]) {
   return parse(['job,started_at,finished_at,status', ...rows].join('\n')).log;
 }
 
-test('a retry is assumed only if the log ends before it would be overdue', () => {
+test('no retry is assumed, even if the log ends before one would be due', () => {
   const log = parseJobs([0, 'fd'], [100, 'f'], [590, 'f'], [600, 'd']);
-  expect(log.jobs.map(({ nextRetry }) => nextRetry)).toEqual([undefined, undefined, 'assumed', undefined]);
-});
-
-test('no retry is assumed for a job that has reached the limit of the others', () => {
-  const log = parseJobs([0, 'ff'], [570, 'ff'], [600, 'd']);
-  expect(countFailedJobs(log)).toBe(2);
+  expect(log.jobs.map(({ fate }) => fate)).toEqual(['doneAfterRetry', 'failed', 'failed', 'done']);
+  expect(log.jobs.filter(({ nextRetry }) => nextRetry)).toEqual([]);
 });
 
 test('a limit of one attempt is assumed, unless the log states it', () => {

@@ -34,7 +34,7 @@ test.each([
   ['a quoted CSV', toCsv(['job_id', 'started_at', 'finished_at', 'status'], '"'), 4],
   ['JSON Lines', toJsonLines(ROWS), 3],
 ])('reads %s, wherever its last line is cut', (_, text, line) => {
-  expect(parse(text).logReport).toMatchObject({ jobCount: 3, caveats: [] });
+  expect(parse(text).logReport).toMatchObject({ jobCount: 3, caveats: [{ kind: 'unknownRetries' }] });
   for (let end = text.lastIndexOf('\n') + 3; end < text.length; end++) {
     const result = readLog(text.slice(0, end));
     const report = result.ok ? result.logReport : result.problem;
@@ -57,5 +57,5 @@ test('reads a CSV whose first column is PK, which is how a ZIP file begins', () 
 
 test('names the rows that it can’t read', () => {
   const text = toJsonLines(ROWS).replace('\n', '\nThe worker restarts\n');
-  expect(parse(text).logReport.caveats).toEqual([{ kind: 'unreadRows', count: 1, firstLine: 2 }]);
+  expect(parse(text).logReport.caveats).toContainEqual({ kind: 'unreadRows', count: 1, firstLine: 2 });
 });

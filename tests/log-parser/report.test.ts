@@ -5,7 +5,7 @@ import { type ImportedLog, importLog } from '../../src/log-parser/importLog.ts';
 import { describeScope, needsReport } from '../../src/log-parser/replayScope.ts';
 import { describeLogReport } from '../../src/log-parser/report/describeReport.ts';
 import { PAGE_IDS } from '../../src/log-parser/report/knownErrors.ts';
-import { countGivenUp, type LogReport } from '../../src/log-parser/report/logReport.ts';
+import type { LogReport } from '../../src/log-parser/report/logReport.ts';
 import { groupByTemplate } from '../../src/log-parser/values/messageTemplates.ts';
 import { failureNames } from '../../src/worlds/registry/failureNames.prepared.ts';
 
@@ -52,10 +52,10 @@ describe('fates', () => {
     expect(listFates(report)).toEqual({ done: 1, kept: 1, discarded: 1, waitingForRetry: 1, failed: 1 });
   });
 
-  test('a job has failed if no retry is announced, but isn’t given up while one may be due', () => {
+  test('a job has failed if no retry is announced, and the report says that the log leaves that open', () => {
     const report = table(['a', 0, 1, 'failed', 'boom'], ['a', 30, 31, 'completed'], ['b', 32, 33, 'failed', 'boom']);
     expect(listFates(report)).toEqual({ doneAfterRetry: 1, failed: 1 });
-    expect([report.caveats, countGivenUp(report)]).toEqual([[{ kind: 'likelyRetries', count: 1 }], 0]);
+    expect(report.caveats).toEqual([{ kind: 'unknownRetries', count: 1 }]);
   });
 
   test('an error that mentions a dead-letter queue doesn’t put its job there', () => {
@@ -133,13 +133,25 @@ describe('fates', () => {
     expect(report.errors).toMatchObject([{ companions: [] }, { pageId: PAGE_IDS.unknownJobType }]);
   });
 
-  test('Azure keeps the job that failed just before its notice of a poison message', () => {
-    const report = read(
-      `${iso(0)} [Information] Executing 'Functions.Sync' (Reason='New queue message detected on 'q'.', Id=${uuid(1)})`,
-      `${iso(1)} [Error] Executed 'Functions.Sync' (Failed, Id=${uuid(1)}, Duration=1000ms)`,
-      `${iso(1.1)} [Warning] Message has reached MaxDequeueCount of 5. Moving message to queue 'q-poison'.`,
-    );
-    expect(listFates(report)).toEqual({ kept: 1 });
+  describe('Azure’s notice of a poison message', () => {
+    const fail = (second: number, job: number, count?: number) => [
+      `${iso(second)} [Information] Executing 'Functions.Sync' (Reason='New queue message detected on 'q'.', Id=${uuid(job)})`,
+      ...(count ? [`${iso(second)} [Information] Trigger Details: MessageId: m${job}, DequeueCount: ${count}`] : []),
+      `${iso(second + 0.5)} [Error] Executed 'Functions.Sync${job}' (Failed, Id=${uuid(job)}, Duration=500ms)`,
+    ];
+    const notice = `${iso(2)} [Warning] Message has reached MaxDequeueCount of 5. Moving message to queue 'q-poison'.`;
+
+    test('is about the message that has reached that count, and not the latest failure', () => {
+      const report = read(...fail(0, 1, 5), ...fail(1, 2, 2), notice);
+      expect(listFates(report)).toEqual({ kept: 1, failed: 1 });
+      expect(report.errors.find(({ fates }) => fates.kept > 0)?.firstLine).toBe(3);
+    });
+
+    test('is an error without a job if the log has no counts', () => {
+      const report = read(...fail(1, 1), notice);
+      expect(listFates(report)).toEqual({ failed: 1 });
+      expect(report.errors).toContainEqual(expect.objectContaining({ kind: 'line', jobCount: 0, firstLine: 3 }));
+    });
   });
 
   test('a payload with another kind of id than the log’s lines is no further job', () => {
@@ -196,14 +208,17 @@ describe('errors', () => {
     expect(errors.map(({ message }) => message)).toEqual(['ArgumentError: no width', 'Could not connect to the cache']);
   });
 
-  test('an error that is printed below a failure’s line is that failure’s message', () => {
+  test('the report of a crash, which has no time, isn’t the message of the failure above it', () => {
     const { errors } = read(
       '[2026-11-03 09:00:00][1] Processing: App\\Jobs\\Sync',
       '[2026-11-03 09:00:05][1] Failed:     App\\Jobs\\Sync',
       '   UnexpectedValueException ',
       '  The file is locked',
     );
-    expect(errors).toMatchObject([{ kind: 'failure', message: 'UnexpectedValueException: The file is locked' }]);
+    expect(errors).toMatchObject([
+      { kind: 'failure', message: null },
+      { kind: 'line', message: 'UnexpectedValueException: The file is locked', jobCount: 0, period: null },
+    ]);
   });
 
   test('Microsoft’s console format has the message and the exception on further lines', () => {
@@ -242,14 +257,165 @@ describe('errors', () => {
   });
 
   test('each page that the report links to exists', () => {
-    const simulated = Object.values(failureNames['work-queue']!).map(({ pageId }) => pageId);
+    const simulated = Object.values(failureNames).flatMap((names) => Object.values(names).map(({ pageId }) => pageId));
     expect([...simulated, ...Object.keys(unsimulatedFailures)]).toEqual(
       expect.arrayContaining(Object.values(PAGE_IDS)),
     );
   });
 });
 
+describe('a line’s job', () => {
+  const listLineJobs = ({ errors }: LogReport) =>
+    errors.filter(({ kind }) => kind === 'line').map(({ classes }) => classes);
+
+  test('isn’t the only job that was running, if another thread logged the line', () => {
+    const [start, end] = sidekiqRun(0, 1, 'done');
+    expect(listLineJobs(read(start!, sidekiq(1, 'ERROR: disk is full', 'z9'), end!))).toEqual([[]]);
+  });
+
+  test('isn’t the job that its thread has just ended', () => {
+    expect(listLineJobs(read(...sidekiqRun(0, 1, 'done'), sidekiq(3, 'ERROR: disk is full')))).toEqual([[]]);
+  });
+
+  test('isn’t a task that was received after it', () => {
+    expect(listLineJobs(read(celery(0, 'ERROR', 'disk is full'), ...succeeded(0.5, 1)))).toEqual([[]]);
+  });
+
+  test('isn’t a failure on another thread', () => {
+    const { errors } = read(...sidekiqRun(0, 1, 'fail'), sidekiq(3, 'WARN: IOError: cache is cold', 'z9'));
+    expect(errors).toMatchObject([{ message: null }, { message: 'IOError: cache is cold', jobCount: 0 }]);
+  });
+
+  test('is the one job of a worker that runs one at a time', () => {
+    const lines = [
+      `09:00:00 default: app.sync(1) (${uuid(1)})`,
+      'OSError: no cache',
+      `09:00:05 default: Job OK (${uuid(1)})`,
+    ];
+    expect(listLineJobs(read(...lines))).toEqual([['app.sync']]);
+  });
+
+  test('is left open if several tasks may have died with their process', () => {
+    const lost = "Task handler raised error: WorkerLostError('Worker exited prematurely: signal 9 (SIGKILL).')";
+    const report = read(...succeeded(0, 1), received(5, 2), received(6, 3), celery(9, 'ERROR', lost, 'MainProcess'));
+    expect([listFates(report), listLineJobs(report)]).toEqual([{ done: 1, noEnd: 2 }, [[]]]);
+  });
+});
+
 test.each([
+  ['Imported 40 rows, 0 failed', false],
+  ['rows failed: 2', false],
+  ["['error: none']", false],
+  ['error rate 0.01', false],
+  ['Request to the bank failed: timeout', true],
+  ['Got ConnectionError(refused)', true],
+])('the warning “%s” is an error: %s', (text, isError) => {
+  expect(read(...succeeded(0, 1), celery(5, 'WARNING', text)).errors).toHaveLength(Number(isError));
+});
+
+test.each([
+  ["{'error': 'no index'}", true],
+  ['{"status": "failed"}', true],
+  ["{'count': 3, 'errors': ['row 7']}", true],
+  ["{'ok': False}", true],
+  ["'Error: no index'", true],
+  ["ValueError('no index')", true],
+  ["{'error': None}", false],
+  ["{'errors': [], 'error': ''}", false],
+  ["{'errors': 0}", false],
+  ["'no error'", false],
+])('the result %s is an error: %s', (result, isError) => {
+  const report = read(...succeeded(0, 1).map((line) => line.replace(/None$/, result)));
+  expect([listFates(report), report.errors.map(({ message }) => message)]).toEqual([
+    { done: 1 },
+    isError ? [result] : [],
+  ]);
+});
+
+test('ActiveJob’s retry is the same job, although Sidekiq gives it a new id', () => {
+  const run = (second: number, job: number, ...notices: string[]) => {
+    const [start, end] = sidekiqRun(second, job, 'done');
+    const texts = [`Performing SyncJob (Job ID: ${uuid(1)}) from Sidekiq(default)`, ...notices];
+    return [start!, ...texts.map((text) => sidekiq(second, `class=SyncJob jid=${jid(job)} INFO: ${text}`)), end!];
+  };
+  const retry = 'Retrying SyncJob in 3 seconds, due to a Net::ReadTimeout.';
+  const report = read(...run(0, 1, retry), ...sidekiqRun(4, 3, 'done'), ...run(9, 2));
+  expect([report.format, listFates(report)]).toEqual(['Sidekiq', { done: 1, doneAfterRetry: 1 }]);
+  const discard = 'Discarded SyncJob due to a ActiveJob::DeserializationError.';
+  expect(listFates(read(...run(0, 1, discard), ...sidekiqRun(4, 3, 'done')))).toEqual({ done: 1, discarded: 1 });
+});
+
+test('a job that fails with an error during a shutdown wasn’t interrupted', () => {
+  const [start, end] = sidekiqRun(0, 1, 'fail');
+  const quiet = sidekiq(1, 'INFO: Terminating quiet threads for default capsule', 'm1');
+  const report = read(start!, quiet, end!, sidekiq(3, 'WARN: ArgumentError: no width'));
+  expect([listFates(report), report.findings]).toEqual([{ failed: 1 }, []]);
+});
+
+test('a row that never appears isn’t blamed on a transaction', () => {
+  const error = 'DoesNotExist: Order matching query does not exist';
+  expect(table(['a', 0, 1, 'failed', error], ['a', 9, 10, 'failed', error]).errors[0]!.pageId).toBe(null);
+});
+
+test('without ids, parallel jobs end in the order of their starts', () => {
+  const line = (second: number, status: string) =>
+    `  ${iso(second).slice(0, 19).replace('T', ' ')} App\\Sync .. ${status}`;
+  const { classes } = read(line(0, 'RUNNING'), line(4, 'RUNNING'), line(10, '10dt DONE'), line(14, '10dt DONE'));
+  expect(classes).toMatchObject([{ typicalMs: 10_000, longestMs: 10_000 }]);
+});
+
+test('an application’s dates don’t stretch a log whose worker writes none', () => {
+  const report = read(
+    `09:00:00 default: app.sync(1) (${uuid(1)})`,
+    '2026-11-03 09:00:01 INFO working',
+    `09:00:05 default: Job OK (${uuid(1)})`,
+  );
+  expect(report.period).toEqual({ from: '09:00:00', to: '09:00:05' });
+});
+
+test('two excerpts, the later one first, aren’t read backwards', () => {
+  const run = (second: number, job: number) => [
+    sidekiq(second, `class=SyncJob jid=${jid(job)} INFO: start`),
+    sidekiq(second, `class=SyncJob jid=${jid(job)} elapsed=0.0 INFO: done`),
+  ];
+  const report = read(...run(500, 1), ...run(0, 2));
+  expect([listFates(report), report.findings]).toEqual([{ done: 2 }, []]);
+});
+
+test('Lambda’s own duration counts, although the error came sooner after the start', () => {
+  const { classes } = read(
+    `${iso(0)} START RequestId: ${uuid(1)} Version: $LATEST`,
+    `${iso(0.02)} [ERROR] KeyError: 's3'`,
+    `${iso(0.04)} END RequestId: ${uuid(1)}`,
+    `${iso(0.04)} REPORT RequestId: ${uuid(1)} Duration: 10866.62 ms Billed Duration: 10867 ms`,
+  );
+  expect(classes).toMatchObject([{ longestMs: 10_867 }]);
+});
+
+test('jobs without a class aren’t said to never succeed, if others have one', () => {
+  const rows = ['a,,failed', 'b,,failed', 'c,Mail,done'].map((row, job) => `${row},${iso(job)},${iso(job + 1)}`);
+  expect(read('job_id,class,status,started_at,finished_at', ...rows).errors).toMatchObject([{ remark: null }]);
+});
+
+test('a job that RQ moves to its registry has failed, like one whose move isn’t logged', () => {
+  const report = read(`09:00:00 default: app.sync(1) (${uuid(1)})`, '09:00:02 Moving job to FailedJobRegistry');
+  expect(listFates(report)).toEqual({ failed: 1 });
+});
+
+test('a log that can’t be replayed still has its report', () => {
+  const rows = Array.from({ length: 120 }, (_, job) => [`j${job}`, 0, 9, 'completed'] as const);
+  expect(listFates(table(...rows))).toEqual({ done: 120 });
+});
+
+test.each([
+  [
+    ['ERROR pid 512 no chunks', 'ERROR pid 512 no chunks', 'ERROR pid 548 no chunks', 'ERROR pid 548 no chunks'],
+    ['ERROR pid * no chunks'],
+  ],
+  [
+    ['tasks 5100 no chunks', 'tasks 5100 no chunks', 'tasks 5137 no chunks', 'tasks 5137 no chunks'],
+    ['tasks * no chunks'],
+  ],
   [['no order 17', 'no order 18'], ['no order *']],
   [
     ['status_code=503', 'status_code=404'],

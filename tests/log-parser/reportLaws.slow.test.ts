@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { importLog } from '../../src/log-parser/importLog.ts';
 import { FATES, type JobCounts, type LogReport } from '../../src/log-parser/report/logReport.ts';
+import { expectReplayMatchesReport } from '../support/logReplay.ts';
 import { COLLECTORS } from './writers/collectors.ts';
 import { canTellRunning, canTellWorkers, histories, NOISE, writeLog } from './writers/histories.ts';
 import { WRITERS } from './writers/index.ts';
@@ -9,9 +10,11 @@ import { toIso, type WrittenAttempt } from './writers/types.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
+/** Also checks that the replay agrees with the report. */
 function readReport(text: string): LogReport {
   const result = importLog(text);
   if (!result.ok) throw new Error(result.problem.sentence);
+  expectReplayMatchesReport(result);
   return result.report;
 }
 

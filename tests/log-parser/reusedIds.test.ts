@@ -30,7 +30,10 @@ test.each<[string, string, Row, Row, string[]]>([
   expect(readOutcomes(['job,enqueued_at,started,ended,attempt,status', ...rows].join('\n'))).toEqual(expected);
 });
 
-test.each(WRITERS.filter(({ lacksTimes }) => !lacksTimes))('$name: an id that is reused hours later', (writer) => {
+/** Laravel's text says “DONE” for a job that releases itself, so the same id after it is the same job. */
+const REUSING_WRITERS = WRITERS.filter(({ name, lacksTimes }) => !lacksTimes && name !== 'Laravel 12 with -v');
+
+test.each(REUSING_WRITERS)('$name: an id that is reused hours later', (writer) => {
   const lines = [0, HOURS_6 * 1_000].flatMap((offsetMs, index) => {
     const arrivedMs = Date.UTC(2026, 2, 9, 10) + offsetMs;
     return writer.write({

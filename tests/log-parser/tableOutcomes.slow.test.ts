@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { describeReport } from '../../src/log-parser/formats/importReport.ts';
-import { summarizeLog } from '../../src/log-parser/replay/summary.ts';
 import { at, listJobs, parse, toJsonLines } from './parsedLog.ts';
 
 const end = (job: number, fields: object) => ({
@@ -59,15 +58,16 @@ test('a time of failure is an end', () => {
   expect(listJobs(parse(csv))).toEqual(['a: done', 'b: failed']);
 });
 
-test('a cancelled job has no attempt, and a deferred one arrives when it is due', () => {
+test('a cancelled job isn’t replayed, and a deferred one arrives when it is due', () => {
   const result = parse(`id,state,retry_count,created_on,start_after,started_on,completed_on
 now,completed,0,${at(0)},${at(0)},${at(10)},${at(500)}
 cancelled,cancelled,0,${at(100)},${at(100)},,${at(900)}
 retried,completed,1,${at(200)},${at(3_000)},${at(3_010)},${at(3_500)}
 deferred,completed,0,${at(300)},${at(5_000)},${at(5_010)},${at(5_500)}
 tomorrow,created,0,${at(400)},${at(86_400_000)},,`);
-  expect(listJobs(result)).toEqual(['now: done', 'cancelled: ', 'retried: done', 'deferred: done']);
-  expect(result.log.jobs.map(({ arrivedMs }) => arrivedMs)).toEqual([0, 100, 200, 5_000]);
+  expect(listJobs(result)).toEqual(['now: done', 'retried: done', 'deferred: done']);
+  expect(result.logReport.fates.discarded).toBe(1);
+  expect(result.log.jobs.map(({ arrivedMs }) => arrivedMs)).toEqual([0, 200, 5_000]);
   expect(describeReport(result.report)).toEqual([
     'We read the file as a table, and used 4 of 5 rows.',
     'We left out 1 row that is not due before the file ends (line 6).',
@@ -77,7 +77,7 @@ tomorrow,created,0,${at(400)},${at(86_400_000)},,`);
 test('accounts for every row, and claims no success while a failure is unused', () => {
   const start = { time: at(0), jobId: 'a', event: 'started' };
   const rows = [start, { time: at(100), jobId: 'a', event: 'done' }, start, { time: at(200), event: 'failed' }];
-  const { log, report } = parse(`${toJsonLines(rows)}\nlistening on port 80`);
+  const { logReport, report } = parse(`${toJsonLines(rows)}\nlistening on port 80`);
   expect(describeReport(report)).toEqual([
     'We read the file as a table, and used 2 of 5 rows.',
     'We left out 1 row that is not JSON (line 5).',
@@ -85,6 +85,5 @@ test('accounts for every row, and claims no success while a failure is unused', 
     'We left out 1 row that repeats an earlier one (line 3).',
     '1 unused row looks like a failure (line 4).',
   ]);
-  expect(summarizeLog(log)).toContain('All were done.');
-  expect(summarizeLog(log, report)).not.toContain('All were done.');
+  expect(logReport.caveats).toEqual([{ kind: 'unreadFailures', count: 1 }]);
 });

@@ -61,7 +61,7 @@ describe('Celery', () => {
     ['Task a.b[job-2-of-2] raised expected: KeyError(1)', 'failed KeyError(1)'],
     ['Task a.b[job-2-of-2] retry: Retry in 6s: KeyError(1)', 'failed KeyError(1)'],
     ['Terminating job-2-of-2 (Signals.SIGTERM)', 'failed Terminated (Signals.SIGTERM)'],
-    ['Task a.b[job-2-of-2] ignored', 'done'],
+    ['Task a.b[job-2-of-2] ignored', 'failed The task raised Ignore'],
   ])('reads “%s”', (message, outcome) => {
     const lines = [...CELERY_JOB, celery(3, 'Task a.b[job-2-of-2] received'), celery(5, message)];
     expect(describeAttempts(lines)[1]).toBe(`job-2-of-2 3000+2000 ${outcome}`);
@@ -224,20 +224,17 @@ describe('the whole file', () => {
     expect(describeAttempts(variant)).toEqual(['j1 0+2000 done', 'j2 3000+2000 failed E()']);
   });
 
-  test('accounts for every line, and tells unused failures from the stack traces of used ones', () => {
-    const { report } = read([...lines, ...TRACEBACK, celery(6, 'ready'), celery(7, 'Upload failed'), lines[0]!]);
+  test('accounts for every line, and counts those of an error as used', () => {
+    const { report } = read([...lines, ...TRACEBACK, celery(6, 'ready'), celery(7, 'Failed to upload'), lines[0]!]);
     expect(report).toEqual({
       format: 'Celery',
       unit: 'line',
       total: 10,
-      used: 4,
+      used: 8,
       skipped: [
-        { reason: 'are stack traces of failures that we count', count: 3, firstLine: 5 },
         { reason: 'are not about a job', count: 1, firstLine: 8 },
-        { reason: 'look like failures outside any attempt that we know', count: 1, firstLine: 9 },
         { reason: 'repeat another line', count: 1, firstLine: 10 },
       ],
-      unusedFailures: { count: 1, firstLine: 9 },
     });
   });
 
@@ -248,8 +245,8 @@ describe('the whole file', () => {
     '{"level":50,"msg":"no worker is left"}',
     '{"LogLevel":"Error","Message":"no worker is left"}',
     '{"source":"oban","event":"job:exception","id":1} pid=<0.1.0>',
-  ])('reports the unused failure %s', (line) => {
-    expect(read([...CELERY_JOB, line]).report.unusedFailures).toEqual({ count: 1, firstLine: 3 });
+  ])('reports the error %s', (line) => {
+    expect(read([...CELERY_JOB, line]).logReport.errors).toMatchObject([{ count: 1, firstLine: 3 }]);
   });
 
   test('unwraps logfmt, with its escapes and fields', () => {

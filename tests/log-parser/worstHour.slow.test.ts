@@ -18,6 +18,7 @@ function createDayLog(rushMinutes: number) {
     jobs.push({
       name: String(jobs.length),
       arrivedMs: atMs,
+      fate: 'done' as const,
       attempts: [{ worker: worker + 1, startMs, workMs: 30_000, end: 'done' as const }],
     });
   }
@@ -81,7 +82,10 @@ test.each([
 test('plays a failure that is the last thing in the log', () => {
   const log = createDayLog(10);
   const attempts = [{ worker: 1, startMs: log.lengthMs, workMs: 0, end: 'failed' as const }];
-  const hour = findExcerpt({ ...log, jobs: [...log.jobs, { name: 'last', arrivedMs: log.lengthMs, attempts }] })!.log;
+  const hour = findExcerpt({
+    ...log,
+    jobs: [...log.jobs, { name: 'last', arrivedMs: log.lengthMs, fate: 'failed', attempts }],
+  })!.log;
   expect(countFailedAttempts(hour)).toBe(1);
   expect(checkScenario(createScenarioFromLog(hour, inferSettings(hour)) as never, catalogue)).toMatchObject({
     ok: true,
@@ -104,6 +108,7 @@ describe('an excerpt that begins at minute 600', () => {
   const createJob = (name: string, arrivedMs: number, waitMs: number, workMs: number) => ({
     name,
     arrivedMs,
+    fate: 'done' as const,
     attempts: [{ worker: 1, startMs: arrivedMs + waitMs, workMs, end: 'done' as const }],
   });
   const jobs = [

@@ -1,7 +1,8 @@
 import { expect } from 'vitest';
-import { startRun } from '../../src/analysis/run.ts';
+import { runScenario, startRun } from '../../src/analysis/run.ts';
 import {
   createScenarioFromLog,
+  type ImportedLog,
   inferSettings,
   type LogScenarioOptions,
   type QueueLog,
@@ -46,4 +47,20 @@ export function expectReplayMatchesLog(log: QueueLog, options: LogScenarioOption
     }),
   );
   expect(collectAttempts(checked.value)).toEqual(recorded.sort(byStart));
+}
+
+/** Asserts that a log's replay ends with the report's fates, except for the jobs that it says it leaves out. */
+export function expectReplayMatchesReport({ report, played, settings }: ImportedLog): void {
+  const checked = checkScenario(createScenarioFromLog(played, settings) as never, catalogue);
+  if (!checked.ok) throw new Error(checked.problem.sentence);
+  const { measures } = runScenario(checked.value, getWorld('work-queue')!);
+  const { done, doneAfterRetry, waitingForRetry, failed, kept, discarded, noEnd } = report.fates;
+  const keptInReplay = played.jobs.filter(({ fate }) => fate === 'kept').length;
+  const leftOut = report.jobCount - played.jobs.length;
+  expect(measures).toMatchObject({
+    completions: done + doneAfterRetry,
+    deadLetters: keptInReplay,
+    lost: failed + discarded + kept - keptInReplay - leftOut,
+    open: waitingForRetry + noEnd,
+  });
 }

@@ -219,7 +219,7 @@ const readings: Vocabulary['readings'] = [
     findMatchingEntries('itemDeleted', context).some(({ data }) => data.why === 'givenUp'),
   ),
   templateVerifier(
-    'The log has no further attempt, so the replay counts the job as lost[.] Your queue may still have it',
+    'The log has no further attempt, and doesn’t say that your queue kept the job[.] It may still have it',
     (context) =>
       hadSetting('asRecorded', Boolean, context) &&
       findMatchingEntries('itemDeleted', context).some(({ data }) => data.why === 'givenUp'),

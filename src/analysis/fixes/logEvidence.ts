@@ -10,7 +10,7 @@ import { type Baseline, getGain, isHelpful, MIN_CHANGE, type Trial } from './tri
 /* A log gets a fix only for what it measures: retries that helped, a backlog, or overlapping runs. */
 
 const MEASURED_FAILURE_IDS: readonly string[] = [
-  ...['retry-storm', 'backoff-too-short', 'backoff-too-long', 'too-few-attempts'],
+  ...['retry-storm', 'backoff-too-short', 'too-few-attempts'],
   ...['burst', 'backlog', 'queueing', 'no-spare-workers'],
   'visibility-too-short',
 ];

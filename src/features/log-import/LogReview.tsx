@@ -15,7 +15,6 @@ import {
   type ImportResult,
   type QueuePolicy,
 } from '../../log-parser/index.ts';
-import { countFailedJobs } from '../../log-parser/replay/summary.ts';
 import { describeScope, getReplayLabel } from '../../log-parser/replayScope.ts';
 import type { Catalogue } from '../../simulation/scenarios/catalogue.ts';
 import { checkScenario } from '../../simulation/scenarios/schema.ts';
@@ -59,7 +58,7 @@ export function LogReview({ logFile: given, firstResult, notice, onClose }: LogR
   );
   const imported = result?.ok ? result : undefined;
   const log = imported?.played;
-  const hasDeadLetters = corrections.hasDeadLetters ?? log?.hasDeadSet ?? false;
+  const hasDeadLetters = corrections.hasDeadLetters ?? false;
   const checked = useScenario(isReading ? undefined : imported, edits, given.name, keepNames, hasDeadLetters);
   const scenario = checked?.ok ? checked.value : undefined;
   const fit = useFit(imported, scenario);
@@ -139,10 +138,10 @@ export function LogReview({ logFile: given, firstResult, notice, onClose }: LogR
         <div>
           {imported && (
             <Fold title="Options">
-              {countFailedJobs(imported.played) > 0 && (
+              {imported.played.jobs.some(({ fate }) => fate === 'failed') && (
                 <Switch
                   label="Jobs that fail for good are kept somewhere"
-                  description={describeDeadLetters(imported.report.fates.kept)}
+                  description="Your log doesn’t say where its failed jobs go. If your queue keeps them, the replay shows them as dead letters."
                   checked={hasDeadLetters}
                   onChange={(next) => correct({ hasDeadLetters: next })}
                 />
@@ -201,12 +200,6 @@ function ResetButton({ corrections, onChange }: ResetButtonProps) {
       {isCorrected ? 'Reset my corrections' : 'Bring back my corrections'}
     </Button>
   );
-}
-
-function describeDeadLetters(keptCount: number): string {
-  const evidence =
-    keptCount > 0 ? `Your log shows this for ${formatCounted(keptCount, 'job')}.` : 'Your log doesn’t show this.';
-  return `If they go to a dead-letter queue or a list of failed jobs, the replay doesn’t count them as lost. ${evidence}`;
 }
 
 type FoldProps = {

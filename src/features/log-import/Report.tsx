@@ -5,6 +5,7 @@ import { formatCount } from '../../format/format.ts';
 import { QUOTING_FIELDS } from '../../log-parser/jobs/findings/finding.ts';
 import { describeLogReport, type ErrorText, type ReportText } from '../../log-parser/report/describeReport.ts';
 import type { LogReport } from '../../log-parser/report/logReport.ts';
+import { shortenError } from '../../log-parser/values/errorMessages.ts';
 import { Button } from '../../ui/index.ts';
 import { formatList } from '../../utils/text.ts';
 import styles from './Report.module.css';
@@ -18,7 +19,9 @@ function collectQuotes({ classes, errors, findings }: LogReport) {
   const inFindings = findings.flatMap((finding) => QUOTING_FIELDS.map((field) => Reflect.get(finding, field)));
   return {
     names: sort([...classes.map(({ name }) => name), ...inFindings]),
-    messages: sort(errors.map(({ message }) => message)),
+    messages: sort(
+      errors.flatMap(({ message, example }) => [message, shortenError(example?.message ?? message ?? '')]),
+    ),
   };
 }
 
@@ -138,11 +141,16 @@ function ErrorTable({ errors, names, messages }: ErrorTableProps) {
         </tr>
       </thead>
       <tbody>
-        {errors.map(({ count, message, companions, classes, place, sentences, pageId }, row) => (
+        {errors.map(({ count, message, example, companions, classes, place, sentences, pageId }, row) => (
           <tr key={row}>
             <td>{formatCount(count)}×</td>
             <th scope="row">
               <p>{messages.has(message) ? <code translate="no">{message}</code> : markQuotes(message, names)}</p>
+              {example && (
+                <p className={styles.muted}>
+                  including <code translate="no">{example}</code>
+                </p>
+              )}
               {companions.map((companion) => (
                 <p key={companion} className={styles.muted}>
                   with <code translate="no">{companion}</code>

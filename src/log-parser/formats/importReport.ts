@@ -1,5 +1,4 @@
 import { formatCount, formatCounted } from '../../format/format.ts';
-import { sumBy } from '../../utils/math.ts';
 
 /** Lines or rows that were left out for one reason. */
 type SkippedLines = {
@@ -17,18 +16,9 @@ export type ImportReport = {
   readonly total: number;
   readonly used: number;
   readonly skipped: readonly SkippedLines[];
-  /** The skipped ones that look like a job's failure. While there are any, nothing may claim that all jobs were done. */
+  /** The skipped rows or spans that look like a job's failure. A text log's errors are all in the report. */
   readonly unusedFailures: { readonly count: number; readonly firstLine: number } | undefined;
 };
-
-export const UNMATCHED_FAILURE = 'look like failures outside any attempt that we know';
-export const UNENDED_FAILURE = 'look like failures of an attempt that hadn’t ended';
-
-/** The reasons that already tell the reader about possible failures, each with its singular. */
-const FAILURE_REASONS = new Map([
-  [UNMATCHED_FAILURE, 'looks like a failure outside any attempt that we know'],
-  [UNENDED_FAILURE, 'looks like a failure of an attempt that hadn’t ended'],
-]);
 
 /** Sentences that account for every line, row or span of the file. */
 export function describeReport({
@@ -51,8 +41,6 @@ export function describeReport({
     ),
   ];
   if (unusedFailures === undefined) return sentences;
-  const reportedFailures = skipped.filter(({ reason }) => FAILURE_REASONS.has(reason));
-  if (sumBy(reportedFailures, ({ count }) => count) === unusedFailures.count) return sentences;
   const failures = formatCounted(
     unusedFailures.count,
     `unused ${unit} looks like a failure`,
@@ -74,5 +62,4 @@ const IRREGULAR_VERBS = new Map([
 
 /** Conjugates the verb that a reason begins with. */
 const toSingular = (reason: string): string =>
-  FAILURE_REASONS.get(reason) ??
   reason.replace(/^\S+/, (verb) => IRREGULAR_VERBS.get(verb) ?? (/(?:ch|sh|s)$/.test(verb) ? `${verb}es` : `${verb}s`));

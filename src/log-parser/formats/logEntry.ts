@@ -9,8 +9,8 @@ export type LogEntry = {
   readonly line: number;
   lastLine: number;
   readonly atMs: number | undefined;
-  /** The process or thread, if the line names one. */
-  readonly thread: string | undefined;
+  /** How many times its first line has: a collector's, and the program's own. */
+  readonly timeCount: number;
   readonly level: Level | undefined;
   headline: string;
   /** The exception that its traceback ends with. */
@@ -21,6 +21,12 @@ export type LogEntry = {
   /** The system's parser knows one of its lines, and may know the job. */
   isKnown: boolean;
   jobId?: string | undefined;
+  /** The job whose start and end enclose it on its thread. */
+  enclosingJobId?: string;
+  /** It is the value that a job returned. */
+  isResult?: boolean;
+  /** Its last line ended in the middle of the message. */
+  isUnfinished?: boolean;
   /** `open`: the exception's line is still to come. */
   traceback?: 'open' | 'closed' | 'chained';
 };

@@ -21,6 +21,8 @@ export const getRoundedSpan = (from: number, to: number): LoggedSpan | undefined
  */
 export type ParsedAttempt = {
   readonly job: string;
+  /** The id in its own lines, if its retry has another than `job`. */
+  readonly loggedId?: string | undefined;
   /** The job's class or function. */
   readonly jobType?: string | undefined;
   readonly arrivedMs?: number | undefined;
@@ -30,6 +32,8 @@ export type ParsedAttempt = {
   readonly endedMs?: number | undefined;
   /** A lower bound for the start, if the file doesn't give it. */
   readonly notBeforeMs?: number | undefined;
+  /** The duration that a line after its end states. It may include more than its times do, such as a cold start. */
+  readonly totalMs?: number | undefined;
   /** Its duration is exact, but the file's times are in whole seconds. */
   readonly isRounded?: boolean | undefined;
   readonly span?: LoggedSpan | undefined;
@@ -37,6 +41,8 @@ export type ParsedAttempt = {
   readonly startSlackMs?: number | undefined;
   /** A shutdown interrupted it, and put its job back in the queue. */
   readonly isRequeued?: boolean | undefined;
+  /** Its retry continues where it stopped. */
+  readonly isResumable?: boolean | undefined;
   /** How long that shutdown waited for it. */
   readonly graceMs?: number | undefined;
   /** The file has no end for it, so its failure is inferred. */
@@ -85,6 +91,8 @@ export type ParsedAttempts = {
   readonly omissions?: readonly Omission[];
   /** What the lines show besides the attempts. */
   readonly findings?: readonly LogFinding[];
+  /** Some starts and ends have no id, so their order pairs them. */
+  readonly isPairedByOrder?: boolean;
   /** Only a text log has them. */
   readonly errorLines?: ErrorLines;
 };

@@ -16,8 +16,8 @@ type Relation = 'sameJob' | 'newJob' | 'unclear';
 
 /** Common visibility timeouts and locks expire within this time. */
 const REDELIVERY_WINDOW_MS = 900_000;
-/** A UUID, or a random hexadecimal id such as Sidekiq's. */
-const RANDOM_ID = /[\da-f]{8}-[\da-f]{4}-|[\da-f]{16}/i;
+/** A UUID, a random hexadecimal id such as Sidekiq's, or the 32 random characters of Laravel's Redis queue. */
+const RANDOM_ID = /[\da-f]{8}-[\da-f]{4}-|[\da-f]{16}|^[\da-z]{32}$/i;
 const COUNTER_ID = /^\D*\d{1,15}$/;
 
 const getTime = ({ startedMs, arrivedMs }: ParsedAttempt): number => startedMs ?? arrivedMs ?? Number.POSITIVE_INFINITY;

@@ -11,13 +11,11 @@ import { describeOutageEvidence } from './history/burstEvidence.ts';
 import type { QueueLog } from './history/log.ts';
 import type { FailureBurst } from './history/outages.ts';
 import { getFirstWaits, getZeroWaitShare } from './settings/firstWaits.ts';
-import { summarizeLog } from './summary.ts';
 import { countFailedAttempts, type Excerpt, MAX_JOBS } from './worstHour.ts';
 
 /** What the user is told about a log, alike on the page and in the terminal. It may quote the file. */
 export type LogOverview = {
   /** Of the whole log, even if only a part plays. */
-  readonly summary: string;
   readonly errorGroups: readonly ErrorGroup[];
   readonly findings: readonly LogFinding[];
   /** When the log begins and ends, if it has clock times. */
@@ -30,7 +28,6 @@ export type LogOverview = {
   readonly notes: readonly string[];
   /** How many lines were used, and why the others weren't. */
   readonly lines: readonly string[];
-  readonly hasUnusedFailures: boolean;
 };
 
 /** "from … to …", in clock time if the log has it. A date or zone that both ends share is given once. */
@@ -82,7 +79,6 @@ export function createOverview({ log, report, warnings }: ParsedLog, excerpt: Ex
   const zeroMs = excerpt?.fromMs ?? 0;
   const bursts = (log.bursts ?? []).filter(({ fromMs, toMs }) => toMs > zeroMs && fromMs <= zeroMs + played.lengthMs);
   return {
-    summary: summarizeLog(log, report),
     errorGroups: log.errorGroups ?? [],
     findings: played.findings ?? [],
     period: log.clock && `The log runs ${formatPeriod(log, 0, log.lengthMs)}.`,
@@ -90,6 +86,5 @@ export function createOverview({ log, report, warnings }: ParsedLog, excerpt: Ex
     workersCaveat: lacksArrivalTimes(played) ? NO_ARRIVAL_TIMES : undefined,
     notes: [...bursts.map((burst) => describeBurst(log, burst)), ...describeAssumptions(log, played), ...warnings],
     lines: describeReport(report),
-    hasUnusedFailures: report.unusedFailures !== undefined,
   };
 }

@@ -4,16 +4,16 @@ import type { Scenario, ScenarioEntry } from '../../simulation/scenarios/types.t
 import { clamp, maxOf } from '../../utils/math.ts';
 import { median } from '../collections/median.ts';
 import { encodeRecord } from './encodeRecord.ts';
+import { hasKeptJobs } from './history/failedJobs.ts';
 import type { LostWorker, QueueLog, RecordedJob } from './history/log.ts';
 import type { LoggedOutage } from './history/outages.ts';
 import { ANONYMOUS_TITLE, toShareableScenario } from './shareableScenario.ts';
-import { isUnderWay } from './summary.ts';
 
 export type LogScenarioOptions = {
   readonly title?: string;
   /** Include the title, and the file's own texts. See `toShareableScenario`. */
   readonly keepNames?: boolean;
-  /** Whether abandoned jobs are kept. By default, only if the log says so. */
+  /** The user says that the queue keeps its failed jobs, although the log doesn't. */
   readonly hasDeadLetters?: boolean;
 };
 
@@ -65,7 +65,7 @@ const RETRY_SLACK = 1.5;
 function chooseEndMs({ jobs, lengthMs }: QueueLog): number {
   const getEndMs = ({ attempts }: RecordedJob) => maxOf(attempts.map(({ startMs, workMs }) => startMs + workMs));
   const isUnfinished = (job: RecordedJob) =>
-    (job.attempts.at(-1)?.end ?? 'unknown') === 'unknown' || isUnderWay(job) || getEndMs(job) > lengthMs;
+    job.fate === 'noEnd' || job.fate === 'waitingForRetry' || getEndMs(job) > lengthMs;
   const failing = jobs.filter(({ hasFailingClass }) => hasFailingClass);
   if (failing.length === 0 || jobs.some(isUnfinished)) return lengthMs;
   return Math.max(lengthMs, maxOf(failing.map((job) => job.arrivedMs + RETRY_SLACK * (getEndMs(job) - job.arrivedMs))));
@@ -79,7 +79,7 @@ export const canReplay = (log: QueueLog, settings: Parameters): boolean =>
 export function createScenarioFromLog(
   log: QueueLog,
   settings: Parameters,
-  { title = ANONYMOUS_TITLE, keepNames = false, hasDeadLetters = log.hasDeadSet }: LogScenarioOptions = {},
+  { title = ANONYMOUS_TITLE, keepNames = false, hasDeadLetters = false }: LogScenarioOptions = {},
 ): Scenario {
   const untilMs = Math.min(DAY_MS, Math.ceil((chooseEndMs(log) + END_PADDING_MS) / 1_000) * 1_000);
   const lostWorkers = log.lostWorkers.filter(({ worker }) => worker <= Number(settings.workers));
@@ -99,12 +99,13 @@ export function createScenarioFromLog(
     parameters: {
       ...settings,
       failAfterMs: Math.min(MAX_JOB_MS, failAfterMs),
-      maxReceiveCount: hasDeadLetters ? Math.max(Number(settings.maxAttempts), maxAttemptCount(log)) : 0,
+      maxReceiveCount:
+        hasDeadLetters || hasKeptJobs(log) ? Math.max(Number(settings.maxAttempts), maxAttemptCount(log)) : 0,
       asRecorded: canReplay(log, settings),
     },
     script: script.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.atMs - b.atMs),
     start: {
-      record: encodeRecord(log),
+      record: encodeRecord(log, hasDeadLetters),
       ...(log.errorGroups && { errorGroups: log.errorGroups }),
       ...(log.findings && { findings: log.findings }),
     },

@@ -16,6 +16,7 @@ const IS_OWN_TEXT: { readonly [field: string]: boolean } = {
   retries: true,
   evidence: true,
   failingClass: true,
+  unkept: true,
   names: false,
   kind: true,
 } satisfies Record<keyof EncodedRecord | 'kind', boolean>;

@@ -2,7 +2,7 @@ import { countLeading } from '../collections/lists.ts';
 import type { ErrorLines, LogEntry } from '../formats/logEntry.ts';
 import type { ParsedAttempt } from '../formats/parsedAttempt.ts';
 import { describeEntry } from '../formats/text/errorLines.ts';
-import { parseNextRetry } from '../formats/text/systems/sidekiqRetries.ts';
+import { parseRetryState } from '../formats/text/systems/sidekiqRetries.ts';
 import { parseDisposalLine } from '../values/disposal.ts';
 import { toMessage } from '../values/errorMessages.ts';
 import { hasFailed, type TrackedJob } from './jobFates.ts';
@@ -15,9 +15,11 @@ export type Occurrence = {
   readonly message: string | undefined;
   readonly line: number | undefined;
   readonly atMs: number | undefined;
-  /** For an error that ended no attempt, the job that it names or that was running. */
+  /** For an error that ended no attempt, the job that it names or that its thread was running. */
   readonly job: TrackedJob | undefined;
   readonly attempt?: ParsedAttempt;
+  /** The job returned it. */
+  readonly isResult?: boolean | undefined;
 };
 
 const LONG_ID = String.raw`[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{16,40}`;
@@ -93,14 +95,13 @@ function addRejection(entry: LogEntry, named: TrackedJob | undefined, index: Job
   if (unknown === undefined && (!hasPayload || isBusy || (isWaiting && disposal === undefined))) return false;
 
   const rejected = job ?? index.add(id ?? `line ${line}`, jobClass ?? null);
-  const nextRetry = parseNextRetry({ number: line, message: text });
   const attempt: ParsedAttempt = {
     job: rejected.id,
     end: 'failed',
     endedMs: atMs,
     endLine: line,
     error: describeEntry(entry),
-    nextRetry,
+    ...parseRetryState({ number: line, message: text }),
   };
   rejected.attempts.splice(countBegunBy(rejected, atMs), 0, attempt);
   if (rejected.attempts.at(-1) === attempt) rejected.disposal = disposal;
@@ -108,17 +109,8 @@ function addRejection(entry: LogEntry, named: TrackedJob | undefined, index: Job
 }
 
 function addDisposals({ notices }: ErrorLines, index: JobIndex): void {
-  const getEndMs = ({ attempts }: TrackedJob) => attempts.at(-1)!.endedMs ?? 0;
-  const failed = [...index.tracked.values()].filter(({ attempts }) => hasFailed(attempts.at(-1)!));
-  failed.sort((a, b) => getEndMs(a) - getEndMs(b));
-  /** Azure's notice of a poison message names no job, but follows its failure. */
-  function findJustFailed(atMs = Number.NaN): TrackedJob | undefined {
-    const [from, to] = [atMs - SAME_FAILURE_MS, atMs].map((ms) => countLeading(failed, (job) => getEndMs(job) <= ms));
-    return to! - from! === 1 ? failed[from!] : undefined;
-  }
   for (const notice of notices) {
-    const isAnonymous = notice.disposal === 'kept' && notice.text.match(ANY_ID) === null;
-    const job = findNamedJob(notice, index) ?? (isAnonymous ? findJustFailed(notice.atMs) : undefined);
+    const job = findNamedJob(notice, index);
     // A person may have retried the job since.
     const hasRunSince = job?.attempts.some(({ startedMs }) => startedMs! > notice.atMs! + SAME_FAILURE_MS);
     const isStopped = notice.jobId !== undefined || job?.attempts.some(hasFailed);
@@ -149,13 +141,20 @@ export function attachErrors(errorLines: ErrorLines | undefined, index: JobIndex
   const explanations = new Map<ParsedAttempt, LogEntry>();
   const others: Occurrence[] = [];
   for (const entry of errorLines?.entries.toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0)) ?? []) {
+    const { line, isResult } = entry;
+    // A line without a time has that of the line before it, which may be much earlier.
+    const atMs = entry.timeCount > 0 ? entry.atMs : undefined;
+    if (isResult) {
+      others.push({ message: describeEntry(entry), line, atMs, job: index.findById(entry.jobId, atMs), isResult });
+      continue;
+    }
     let failure = findByLine(entry);
     const named = failure ? undefined : findNamedJob(entry, index);
     failure ??= findExplained(entry, named);
     if (failure === undefined && addRejection(entry, named, index)) continue;
-    const job = failure ? undefined : (named ?? index.findRunning(entry));
+    const job = failure ? undefined : (named ?? index.findById(entry.enclosingJobId, entry.atMs));
     failure ??= findExplained(entry, job);
-    if (failure === undefined) others.push({ message: describeEntry(entry), line: entry.line, atMs: entry.atMs, job });
+    if (failure === undefined) others.push({ message: describeEntry(entry), line, atMs, job });
     else if (getFailureMessage(failure, explanations.get(failure)) === failure.error) explanations.set(failure, entry);
   }
   if (errorLines !== undefined) addDisposals(errorLines, index);
@@ -163,7 +162,13 @@ export function attachErrors(errorLines: ErrorLines | undefined, index: JobIndex
   const failures = [...index.tracked.values()].flatMap((job) =>
     job.attempts.filter(hasFailed).map((attempt): Occurrence => {
       const message = getFailureMessage(attempt, explanations.get(attempt));
-      return { message, line: attempt.endLine ?? attempt.line, atMs: attempt.endedMs, job, attempt };
+      return {
+        message,
+        line: attempt.endLine ?? attempt.errorLine ?? attempt.line,
+        atMs: attempt.endedMs,
+        job,
+        attempt,
+      };
     }),
   );
   return { failures, others };

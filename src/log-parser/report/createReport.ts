@@ -53,23 +53,27 @@ function measureWaits({ attempts: jobs }: ParsedJobs): LogReport['waits'] {
 }
 
 function listCaveats(
-  { attempts, report, errorLines }: ParsedAttempts,
+  { attempts, report, errorLines, isPairedByOrder }: ParsedAttempts,
   tracked: readonly TrackedJob[],
 ): readonly Caveat[] {
   const hasOutcomes = attempts.some(({ end }) => end !== undefined);
-  const isUnlinked = (last: ParsedAttempt) => last.isUnlinked === true && hasFailed(last) && !last.isLastAttempt;
-  const hasOnlyFailures =
-    errorLines !== undefined &&
-    attempts.length > 1 &&
-    attempts.every((one) => hasFailed(one) && one.line === one.endLine);
+  const undecided = tracked
+    .filter(({ fate }) => fate === 'failed')
+    .map((job) => job.attempts.at(-1)!)
+    .filter(({ isLastAttempt, nextRetry }) => !isLastAttempt && nextRetry === undefined);
+  const unlinkedCount = countWhere(undecided, ({ isUnlinked }) => isUnlinked === true);
+  // A worker that logs its jobs' arrivals or starts would log their successes too.
+  const isBareFailure = (one: ParsedAttempt) => hasFailed(one) && one.line === one.endLine && !one.arrivedMs;
+  const hasOnlyFailures = errorLines !== undefined && attempts.length > 1 && attempts.every(isBareFailure);
   const counted = [
-    { kind: 'unlinkedRetries', count: countWhere(tracked, (job) => isUnlinked(job.attempts.at(-1)!)) },
-    // A text log's unread failures are among its error lines.
-    { kind: 'unreadFailures', count: errorLines ? 0 : (report.unusedFailures?.count ?? 0) },
+    { kind: 'unlinkedRetries', count: unlinkedCount },
+    { kind: 'unknownRetries', count: undecided.length - unlinkedCount },
+    { kind: 'unreadFailures', count: report.unusedFailures?.count ?? 0 },
     { kind: 'warnings', count: errorLines?.warningCount ?? 0 },
   ] as const;
   return [
     ...(attempts.length === 0 ? [{ kind: 'noJobLines' } as const] : []),
+    ...(isPairedByOrder ? [{ kind: 'noIds' } as const] : []),
     ...(hasOnlyFailures ? [{ kind: 'onlyFailures' } as const] : []),
     ...(!hasOutcomes && attempts.some(hasEnded) ? [{ kind: 'noOutcomes' } as const] : []),
     ...counted.filter(({ count }) => count > 0),
@@ -114,6 +118,8 @@ export function gatherFacts(parsed: ParsedAttempts, jobs: ParsedJobs) {
     format: parsed.attempts.length === 0 ? null : parsed.report.format,
     clockFormat: parsed.clockFormat,
     span,
+    /** By the job's index. A job that isn't listed is done. */
+    fates: new Map(Array.from(index.tracked, ([group, { fate }]) => [group, fate])),
     tallies,
     occurrences: { failure: failures, line: others, noEnd },
     waits: measureWaits(jobs),
@@ -121,15 +127,8 @@ export function gatherFacts(parsed: ParsedAttempts, jobs: ParsedJobs) {
   };
 }
 
-/** `likelyRetries` has the ids of the failed jobs whose retry may be due after the log's end. */
-export function createReport(
-  facts: LogFacts,
-  findings: readonly LogFinding[],
-  likelyRetries: ReadonlySet<string>,
-): LogReport {
+export function createReport(facts: LogFacts, findings: readonly LogFinding[]): LogReport {
   const { format, span = { fromMs: 0, toMs: 0 }, tallies, waits } = facts;
-  const tracked = [...tallies.values()].flatMap((tally) => tally.tracked);
-  const retryCount = countWhere(tracked, ({ id, fate }) => fate === 'failed' && likelyRetries.has(id));
   const clock = { ...createClock(span.fromMs, facts.clockFormat), zeroMs: 0 };
   // Without dates, only the day's number tells a long log's times apart.
   const countsDays = !clock.hasDate && span.toMs - span.fromMs >= DAY_MS;
@@ -146,6 +145,6 @@ export function createReport(
     classes: classes.sort((a, b) => countUndone(b) - countUndone(a) || b.jobCount - a.jobCount),
     errors: summarizeErrors(facts.occurrences, { span, tallies, formatPeriod }),
     findings,
-    caveats: retryCount > 0 ? [{ kind: 'likelyRetries', count: retryCount }, ...facts.caveats] : facts.caveats,
+    caveats: facts.caveats,
   };
 }

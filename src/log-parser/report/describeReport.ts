@@ -4,6 +4,7 @@ import { capitalize, formatList } from '../../utils/text.ts';
 import { describeOmission, isOmission } from '../formats/omission.ts';
 import { describeFinding } from '../jobs/findings/describeFinding.ts';
 import type { LogFinding } from '../jobs/findings/finding.ts';
+import { shortenError } from '../values/errorMessages.ts';
 import { PAGE_IDS } from './knownErrors.ts';
 import {
   type Caveat,
@@ -25,6 +26,8 @@ import {
 export type ErrorText = {
   readonly count: number;
   readonly message: string;
+  /** One of its messages as logged, if they differ: "30× KeyError: 'plan'" */
+  readonly example: string | undefined;
   /** "3× Ledger * was left half written" */
   readonly companions: readonly string[];
   readonly classes: string;
@@ -70,6 +73,8 @@ const FATE_WORDS: { readonly [fate in Fate]: readonly [heading: string, phrase: 
 const ADVICE: { readonly [pageId: string]: string } = {
   [PAGE_IDS.timeLimit]: 'Raise the time limit or split the job, unless it hangs.',
   [PAGE_IDS.unknownJobType]: 'The worker doesn’t know this job type, so check which version it runs.',
+  [PAGE_IDS.uncommittedRow]:
+    'The row appeared later, so check whether the job is enqueued before its transaction commits.',
 };
 
 const listFates = ({ fates }: JobCounts, shown: readonly Fate[] = FATES): readonly string[] =>
@@ -97,6 +102,9 @@ function formatPeriod({ from, to }: Period): string {
 }
 
 function describeRemark(remark: Remark): string {
+  if (remark.kind === 'returned') return 'Such a result doesn’t fail a job, so the queue won’t retry it.';
+  if (remark.kind === 'lateAttempts')
+    return `Each failure was attempt ${formatCount(remark.minAttemptNumber)} or later, and the log lacks the earlier ones.`;
   if (remark.kind === 'window') return `All came within ${formatMs(Math.max(1_000, remark.durationMs))}.`;
   if (remark.kind === 'doneLater') return `${formatCounted(remark.jobCount, 'job')} of the same class succeeded later.`;
   if (remark.kind === 'neverSucceeded')
@@ -107,13 +115,18 @@ function describeRemark(remark: Remark): string {
   return `The log goes on for at least ${formatMs(remark.shortestMs)}${longest}.`;
 }
 
+const isReturned = ({ remark }: ReportedError): boolean => remark?.kind === 'returned';
+
 function describeOutcome(error: ReportedError): string | undefined {
   const { kind, jobCount, retriedCount, recoveredCount, unstartedCount, fates } = error;
   if (jobCount === 0) return undefined;
-  if (kind === 'line') return `Logged during ${describeJobs(error)}`;
+  if (kind === 'line') return `${isReturned(error) ? 'Returned by' : 'Logged during'} ${describeJobs(error)}`;
   const jobs = `${formatCounted(jobCount, 'job')}${unstartedCount === jobCount ? ' with no logged start' : ''}`;
-  const retries =
-    retriedCount > 0 ? [`${formatCount(recoveredCount)} of ${formatCount(retriedCount)} succeeded on a retry`] : [];
+  // Without the earlier attempts, the log's few retries would understate how many there were.
+  const showsRetries = recoveredCount > 0 || (retriedCount > 0 && error.remark?.kind !== 'lateAttempts');
+  const retries = showsRetries
+    ? [`${formatCount(recoveredCount)} of ${formatCount(retriedCount)} succeeded on a retry`]
+    : [];
   const otherwiseDoneCount = countDone(error) - recoveredCount;
   const done = otherwiseDoneCount > 0 ? [`${formatCount(otherwiseDoneCount)} done earlier`] : [];
   const unfinished = listFates({ jobCount, fates }, FATES.slice(FATES.indexOf('waitingForRetry')));
@@ -123,7 +136,7 @@ function describeOutcome(error: ReportedError): string | undefined {
 }
 
 function findAdvice({ kind, pageId, fates }: ReportedError): string | undefined {
-  if (kind === 'noEnd') return 'So the work was killed or hung, unless its end wasn’t logged.';
+  if (kind === 'noEnd') return 'Look for a worker that was killed, or for work that hangs.';
   return ADVICE[pageId ?? ''] ?? (fates.kept > 0 ? 'Fix the cause, and then retry from the dead set.' : undefined);
 }
 
@@ -135,11 +148,14 @@ function getMessage({ kind, message, classes }: ReportedError): string {
 }
 
 function describeError(error: ReportedError, showsAll: boolean): ErrorText {
-  const { count, companions, classes, period, firstLine, remark, pageId } = error;
+  const { count, example, companions, classes, period, firstLine, remark, pageId } = error;
   const line = firstLine !== null && `line ${formatCount(firstLine)}`;
   return {
     count,
     message: getMessage(error),
+    example: example
+      ? `${example.count > 1 ? `${formatCount(example.count)}× ` : ''}${shortenError(example.message)}`
+      : undefined,
     companions: companions
       .slice(0, showsAll ? undefined : 1)
       .map((other) => `${formatCount(other.count)}× ${other.message}`),
@@ -155,14 +171,16 @@ function describeCaveat(caveat: Caveat): string {
   switch (caveat.kind) {
     case 'noJobLines':
       return 'No line starts or ends a job in a format that Lockstep knows, so jobs may be missing.';
+    case 'noIds':
+      return 'These lines have no job ids, so we pair each start with the next end of its class.';
     case 'onlyFailures':
       return 'The log has only failures. Its level may hide the jobs that succeeded.';
     case 'noOutcomes':
       return 'No column says whether an attempt failed, so each job’s last attempt counts as done.';
     case 'unlinkedRetries':
-      return `This format shows a retry as a new job, so ${formatCounted(caveat.count, 'failed job')} may have been retried.`;
-    case 'likelyRetries':
-      return `${formatCounted(caveat.count, 'failed job')} may still get a retry, because the log ends before one would be due.`;
+      return `This format can show a retry as a new job, so ${formatCounted(caveat.count, 'failed job')} may have been retried.`;
+    case 'unknownRetries':
+      return `The log doesn’t say whether ${formatCounted(caveat.count, 'failed job')} will be retried.`;
     case 'unreadFailures':
       return `We couldn’t read ${formatCounted(caveat.count, 'row')} that may be about a failure.`;
     case 'warnings':
@@ -210,7 +228,14 @@ function describeWaits({ waits }: LogReport): string | undefined {
 /** The most frequent error is often harmless, so the one that did most harm is named first. */
 function findWorst({ errors }: LogReport): ReportedError | undefined {
   const harmful = errors.filter((error) => error.kind !== 'line' && countUnfinished(error) > 0);
-  return harmful.toSorted((a, b) => countUndone(b) - countUndone(a) || countUnfinished(b) - countUnfinished(a))[0];
+  const countStuck = (error: ReportedError) => countUndone(error) + error.fates.noEnd;
+  return harmful.toSorted((a, b) => countStuck(b) - countStuck(a) || countUnfinished(b) - countUnfinished(a))[0];
+}
+
+/** A real message says more than one with masks. The list of errors has it in full. */
+function quoteError(error: ReportedError): string {
+  const { example, count } = error;
+  return `${shortenError(example?.message ?? getMessage(error))}${example && example.count < count ? ' (and similar)' : ''}`;
 }
 
 /** A group of errors says the same as these findings. */
@@ -227,13 +252,21 @@ export function describeLogReport(report: LogReport, showsAll = false): ReportTe
   const { format, period, errors, caveats } = report;
   const findings = report.findings.filter((finding) => !isRepeatedByErrors(finding));
   const worst = findWorst(report);
-  const [frequent] = errors;
+  // If the worst has no text, another error's is the best clue.
+  const frequent = errors.find((error) => error.message !== null || worst === undefined);
+  const returned = errors.find(isReturned);
   const leads = [
-    worst && `Worst error (${formatCounted(countUnfinished(worst), 'job')} not done): ${getMessage(worst)}`,
+    worst && `Worst error (${formatCounted(countUnfinished(worst), 'job')} not done): ${quoteError(worst)}`,
+    returned && `${formatCounted(returned.jobCount, 'done job')} returned an error: ${quoteError(returned)}`,
     findings[0] && summarizeFinding(findings[0]),
-    frequent !== worst && frequent && `Most frequent error (${formatCount(frequent.count)}): ${getMessage(frequent)}`,
+    frequent &&
+      frequent !== worst &&
+      frequent !== returned &&
+      `Most frequent ${frequent === errors[0] ? 'error' : 'error text'} (${formatCount(frequent.count)}): ${quoteError(frequent)}`,
   ];
-  const shown = new Set([...new Set([worst ?? frequent, ...errors])].slice(0, showsAll ? undefined : MAX_ERRORS));
+  const shown = new Set(
+    [...new Set([worst, returned, frequent, ...errors].filter(Boolean))].slice(0, showsAll ? undefined : MAX_ERRORS),
+  );
   const shownErrors = errors.filter((error) => shown.has(error));
   const table = toTable(report, showsAll);
   const hiddenCompanions = shownErrors.reduce((sum, { companions }) => sum + Math.max(0, companions.length - 1), 0);

@@ -23,13 +23,11 @@ export const hasEnded = ({ endedMs, end, isEndAssumed }: ParsedAttempt): boolean
 export const hasRun = (attempt: ParsedAttempt): boolean => attempt.startedMs !== undefined || hasEnded(attempt);
 
 /** Undefined unless the log gives both times, or a duration. */
-export const findDurationMs = ({
-  startedMs,
-  endedMs,
-  isEndAssumed,
-  isTimeAssumed,
-}: ParsedAttempt): number | undefined =>
-  startedMs === undefined || endedMs === undefined || isEndAssumed || isTimeAssumed ? undefined : endedMs - startedMs;
+export function findDurationMs(attempt: ParsedAttempt): number | undefined {
+  const { startedMs, endedMs, totalMs, isEndAssumed, isTimeAssumed } = attempt;
+  if (startedMs === undefined || endedMs === undefined || isEndAssumed || isTimeAssumed) return undefined;
+  return totalMs ?? endedMs - startedMs;
+}
 
 /** In a table without outcomes, a job's last attempt counts as its success. */
 export function findSuccess(attempts: readonly ParsedAttempt[]): ParsedAttempt | undefined {

@@ -1,5 +1,5 @@
 import { hasExpiredLock, isShutdownError } from '../values/errorMessages.ts';
-import type { Remark } from './logReport.ts';
+import type { Remark, ReportedError } from './logReport.ts';
 
 /*
  * The failures that a framework's own fixed phrase identifies. Sources: celery/worker/request.py and consumer/consumer.py,
@@ -15,11 +15,16 @@ const UNKNOWN_JOB_TYPE =
 /** Ruby says this of any class, so it counts only if it names the job's own. */
 const MISSING_CONSTANT = /uninitialized constant ([\w:]*\w)/;
 
+/** A row isn't there, in the words of Active Record, Django, SQLAlchemy, Eloquent and Ecto. */
+const MISSING_ROW =
+  /RecordNotFound|Couldn't find \S+ with|DoesNotExist|matching query does not exist|NoResultFound|ModelNotFoundException|No query results for model|Ecto\.NoResultsError/;
+
 export const PAGE_IDS = {
   timeLimit: 'work-queue/job-timeout-too-short',
   unknownJobType: 'work-queue/unknown-job-type',
   expiredLock: 'work-queue/visibility-too-short',
   shutdown: 'work-queue/killed-mid-job',
+  uncommittedRow: 'shared-state/enqueue-before-commit',
 } as const;
 
 /** A fixed time that successes stay far below is a call's timeout, and not a limit that the jobs have outgrown. */
@@ -30,11 +35,21 @@ const isNearLimit = (remark: Remark | null): boolean =>
   remark.longestSuccessMs > remark.durationMs / 2;
 
 /** `messages` are the group's own and its companions'. */
-export function findPageId(messages: readonly string[], classes: readonly (string | null)[], remark: Remark | null) {
+export function findPageId(
+  messages: readonly string[],
+  {
+    classes,
+    remark,
+    retriedCount,
+    recoveredCount,
+  }: Pick<ReportedError, 'classes' | 'remark' | 'retriedCount' | 'recoveredCount'>,
+) {
   const isUnknownType = (message: string) =>
     UNKNOWN_JOB_TYPE.test(message) || classes.includes(MISSING_CONSTANT.exec(message)?.[1] ?? '');
   if (messages.some(isUnknownType)) return PAGE_IDS.unknownJobType;
   if (messages.some((error) => hasExpiredLock({ error }))) return PAGE_IDS.expiredLock;
+  // A row that never appears may have been deleted instead.
+  if (MISSING_ROW.test(messages[0]!) && recoveredCount > retriedCount / 2) return PAGE_IDS.uncommittedRow;
   if (messages.some(isShutdownError)) return PAGE_IDS.shutdown;
   return messages.some((message) => TIME_LIMIT.test(message)) || isNearLimit(remark) ? PAGE_IDS.timeLimit : null;
 }

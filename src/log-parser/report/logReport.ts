@@ -1,3 +1,4 @@
+import { sumBy } from '../../utils/math.ts';
 import type { Omission } from '../formats/omission.ts';
 import type { LogFinding } from '../jobs/findings/finding.ts';
 
@@ -23,6 +24,8 @@ export type ClassRow = JobCounts & {
 
 /** Something measured about a group of errors. `longestSuccessMs` is that of the same classes. */
 export type Remark =
+  | { readonly kind: 'returned' }
+  | { readonly kind: 'lateAttempts'; readonly minAttemptNumber: number }
   | { readonly kind: 'sameDuration'; readonly durationMs: number; readonly longestSuccessMs: number | null }
   | { readonly kind: 'neverSucceeded'; readonly classes: readonly (string | null)[] }
   | { readonly kind: 'window'; readonly durationMs: number }
@@ -35,7 +38,9 @@ export type ReportedError = JobCounts & {
   /** With `*` for ids and other varying parts. Null if the log has no text for it. */
   readonly message: string | null;
   readonly count: number;
-  /** Other messages that only come with these failures. */
+  /** The most frequent of its messages as logged, if `message` has a `*`. */
+  readonly example: { readonly message: string; readonly count: number } | null;
+  /** Other messages that only these jobs logged. */
   readonly companions: readonly { readonly message: string; readonly count: number }[];
   readonly firstLine: number | null;
   readonly period: Period | null;
@@ -53,8 +58,8 @@ export type ReportedError = JobCounts & {
 
 export type Caveat =
   | Omission
-  | { readonly kind: 'noJobLines' | 'onlyFailures' | 'noOutcomes' }
-  | { readonly kind: 'unlinkedRetries' | 'likelyRetries' | 'unreadFailures' | 'warnings'; readonly count: number };
+  | { readonly kind: 'noJobLines' | 'noIds' | 'onlyFailures' | 'noOutcomes' }
+  | { readonly kind: 'unlinkedRetries' | 'unknownRetries' | 'unreadFailures' | 'warnings'; readonly count: number };
 
 export type LogReport = JobCounts & {
   /** What the file was read as, such as "Celery". Null if no line is a job's start or end. */
@@ -85,11 +90,7 @@ export function sumCounts(rows: readonly JobCounts[]): JobCounts {
 
 export const countDone = ({ fates }: JobCounts): number => fates.done + fates.doneAfterRetry;
 
-/** The jobs whose last word is a failure. Those that wait for a retry or have no end may still get done. */
-export const countUndone = ({ fates }: JobCounts): number => fates.failed + fates.kept + fates.discarded;
+/** A failure is such a job's last word. One that waits for a retry or has no end may still get done. */
+export const isUndone = (fate: Fate): boolean => fate === 'failed' || fate === 'kept' || fate === 'discarded';
 
-/** The undone jobs that count as a violation: all but those whose retry may be due after the log's end. */
-export function countGivenUp(report: LogReport): number {
-  const likely = report.caveats.find(({ kind }) => kind === 'likelyRetries');
-  return countUndone(report) - (likely && 'count' in likely ? likely.count : 0);
-}
+export const countUndone = ({ fates }: JobCounts): number => sumBy(FATES.filter(isUndone), (fate) => fates[fate]);

@@ -14,6 +14,8 @@ const SAME_DURATION_FACTOR = 1.03;
 const MAX_WINDOW_MS = 3_600_000;
 const MAX_WINDOW_SHARE = 0.1;
 const MIN_COUNT = 3;
+/** A retry count of 1 may have been raised by the first failure. */
+const MIN_LATE_ATTEMPT = 3;
 /** Each class takes a pass over the group, so only those with the most jobs are checked. */
 const MAX_CLASSES = 20;
 
@@ -56,6 +58,10 @@ export function findRemark(
       shortestMs: Math.round(log.toMs - span!.toMs),
       longestSuccessMs: findLongestSuccessMs(classes),
     };
+  if (occurrences[0]!.isResult) return { kind: 'returned' };
+  const minAttemptNumber = findSpan(occurrences.map(({ attempt }) => attempt?.attemptNumber ?? 0))!.fromMs;
+  if (minAttemptNumber >= MIN_LATE_ATTEMPT && occurrences.every(({ job }) => job!.hasUnseenAttempts))
+    return { kind: 'lateAttempts', minAttemptNumber };
   const sameDuration = kind === 'failure' ? findSameDuration(occurrences, classes) : undefined;
   if (sameDuration !== undefined) return sameDuration;
   const countFailures = ({ name }: ClassTally) => countWhere(occurrences, ({ job }) => job!.jobClass === name);

@@ -1,9 +1,8 @@
-import { countLeading, countWhere } from '../collections/lists.ts';
-import { groupBy, groupByTemplate } from '../values/messageTemplates.ts';
+import { countWhere } from '../collections/lists.ts';
+import { groupBy, groupByTemplate, hideCredentials } from '../values/messageTemplates.ts';
 import type { Occurrence } from './attachErrors.ts';
 import type { ClassTally } from './classTally.ts';
 import { findSuccess, hasRun, type TrackedJob } from './jobFates.ts';
-import { SAME_FAILURE_MS } from './jobIndex.ts';
 import { findPageId } from './knownErrors.ts';
 import { countFates, type Period, type ReportedError } from './logReport.ts';
 import { findRemark, findSpan, type Span } from './remarks.ts';
@@ -24,7 +23,6 @@ export type LogContext = {
 /** This keeps the report small. The rarer messages of each kind form one group. */
 const MAX_GROUPS = 200;
 const OTHER_MESSAGES = '* (other messages)';
-const MIN_COMPANION_SHARE = 0.9;
 /** Only the most frequent failures are searched for companions, because each search takes a pass. */
 const MAX_HOSTS = 20;
 
@@ -48,29 +46,24 @@ function toGroups(kind: Group['kind'], occurrences: readonly Occurrence[]): read
   return groups.map((group) => ({ ...group, kind, companions: [] }));
 }
 
-const hasTimeNear = (sortedMs: Float64Array, atMs: number): boolean =>
-  sortedMs[countLeading(sortedMs, (ms) => ms < atMs - SAME_FAILURE_MS)]! <= atMs + SAME_FAILURE_MS;
-
-/** One failure often writes several errors. Lines that come with one group's failures join it. Returns the others. */
+/** One failure often writes several errors. Lines that only one group's jobs logged join it. Returns the others. */
 function foldCompanions(failures: readonly Group[], lines: readonly Group[]): readonly Group[] {
-  const hosts = failures.slice(0, MAX_HOSTS).map((group) => ({
-    group,
-    timesMs: new Float64Array(group.items.flatMap(({ atMs }) => atMs ?? [])).sort(),
-    jobs: new Set(group.items.map(({ job }) => job)),
-  }));
+  const hosts = failures
+    .slice(0, MAX_HOSTS)
+    .map((group) => ({ group, jobs: new Set(group.items.map(({ job }) => job)) }));
   return lines.filter(({ message, items }) => {
-    // A single line may come at that moment by chance.
-    if (items.length === 1 && items[0]!.job === undefined) return true;
-    const host = hosts.find(({ group, timesMs, jobs }) => {
-      const isWithHost = ({ atMs, job }: Occurrence) =>
-        atMs !== undefined && hasTimeNear(timesMs, atMs) && (!job || jobs.has(job));
-      return (
-        items.length >= group.items.length / 2 && countWhere(items, isWithHost) >= items.length * MIN_COMPANION_SHARE
-      );
-    });
+    const host = hosts.find(
+      ({ group, jobs }) => items.length >= group.items.length / 2 && items.every(({ job }) => jobs.has(job)),
+    );
     host?.group.companions.push({ message: message!, count: items.length });
     return host === undefined;
   });
+}
+
+function findExample({ message, items }: Group): ReportedError['example'] {
+  const variants = [...groupBy(items, (item) => hideCredentials(item.message ?? ''))];
+  const [text, same] = variants.reduce((a, b) => (b[1].length > a[1].length ? b : a));
+  return message === null || text === message ? null : { message: text, count: same.length };
 }
 
 /** Attempts from before a job first had the error aren't its retries. */
@@ -81,25 +74,27 @@ function listRetried(items: readonly Occurrence[]): readonly TrackedJob[] {
   return [...new Set(retried.map(({ job }) => job!))];
 }
 
-function summarize({ kind, message, items, companions }: Group, log: LogContext): ReportedError {
+function summarize(group: Group, log: LogContext): ReportedError {
+  const { kind, message, items, companions } = group;
   const jobs = [...new Set(items.flatMap(({ job }) => job ?? []))];
   const classes = [...groupBy(jobs, ({ jobClass }) => jobClass)]
     .sort((a, b) => b[1].length - a[1].length)
     .map(([name]) => name);
-  const remark =
-    findRemark(
-      kind,
-      items,
-      classes.map((name) => log.tallies.get(name)!),
-      log.span,
-    ) ?? null;
+  // Beside named classes, the jobs without one may be of any.
+  const tallies = classes
+    .filter((name) => name !== null || log.tallies.size === 1)
+    .map((name) => log.tallies.get(name)!);
+  const remark = findRemark(kind, items, tallies, log.span) ?? null;
   const retried = listRetried(items);
   const isUnstarted = ({ attempts }: TrackedJob) => attempts.every(({ startedMs }) => startedMs === undefined);
-  const messages = [message ?? '', ...companions.map((companion) => companion.message)];
+  const recoveredCount = countWhere(retried, ({ attempts }) => findSuccess(attempts) !== undefined);
+  const example = findExample(group);
+  const messages = [example?.message ?? message ?? '', ...companions.map((companion) => companion.message)];
   return {
     kind,
     message,
     count: items.length,
+    example,
     companions,
     firstLine: findSpan(items.map(({ line }) => line))?.fromMs ?? null,
     period: log.formatPeriod(findSpan(items.map(({ atMs }) => atMs))),
@@ -107,18 +102,23 @@ function summarize({ kind, message, items, companions }: Group, log: LogContext)
     jobCount: jobs.length,
     fates: countFates(jobs),
     retriedCount: retried.length,
-    recoveredCount: countWhere(retried, ({ attempts }) => findSuccess(attempts) !== undefined),
+    recoveredCount,
     unstartedCount: kind === 'failure' ? countWhere(jobs, isUnstarted) : 0,
     remark,
-    pageId: findPageId(messages, classes, remark),
+    pageId: findPageId(messages, { classes, remark, retriedCount: retried.length, recoveredCount }),
   };
 }
 
 /** Groups the errors, and says what became of each group's jobs. Each job must have its fate. */
 export function summarizeErrors(occurrences: Occurrences, log: LogContext): readonly ReportedError[] {
   const failures = toGroups('failure', occurrences.failure);
-  const lines = foldCompanions(failures, toGroups('line', occurrences.line));
-  return [...failures, ...toGroups('noEnd', occurrences.noEnd), ...lines]
+  const logged = occurrences.line.filter(({ isResult }) => !isResult);
+  const results = toGroups(
+    'line',
+    occurrences.line.filter(({ isResult }) => isResult),
+  );
+  const lines = foldCompanions(failures, toGroups('line', logged));
+  return [...failures, ...toGroups('noEnd', occurrences.noEnd), ...results, ...lines]
     .sort(byCount)
     .map((group) => summarize(group, log));
 }

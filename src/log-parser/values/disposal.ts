@@ -4,7 +4,7 @@ import { splitIdentifier } from './eventTypes.ts';
 export type Disposal = 'kept' | 'discarded';
 
 const KEPT_STATUS = /\b(?:dead|deadletter(?:ed)?|dlq|buried|poison(?:ed)?)\b/;
-const DISCARDED_STATUS = /\b(?:discarded|dropped|cancell?ed|revoked)\b/;
+const DISCARDED_STATUS = /\b(?:discarded|dropped|cancell?ed|revoked)\b|^deleted$/;
 
 /** What a status or an event's name says, such as `dead_lettered`. What follows a colon is the error's own text. */
 export function parseDisposalStatus(status: string): Disposal | undefined {

@@ -11,6 +11,7 @@ const ID_OR_MEASUREMENT = /[\da-f]{8}|\d{6}|^0x|\d[.:,]\d|^\w+Worker-|^[a-z]{2,8
 const CODE_LABEL = /(?:status|code|errno|SQLSTATE|signal)\W{0,4}$/i;
 /** After these, only three digits are a code. */
 const STATUS_LABEL = /(?:HTTP|error|response|returned)\W{0,4}$/i;
+const PROCESS_LABEL = /(?:pid|process|thread|^)\W{0,4}$/i;
 const CREDENTIALS = /(?<=:\/\/)[^\s/@]*:[^\s/@]+@/g;
 /** A place with more values than this holds data, and not a kind of error. */
 const MAX_TELLING_VALUES = 4;
@@ -43,7 +44,9 @@ function isTelling(variants: readonly Variant<unknown>[], slot: number): boolean
   if (values.every((value) => /^[^\d@/]*$/.test(value))) return true;
   // Small numbers count attempts, seconds or rows. A value that only one job has may be its id.
   const ownerCount = variants.reduce((sum, variant) => sum + variant.ownerCount, 0);
-  return values.every((value) => /^\d{3,5}$/.test(value)) && ownerCount >= 2 * values.length;
+  return (
+    values.every((value) => /^[1-5]\d\d$/.test(value)) && !PROCESS_LABEL.test(before) && ownerCount >= 2 * values.length
+  );
 }
 
 function merge(variants: readonly Variant<unknown>[]): string {
@@ -52,6 +55,8 @@ function merge(variants: readonly Variant<unknown>[]): string {
   return variants[0]!.parts.map((part, index) => (isKept(part, index) ? part : MASK)).join('');
 }
 
+export const hideCredentials = (message: string): string => message.replace(CREDENTIALS, '***@');
+
 /** `getOwner` names an item's job, so that a job's retries don't make its id look like a frequent code. */
 export function groupByTemplate<Item>(
   items: readonly Item[],
@@ -59,7 +64,7 @@ export function groupByTemplate<Item>(
   getOwner: (item: Item) => unknown,
 ): readonly { readonly message: string; readonly items: readonly Item[] }[] {
   const variants = Array.from(groupBy(items, getMessage), ([message, same]) => ({
-    parts: message.replace(CREDENTIALS, '***@').split(SLOT),
+    parts: hideCredentials(message).split(SLOT),
     items: same,
     ownerCount: new Set(same.map(getOwner)).size,
   }));

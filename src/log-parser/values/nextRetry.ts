@@ -1,9 +1,6 @@
 import { splitIdentifier } from './eventTypes.ts';
 
-/**
- * Whether a retry follows a failed attempt. `announced` and `ruledOut` are stated in the log. `assumed`: the log only
- * suggests that one is still to come.
- */
+/** Whether a retry follows a failed attempt. A log states `announced` and `ruledOut`. Only a replay has `assumed`. */
 export type NextRetry = 'announced' | 'assumed' | 'ruledOut';
 
 export const isRetryPending = (nextRetry: NextRetry | undefined): boolean =>

@@ -38,8 +38,12 @@ export function createOutcomeParser(name: string): OutcomeParser | undefined {
   return undefined;
 }
 
+/** Hangfire's state for a job that was given up or removed. Other queues delete a job to acknowledge it. */
+export const isDeletion = (value: string): boolean => /^deleted$/i.test(value);
+
 /** A job that was withdrawn. If it hadn't started, there was no attempt. */
-export const isCancellation = (value: string): boolean => /(?:cancell?ed|revoked)$/i.test(value.slice(-20));
+export const isCancellation = (value: string): boolean =>
+  isDeletion(value) || /(?:cancell?ed|revoked)$/i.test(value.slice(-20));
 
 export const isWaitingStatus = (value: string): boolean =>
   /^(?:scheduled|delayed|pending|waiting|(?:en)?queued|available)$/i.test(value);

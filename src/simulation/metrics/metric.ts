@@ -74,8 +74,9 @@ export type Band = {
 export function toLossBand(
   { itemId, atMicros, because }: { readonly itemId: number; readonly atMicros: Micros; readonly because: string },
   jobNoun = 'job',
+  predicate = 'is lost',
 ): Band {
-  const words = `${jobNoun} ${itemId} is lost`;
+  const words = `${jobNoun} ${itemId} ${predicate}`;
   return { kind: 'lost', fromMicros: atMicros, toMicros: atMicros, words, because, short: [], jobId: itemId };
 }
 

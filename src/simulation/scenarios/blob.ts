@@ -26,7 +26,8 @@ const needsFormat2 = ({ by, lang, stops }: JsonObject): boolean =>
   listObjects(stops).some((stop) => stop.at !== undefined || stop.stale !== undefined);
 
 /** A lesson's cards have runs of their own. */
-const needsFormat4 = ({ format, story, names, stops, answers, cards }: JsonObject): boolean =>
+const needsFormat4 = ({ format, story, names, stops, answers, cards, start }: JsonObject): boolean =>
+  (isJsonObject(start) && isJsonObject(start.record) && start.record.unkept !== undefined) ||
   (cards !== undefined && format === 2) ||
   story !== undefined ||
   names !== undefined ||

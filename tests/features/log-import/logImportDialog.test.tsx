@@ -125,11 +125,11 @@ test.each([
 });
 
 test.each([
-  ['diagnoses/transient-called-permanent.csv', true],
+  ['diagnoses/transient-called-permanent.csv', undefined],
   ['diagnoses/outage-in-silence.csv', false],
-])('the dead-letter switch starts as %s shows it', async (name, isKept) => {
+])('the dead-letter switch is offered, and off, only for failed jobs that %s doesn’t keep', async (name, isChecked) => {
   await openDialog(readLines(name)).worker.finish();
-  expect(screen.getByLabelText<HTMLInputElement>(/kept somewhere/).checked).toBe(isKept);
+  expect(screen.queryByLabelText<HTMLInputElement>(/kept somewhere/)?.checked).toBe(isChecked);
 });
 
 test('the columns open for a refusal, and stay open once it is corrected', async () => {

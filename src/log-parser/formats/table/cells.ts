@@ -14,7 +14,7 @@ import {
 import { type DurationUnit, detectUnitMs, parseDurationMs } from '../../values/durations.ts';
 import { type JobEventType, parseEventType } from '../../values/eventTypes.ts';
 import { parseRetryStatus } from '../../values/nextRetry.ts';
-import { createOutcomeParser, hasError, isEmptyCell, isErrorColumn } from '../../values/outcomes.ts';
+import { createOutcomeParser, hasError, isDeletion, isEmptyCell, isErrorColumn } from '../../values/outcomes.ts';
 import type { ReportBuilder } from '../reportBuilder.ts';
 import { type ColumnMapping, type ColumnRole, findClassColumn, TIMESTAMP_ROLES } from './columnRoles.ts';
 import { createDayResolver } from './midnight.ts';
@@ -141,6 +141,7 @@ export function createCellReader(
   }
   const resolveDay = createDayResolver(table.rows, timeColumns);
   const unitMs = choices.durationUnit === undefined ? detectUnitMs(getHeader('lasted')) : UNITS[choices.durationUnit];
+  const countsRetries = /retr[yi]/i.test(getHeader('attempt'));
   const needsDurations = columns.started === undefined || columns.ended === undefined;
 
   const checks = [
@@ -208,7 +209,10 @@ export function createCellReader(
         answers: ['seconds', 'milliseconds'],
       });
     },
-    attemptNumber: (row) => parseAttemptNumber(text('attempt', row)),
+    attemptNumber(row) {
+      const number = parseAttemptNumber(text('attempt', row));
+      return number !== undefined && countsRetries ? number + 1 : number;
+    },
     describeIgnoredCells: () => checks.flatMap(describeIgnored),
     eventType: (row) => toEventType(text('event', row)),
     failedAtMs(row) {
@@ -231,6 +235,7 @@ export function createCellReader(
       if (columns.outcome === undefined) return undefined;
       const value = text('outcome', row);
       const eventType = toOutcome(value);
+      if (isDeletion(value) && hasTime) return 'failed';
       if (hasErrorOutcome && eventType === 'done' && !hasTime) return undefined;
       if (eventType === 'nothing' && hasTime && isErrorColumn(getHeader('error')) && hasError(text('error', row)))
         return 'failed';

@@ -3,7 +3,7 @@ import { describeValue } from '../../../simulation/scenarios/validation.ts';
 import { LogParseError } from '../../file/logParseError.ts';
 import { parseDisposalStatus } from '../../values/disposal.ts';
 import type { JobEventType } from '../../values/eventTypes.ts';
-import { isCancellation, looksLikeFailure } from '../../values/outcomes.ts';
+import { isCancellation, isDeletion, looksLikeFailure } from '../../values/outcomes.ts';
 import { findOverlappingStarts } from '../overlappingStarts.ts';
 import type { ParsedAttempt } from '../parsedAttempt.ts';
 import type { ReportBuilder } from '../reportBuilder.ts';
@@ -32,7 +32,7 @@ function parseEvents(table: Table, cells: CellReader, report: ReportBuilder, war
   for (const row of cells.readRows()) {
     const atMs = cells.timestamp('at', row);
     const job = cells.text('job', row);
-    const eventType = cells.eventType(row);
+    const eventType = isDeletion(cells.text('event', row)) ? 'failed' : cells.eventType(row);
     const isFailure = eventType === 'failed' || cells.saysFailed(row);
     if (job === '') report.skip('name no job', row.line, isFailure);
     else if (atMs === undefined) report.skip('have no time', row.line, isFailure);
@@ -105,6 +105,8 @@ export function parseEventRows(
     const end = eventType === 'done' || eventType === 'failed' ? eventType : undefined;
     const isArrival = end === undefined && eventType !== startEvent && eventType !== 'delayed';
     let logged = jobs.get(job);
+    // The deletion of a job that is running or done may be its acknowledgement.
+    if (isDeletion(cells.text('event', row)) && (logged === undefined || logged.isRunning || logged.isDone)) continue;
     // An id may be reused for a new job once the old one is done.
     if (logged === undefined || (isArrival && logged.isDone)) {
       logged?.finish();
@@ -121,7 +123,10 @@ export function parseEventRows(
     else if (end !== undefined) {
       const getDurationMs = () => (hasDuration ? cells.durationMs(row) : undefined);
       const isWithdrawn =
-        logged.hasArrived && !logged.isRunning && isCancellation(cells.text('event', row)) && !getDurationMs();
+        (logged.hasArrived || logged.hasEndedInFailure) &&
+        !logged.isRunning &&
+        isCancellation(cells.text('event', row)) &&
+        !getDurationMs();
       const nextRetry = end === 'failed' ? readRetry(row, atMs) : undefined;
       // A row such as “retrying” or “dead” may follow the row of the failure, and is then no further attempt.
       const isNotice = nextRetry !== undefined && logged.hasEndedInFailure;

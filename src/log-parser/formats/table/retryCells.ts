@@ -9,8 +9,6 @@ import type { Row, Table } from './table.ts';
 const RETRY_TIME =
   /(?:^| )(?:next (?:retry|attempt|run|try)(?: at| on| time)?|retry (?:at|on|time|in|delay))(?: ms| s| seconds)?$/;
 const RETRY_FLAG = /(?:^| )(?:(?:will|should) retry|(?:is )?retrying|retry scheduled)$/;
-const RETRIES_LEFT = /(?:^| )(?:(?:retries|attempts) (?:left|remaining)|remaining (?:retries|attempts))$/;
-const ATTEMPT_LIMIT = /(?:^| )max (?:attempts|tries|retries|deliveries|delivery count|receive count)$/;
 const MAX_NAME_LENGTH = 60;
 
 /** Reads what the row of a failed attempt says about a retry. */
@@ -24,8 +22,6 @@ export function createRetryReader({ headers }: Table, cells: CellReader): RetryR
   };
   const getTime = createColumnReader(RETRY_TIME);
   const getFlag = createColumnReader(RETRY_FLAG);
-  const getRetriesLeft = createColumnReader(RETRIES_LEFT);
-  const getLimit = createColumnReader(ATTEMPT_LIMIT);
 
   return (row, endedMs) => {
     const stated = parseRetryStatus(cells.text('event', row)) ?? parseRetryStatus(cells.text('outcome', row));
@@ -33,11 +29,6 @@ export function createRetryReader({ headers }: Table, cells: CellReader): RetryR
     if (!isEmptyCell(getFlag(row))) return isTruthyCell(getFlag(row)) ? 'announced' : 'ruledOut';
     const isDueAgain = endedMs !== undefined && (cells.timestamp('due', row) ?? endedMs) > endedMs;
     if (isDueAgain || !isNullTimestamp(getTime(row))) return 'announced';
-    const inMessage = parseRetryMessage(cells.errorMessage(row) ?? '');
-    if (inMessage !== undefined) return inMessage;
-    // Attempts that are left prove no retry, because an error may be one that isn't retried.
-    const hasAttemptsLeft =
-      Number(getRetriesLeft(row)) > 0 || (cells.attemptNumber(row) ?? Infinity) < Number(getLimit(row));
-    return hasAttemptsLeft ? 'assumed' : undefined;
+    return parseRetryMessage(cells.errorMessage(row) ?? '');
   };
 }

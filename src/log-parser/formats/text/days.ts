@@ -1,5 +1,6 @@
 import { addOneYear, DAY_MS } from '../../values/dates.ts';
 import type { Timestamp } from './timestamps.ts';
+import type { JobEvent } from './types.ts';
 
 /** Lines may be this much out of order, as when daylight saving time ends, without a new day having begun. */
 const MAX_STEP_BACK_MS = 3_900_000;
@@ -19,6 +20,9 @@ export class DayResolver {
   private firstMs: number | undefined;
   private previousMs = 0;
 
+  /** `sample` is the time of any job's line. */
+  constructor(private readonly sample: Timestamp | undefined) {}
+
   /** Call it for the lines in order, oldest first. */
   resolve({ ms, hasDate, hasYear }: Timestamp, source: string | undefined): number {
     const atMs = hasYear ? ms : hasDate ? this.addYear(ms) : this.addDay(ms, this.latestBySource.get(source));
@@ -30,7 +34,9 @@ export class DayResolver {
 
   /** Like `resolve`, for a time that may not be the line's own, and so must not move the source's day. */
   estimate({ ms, hasDate, hasYear }: Timestamp, source: string | undefined): number {
-    return hasYear ? ms : hasDate ? this.addYear(ms) : shiftToNearestDay(ms, this.latestBySource.get(source) ?? ms);
+    // The application may write dates although the worker doesn't, or the reverse.
+    if (hasDate && this.sample?.hasDate !== false) return hasYear ? ms : this.addYear(ms);
+    return shiftToNearestDay(ms, this.latestBySource.get(source) ?? this.sample?.ms ?? ms);
   }
 
   /** The time of the source's latest line that had one. */
@@ -51,10 +57,21 @@ export class DayResolver {
   }
 }
 
-/** Tells whether a log lists the newest line first, by the direction of most steps in time. */
+/** Tells whether a log lists the newest line first, by the direction of most steps in time and from a start to its end. */
 export class DirectionDetector {
   private readonly latestBySource = new Map<string | undefined, number>();
+  /** Whether each job's first line is a start. Undefined once the job has counted. */
+  private readonly opensWithStart = new Map<string, boolean | undefined>();
   private balance = 0;
+
+  addEvent({ type, jobId }: JobEvent): void {
+    if (jobId === undefined || type === 'arrived') return;
+    const isStart = type === 'started';
+    if (!this.opensWithStart.has(jobId)) this.opensWithStart.set(jobId, isStart);
+    if (this.opensWithStart.get(jobId) !== !isStart) return;
+    this.opensWithStart.set(jobId, undefined);
+    this.balance += isStart ? -1 : 1;
+  }
 
   add({ ms, hasDate }: Timestamp, source: string | undefined): void {
     const latestMs = this.latestBySource.get(source) ?? ms;

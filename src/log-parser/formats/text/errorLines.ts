@@ -1,9 +1,10 @@
 import { parseDisposalLine } from '../../values/disposal.ts';
 import { MAX_MESSAGE_LENGTH } from '../../values/errorMessages.ts';
 import type { DisposalNotice, ErrorLines, Level, LogEntry } from '../logEntry.ts';
+import { EnclosedEntries } from './enclosedEntries.ts';
 import { splitLevel } from './levels.ts';
 import type { UnwrappedLine } from './lines.ts';
-import type { JobEvent, LineParser } from './types.ts';
+import type { JobEvent, LineParser, LogSystem } from './types.ts';
 
 /* Finds the errors in any text log by their level and their shape. The report attaches them to jobs afterwards. */
 
@@ -14,18 +15,27 @@ const CHAIN = /^(?:During handling of|The above exception)|^"""|ExceptionWithTra
 const EXCEPTION = /^(?:[A-Z]\w*|\w+(?:\.\w+)+)(?:: |:?$)/;
 /** A line without a level, as a runtime or a child process prints it. */
 const PRINTED_ERROR =
-  /^ {0,4}[\w.:\\]{0,150}(?:Error|Exception)\b(?![.=])|^(?=\S).{0,80}?\b(?:error|fatal|exception): |^(?:Killed|Segmentation fault)\b/i;
+  /^ {0,4}[\w.:\\]{0,150}(?:Error|Exception)\b(?![.=])|^(?=\S).{0,80}?\b(?:error|fatal|exception): |^(?:Killed|Segmentation fault)\b|\bjob:exception\b/i;
 /** A message that opens like this is an error at any level. Rails puts its tags first. */
 const FAILURE_OPENING =
   /^ {0,6}(?:\[[^\]]{1,80}\] ){0,5}(?:(?:Could ?n[o']t|Cannot|Unable to|Failed|Error) [a-z]|Discard(?:ing|ed)\b|SKIP \w+:\/\/)/;
-const FAILURE_WORD = /(?:error|exception)\b|\b(?:failed|failure|could ?n[o']t|cannot|unable to|timed out)\b/i;
-/** A job may catch its error, and return it as a result. */
-const ERROR_RESULT = /\{.{0,200}?['"](?:status['"]: ?['"](?:error|fail)|success['"]: ?false).*/i;
+/** A warning is an error if it reports one. A count, as in “0 failed” or “failed: 2”, may be any line that a job prints. */
+const REPORTED_FAILURE =
+  /(?:error|exception)(?:: |\()(?![\d[]|None|False)|(?<!\d )\b(?:failed|could ?n[o']t|cannot|unable to|timed out)\b(?!['"]?[:=]? ?[\d[])/i;
+/** A job may catch its error, and return it: as a field, as a text or as the exception itself. */
+const ERROR_RESULT =
+  /^\{.{0,200}?['"](?:(?:status|state|result)['"]: ?u?['"](?:error|fail)|(?:success|ok)['"]: ?false|(?:errors?|error_message|exception)['"]: ?(?:true|u?['"][^'"]|[[{][^\]}]))|^u?['"](?:error|failed|failure)\b(?!:? \d)|^[\w.]{0,150}(?:Error|Exception)\(/i;
+/** Some workers log the job, the message and the backtrace as three warnings. */
+const JOB_PAYLOAD = /^\{.*['"](?:jid|context)\\?['"] ?(?::|=>)|^\{:context=>/;
+/** Celery logs each write to the console as a line, and Python writes a name or a message in pieces. */
+const JOINT = /^[.:] ?$/;
+/** Python underlines the place of an error. */
+const FILLER = /^[\s^~]*$/;
 /** A class or a logger's category without its message, which is then on the next line. */
 const BARE_EXCEPTION = /^[\w.:\\]{0,150}(?:Error|Exception)(?: \{#\d+)?$/;
 const EXCEPTION_WITH_MESSAGE = /^\s{0,8}[\w.:\\]{0,150}(?:Error|Exception)(?: \(\w{1,20}\))?: /;
 const CATEGORY = /^\S+\[\d+\]$/;
-const NO_HEADLINE = new RegExp(String.raw`^\{|^$|${CATEGORY.source}`);
+const NO_HEADLINE = new RegExp(`${JOB_PAYLOAD.source}|^$|${CATEGORY.source}`);
 /** Monolog appends the exception as JSON, which ends many lines later. */
 const EXCEPTION_CONTEXT = / \{(?:".{0,500}?,)?"exception":"\[object\] \(([\w\\]{1,200})\(code.*/;
 
@@ -36,24 +46,26 @@ const MAX_TEXT_LENGTH = 16_000;
 function isError(body: string, level: Level | undefined): boolean {
   if (level === 'error' || TRACEBACK.test(body) || FRAME.test(body) || FAILURE_OPENING.test(body)) return true;
   if (level === undefined) return PRINTED_ERROR.test(body);
-  return level === 'warning' && FAILURE_WORD.test(body.slice(0, 200)) && !/^\{|\wWarning: /.test(body);
+  if (level === 'warning' && parseDisposalLine(body) !== undefined) return true;
+  return level === 'warning' && REPORTED_FAILURE.test(body.slice(0, 200)) && !/^[[({]['"{]|\wWarning: /.test(body);
 }
 
-function continues(entry: LogEntry, body: string, level: Level | undefined, atMs: number | undefined): boolean {
+type Line = Pick<LogEntry, 'level' | 'atMs' | 'timeCount'> & { readonly body: string };
+
+function continues(entry: LogEntry, { body, level, atMs, timeCount }: Line): boolean {
   if (atMs !== undefined && Math.abs(atMs - (entry.atMs ?? atMs)) > SAME_MESSAGE_MS) return false;
   if (TRACEBACK.test(body)) return (entry.isError || entry.level === 'warning') && entry.traceback !== 'closed';
-  // Some loggers repeat their prefix on each line of a traceback.
-  const isTracebackLine = level === entry.level && (/^\s|^$/.test(body) || EXCEPTION.test(body));
+  // Some loggers repeat their prefix on each line of a traceback. A printed one comes as warnings, in any pieces.
+  const isTracebackLine = level === entry.level && (level === 'warning' || /^\s|^$/.test(body) || EXCEPTION.test(body));
   if (entry.traceback === 'open') return level === undefined || isTracebackLine;
-  if (FRAME.test(body) || CHAIN.test(body) || body.trim() === '') return true;
-  // Some workers log the job, the message and the backtrace as three warnings.
-  if (level !== undefined) return level === entry.level && entry.headline.startsWith('{') && !body.startsWith('{');
-  // A runtime may print the error after the worker's line about a failure.
-  if (entry.isKnown && entry.traceback === undefined && PRINTED_ERROR.test(body)) return false;
+  if (FRAME.test(body) || CHAIN.test(body) || FILLER.test(body) || JOINT.test(body) || entry.isUnfinished) return true;
+  if (level !== undefined) return level === entry.level && JOB_PAYLOAD.test(entry.headline) && !body.startsWith('{');
+  // Two printed errors are two, and one may follow the worker's line about a failure. But a logger's message may end with one.
+  const mayEndWithError = entry.level !== undefined && (!entry.isKnown || entry.traceback !== undefined);
+  if (PRINTED_ERROR.test(body) && !mayEndWithError && !BARE_EXCEPTION.test(entry.headline)) return false;
   if (/^\s/.test(body)) return entry.isError || NO_HEADLINE.test(entry.headline);
-  if (!entry.isError || entry.level === 'info' || atMs !== undefined) return false;
-  // A logger's message may end with its exception, whereas two printed errors are two.
-  return entry.level !== undefined || !PRINTED_ERROR.test(body);
+  // A collector adds its time to every line, but the program only to a message's first.
+  return entry.isError && entry.level !== 'info' && (timeCount === 0 || timeCount < entry.timeCount);
 }
 
 function extend(entry: LogEntry, body: string, line: number): void {
@@ -61,13 +73,18 @@ function extend(entry: LogEntry, body: string, line: number): void {
   const isFrame = FRAME.test(body);
   if (isFrame) entry.isError = true;
   else if (entry.text.length < MAX_TEXT_LENGTH) entry.text += `\n${body}`;
+  const isJoined = entry.isUnfinished;
+  entry.isUnfinished = JOINT.test(body);
   if (TRACEBACK.test(body)) Object.assign(entry, { traceback: 'open', isError: true });
+  else if ((isJoined || entry.isUnfinished) && entry.traceback !== 'open')
+    entry[entry.exception === undefined ? 'headline' : 'exception'] += body.replace(/^:$/, ': ');
+  else if (entry.traceback === 'closed' && /^\s*File "/.test(body)) entry.traceback = 'open';
   else if (CHAIN.test(body)) entry.traceback &&= 'chained';
   else if (entry.traceback === 'open') {
     if (EXCEPTION.test(body)) Object.assign(entry, { exception: body, traceback: 'closed' });
-  } else if (isFrame || body.trim() === '') return;
+  } else if (isFrame || FILLER.test(body)) return;
   else if (NO_HEADLINE.test(entry.headline) && entry.level !== undefined) {
-    entry.isError ||= entry.headline.startsWith('{') || isError(body.trim(), entry.level);
+    entry.isError ||= JOB_PAYLOAD.test(entry.headline) || isError(body.trim(), entry.level);
     entry.headline = body.trim();
   } else if (BARE_EXCEPTION.test(entry.headline))
     entry.headline = `${entry.headline.split(' ')[0]}: ${body.replace(/^\s*(?:#message: )?/, '')}`;
@@ -80,77 +97,102 @@ export class ErrorLineScanner {
   private readonly notices: DisposalNotice[] = [];
   /** The entry that the next line may continue, by source, and by thread within it. */
   private readonly latest = new Map<string | undefined, LogEntry>();
+  /** Each source's previous line, if it had neither a level nor an error. A stack trace may make it one. */
+  private readonly plainLines = new Map<string | undefined, { readonly line: number; readonly body: string }>();
+  private readonly echoes = new Set<LogEntry>();
+  private readonly enclosed: EnclosedEntries;
   private fromMs = Number.POSITIVE_INFINITY;
   private toMs = Number.NEGATIVE_INFINITY;
   private previousMs: number | undefined;
 
-  /** `lineMs` is the time in the line, and `parsed` is what the system's parser made of it. */
-  add(line: UnwrappedLine, lineMs: number | undefined, parsed: ReturnType<LineParser>): void {
+  constructor({ isSingleThreaded = false }: LogSystem) {
+    this.enclosed = new EnclosedEntries(isSingleThreaded);
+  }
+
+  /**
+   * `lineMs` is the time in the line, and `parsed` is what the system's parser made of it. If the line ends an attempt,
+   * returns the entries that were logged during it.
+   */
+  add(line: UnwrappedLine, lineMs: number | undefined, parsed: ReturnType<LineParser>) {
     const event = typeof parsed === 'object' ? parsed : undefined;
-    const isBoundary = event !== undefined && event.type !== 'details';
-    const result = event?.type === 'done' ? ERROR_RESULT.exec(line.message.slice(0, MAX_LINE_LENGTH))?.[0] : undefined;
-    // Most lines of most logs are such events, and need no further look.
-    if (isBoundary && event.type !== 'failed' && result === undefined) {
+    const enclosed = event && this.enclosed.addEvent(event, line.source, lineMs);
+    const returnsError = event?.result !== undefined && ERROR_RESULT.test(event.result);
+    const isRoutine = event !== undefined && event.type !== 'details' && event.type !== 'failed';
+    if (!isRoutine) this.scan(line, lineMs, parsed);
+    else {
       this.latest.delete(line.source);
+      this.plainLines.delete(line.source);
       this.addTime(lineMs);
-      return;
     }
+    if (returnsError) {
+      const entry = this.open(line.number, { body: event.result!, level: 'info', atMs: lineMs, timeCount: 1 }, '');
+      Object.assign(entry, { isError: true, isResult: true, jobId: event.jobId });
+    }
+    return enclosed;
+  }
+
+  /** The error that the line which was added last is a part of. */
+  findError({ number, source }: UnwrappedLine): LogEntry | undefined {
+    const entry = this.latest.get(source);
+    return entry?.isError && entry.lastLine === number ? entry : undefined;
+  }
+
+  finish(): ErrorLines {
+    const shown = this.entries.filter((entry) => !CATEGORY.test(entry.headline) && !this.echoes.has(entry));
+    const warningCount = shown.filter(({ isError, isKnown }) => !isError && !isKnown).length;
+    const timesMs = this.fromMs <= this.toMs ? [this.fromMs, this.toMs] : [];
+    return { entries: shown.filter(({ isError }) => isError), notices: this.notices, warningCount, timesMs };
+  }
+
+  private scan(line: UnwrappedLine, lineMs: number | undefined, parsed: ReturnType<LineParser>): void {
+    const { number, source } = line;
+    const event = typeof parsed === 'object' ? parsed : undefined;
+    const isEnd = event?.type === 'failed';
     const { level, header, body: whole } = splitLevel(line, lineMs !== undefined);
     // A traceback may quote any time.
-    const ownMs = header !== '' || level !== undefined || line.times.length > 0 || isBoundary ? lineMs : undefined;
-    this.addTime(ownMs);
+    const hasOwnTime = lineMs !== undefined && (header !== '' || level !== undefined || isEnd);
+    const timeCount = line.times.length + Number(hasOwnTime);
+    const atMs = timeCount > 0 ? lineMs : undefined;
+    this.addTime(atMs);
     const [body = '', ...rest] = whole.split('\n').map((part) => part.slice(0, MAX_LINE_LENGTH));
     this.addNotice(header + body, event);
 
     const thread = THREAD.exec(header)?.[0];
-    const threadKey = `${line.source}\0${thread}`;
-    let entry = this.latest.get(level === undefined ? line.source : threadKey);
-    if (entry !== undefined && !isBoundary && continues(entry, body, level, ownMs)) extend(entry, body, line.number);
-    else {
-      const isFailure = event?.type === 'failed' || event?.error !== undefined || result !== undefined;
-      entry = this.open(line.number, thread, level, header, result ? `Returned ${result}` : body, isFailure);
-    }
-    if (entry === undefined) {
-      this.latest.delete(line.source);
+    const threadKey = `${source}\0${thread}`;
+    const current = { body, level, atMs, timeCount };
+    const message = FRAME.test(body) ? this.plainLines.get(source) : undefined;
+    this.plainLines.delete(source);
+    let entry = this.latest.get(level === undefined ? source : threadKey);
+    const hasError = isEnd || event?.error !== undefined || isError(body, level);
+    if (entry !== undefined && !isEnd && continues(entry, current)) extend(entry, body, number);
+    else if (hasError || level === 'warning') {
+      entry = this.open(message?.line ?? number, { ...current, body: message?.body ?? body }, header);
+      Object.assign(entry, { isError: hasError, lastLine: number });
+      if (event === undefined) this.enclosed.addEntry(entry, source, thread);
+    } else {
+      this.latest.delete(source);
       this.latest.delete(threadKey);
+      if (level === undefined && parsed === undefined) this.plainLines.set(source, { line: number, body });
       return;
     }
-    for (const part of rest) extend(entry, part, line.number);
-    entry.isKnown ||= parsed !== undefined && result === undefined;
+    for (const part of rest) extend(entry, part, number);
+    entry.isKnown ||= parsed !== undefined;
     entry.jobId ??= event?.jobId;
-    this.latest.set(threadKey, entry).set(line.source, entry);
+    if (parsed === 'echo') this.echoes.add(entry);
+    this.latest.set(threadKey, entry).set(source, entry);
   }
 
-  finish(): ErrorLines {
-    const entries = this.entries.filter(({ isError, headline }) => isError && !CATEGORY.test(headline));
-    const warningCount = this.entries.filter(
-      ({ isError, isKnown, headline }) => !isError && !isKnown && !CATEGORY.test(headline),
-    ).length;
-    const timesMs = this.fromMs <= this.toMs ? [this.fromMs, this.toMs] : [];
-    return { entries, notices: this.notices, warningCount, timesMs };
-  }
-
-  /** Undefined for a routine line. */
-  private open(
-    line: number,
-    thread: string | undefined,
-    level: Level | undefined,
-    header: string,
-    body: string,
-    isFailure: boolean,
-  ) {
-    const hasError = isFailure || isError(body, level);
-    if (!hasError && level !== 'warning') return undefined;
+  private open(line: number, { body, level, timeCount }: Line, header: string): LogEntry {
     const isTraceback = TRACEBACK.test(body);
     const entry: LogEntry = {
       line,
       lastLine: line,
       atMs: this.previousMs,
-      thread,
+      timeCount,
       level,
       headline: isTraceback || FRAME.test(body) ? '' : body.trim().replace(EXCEPTION_CONTEXT, ' ($1)'),
       text: header + body,
-      isError: hasError,
+      isError: false,
       isKnown: false,
       ...(isTraceback && { traceback: 'open' }),
     };

@@ -1,13 +1,10 @@
 import type { LogFinding } from '../../jobs/findings/finding.ts';
 import type { ClockFormat } from '../../values/dates.ts';
-import { UNMATCHED_FAILURE } from '../importReport.ts';
 import type { ErrorLines } from '../logEntry.ts';
 import { DayResolver, shiftToNearestDay } from './days.ts';
 import { ErrorLineScanner } from './errorLines.ts';
-import { getLevelField } from './levels.ts';
 import type { LineCounter } from './lineCounter.ts';
-import { getTimestamp, type UnwrappedLine, unwrapRecord } from './lines.ts';
-import { PendingErrorLines } from './pendingErrorLines.ts';
+import { getTimestamp, unwrapRecord } from './lines.ts';
 import { readPrintedError } from './printedErrors.ts';
 import { QueueErrors } from './queueErrors.ts';
 import type { LogRecord } from './records.ts';
@@ -17,48 +14,16 @@ import type { LogSystem, TimedEvent } from './types.ts';
 
 export const NOT_ABOUT_A_JOB = 'are not about a job';
 
-const FAILURE_WORDS =
-  /\b(?:ERROR|FATAL|CRITICAL|FAIL|FAILED|Traceback|SIGKILL|OOMKilled|Error performing|Discarded|seconds, due to)\b|(?<!\b0 )\b(?:[Ff]ailed|[Kk]illed|[Tt]imed out|raised|fail)\b(?![=_-]|["']?: ?0\b)|(?:Error|Exception)[:(]|\[(?:[Ee]rror|[Cc]ritical)\]|\b(?:ERR|FTL)\]|\blevel=(?:error|fatal)\b|job:exception/;
-const FAILURE_LEVEL = /^(?:ERROR|FATAL|CRITICAL)$/;
-const STACK_TRACE =
-  /^(?:\s|$|"""|Traceback |File "|During handling |The above exception |Caused by|Stack trace|at |#\d|[\w.:\\]*(?:Error|Exception|Exceeded)|\S+:\d+:in )/;
 /** Microsoft's console logger writes the time, level and category on the line above the message. */
 const CONSOLE_HEADER = /(?:trce|dbug|info|warn|fail|crit): \S{1,300}\[\d+\]$/;
 const MAX_SEARCHED_LENGTH = 1_000;
 
-const looksLikeFailure = (line: UnwrappedLine): boolean =>
-  FAILURE_LEVEL.test(getLevelField(line) ?? '') || FAILURE_WORDS.test(line.message.slice(0, MAX_SEARCHED_LENGTH));
-
 type SourceState = {
   atMs?: number;
   tick: number;
-  /** Its latest line of the system's own reported a failure, so a stack trace may follow. */
-  isAfterFailure?: boolean;
-  /** Its latest line was an indented line of that stack trace, so the next may name the exception. */
-  isInStack?: boolean;
   /** Its latest event, if that is a failure whose error is still unknown. */
   unexplained?: TimedEvent | undefined;
 };
-
-const isStackTrace = ({ message }: UnwrappedLine, hasTime: boolean, state: SourceState): boolean =>
-  state.isAfterFailure === true && (!hasTime || state.isInStack || STACK_TRACE.test(message.slice(0, 200)));
-
-/** Counts a line that the system doesn't know. */
-function skipUnknown(
-  line: UnwrappedLine,
-  isInTrace: boolean,
-  state: SourceState,
-  counter: LineCounter,
-  pendingErrorLines: PendingErrorLines,
-): void {
-  state.isInStack = isInTrace && /^\s/.test(line.message);
-  if (isInTrace) counter.skip(line.number, 'are stack traces of failures that we count');
-  else if (!looksLikeFailure(line)) counter.skip(line.number, NOT_ABOUT_A_JOB);
-  else {
-    if (!pendingErrorLines.claim(line)) counter.skipFailure(line.number, UNMATCHED_FAILURE);
-    state.isAfterFailure = false;
-  }
-}
 
 export type LoggedEvents = {
   readonly events: TimedEvent[];
@@ -67,19 +32,17 @@ export type LoggedEvents = {
   readonly errorLines: ErrorLines;
 };
 
-/** Turns records, oldest first, into a system's events in order of time. Counts every line that gives none. */
+/** Turns records, oldest first, into a system's events in order of time. Counts the lines that are neither an event nor an error. */
 export function readEvents(
   records: Iterable<LogRecord>,
-  system: LogSystem,
+  { system, sample }: { readonly system: LogSystem; readonly sample: Timestamp | undefined },
   calendar: Calendar,
   counter: LineCounter,
-  warnings: string[],
 ): LoggedEvents {
   const parse = system.createParser();
-  const pendingErrorLines = new PendingErrorLines(counter);
   const queueErrors = new QueueErrors();
-  const errorLines = new ErrorLineScanner();
-  const days = new DayResolver();
+  const errorLines = new ErrorLineScanner(system);
+  const days = new DayResolver(sample);
   const states = new Map<string | undefined, SourceState>();
   const events: TimedEvent[] = [];
   let first: Timestamp | undefined;
@@ -104,35 +67,26 @@ export function readEvents(
         first ??= timestamp;
         days.resolve(timestamp, source);
       }
-      const isInTrace = isStackTrace(line, timestamp !== undefined, state);
       const printed = parsed === undefined && state.unexplained && readPrintedError(logLine, state.unexplained);
       firstOfAnyLine ??= timestamp;
       errorLines.add(line, timestamp && days.estimate(timestamp, source), printed ? printed.event : parsed);
-      if (queueErrors.addLine(logLine, isInTrace || parsed !== undefined || Boolean(printed))) {
-        counter.skip(number, 'say that the worker couldn’t reach its queue');
-        state.isAfterFailure = false;
-        state.unexplained = undefined;
-      } else if (printed) {
-        events.push(printed);
-        state.unexplained = undefined;
-      } else if (parsed === undefined) skipUnknown(line, isInTrace, state, counter, pendingErrorLines);
-      else {
-        counter.skip(number, 'say nothing new about a job');
-        state.isAfterFailure ||= looksLikeFailure(line);
-      }
+      const error = errorLines.findError(line);
+      const isQueueError = queueErrors.addLine(logLine, parsed !== undefined || error?.isKnown === true);
+      if (printed && !isQueueError) events.push(printed);
+      else if (!isQueueError && error === undefined)
+        counter.skip(number, parsed === undefined ? NOT_ABOUT_A_JOB : 'say nothing new about a job');
+      // Only the very next line can be a failure's error.
+      if (parsed === undefined && message !== '') state.unexplained = undefined;
       continue;
     }
     first ??= timestamp;
     const atMs = timestamp ? days.resolve(timestamp, source) : days.getLatestMs(source);
-    errorLines.add(line, timestamp && atMs, parsed);
+    const entries = errorLines.add(line, timestamp && atMs, parsed);
     if (atMs !== state.atMs) state.tick++;
     state.atMs = atMs;
-    state.isAfterFailure = parsed.type === 'failed' || parsed.error !== undefined;
-    state.isInStack = false;
     if (parsed.type !== 'details' || parsed.error !== undefined) state.unexplained = undefined;
     if (atMs === undefined) {
-      if (state.isAfterFailure) counter.skipFailure(number, 'have no time');
-      else counter.skip(number, 'have no time');
+      counter.skip(number, 'have no time');
       continue;
     }
     const event =
@@ -140,13 +94,13 @@ export function readEvents(
         ? parsed
         : { ...parsed, arrivedMs: shiftToNearestDay(parsed.arrivedMs, atMs) };
     const isRounded = (timestamp ?? first)?.hasFraction === false;
-    pendingErrorLines.track(event);
-    const timed = { event, atMs, isRounded, line: number, source, tick: state.tick };
+    const timed = { event, atMs, isRounded, line: number, source, tick: state.tick, ...(entries && { entries }) };
     events.push(timed);
     queueErrors.addEvent(timed);
-    if (event.type === 'failed' && event.error === undefined && !event.mayRepeat) state.unexplained = timed;
+    // With threads, the next line may be any thread's.
+    const mayPrintError = event.error === undefined && !event.mayRepeat && event.thread === undefined;
+    if (event.type === 'failed' && mayPrintError) state.unexplained = timed;
   }
-  pendingErrorLines.finish(warnings);
   events.sort((a, b) => a.atMs - b.atMs);
   first ??= firstOfAnyLine;
   return {

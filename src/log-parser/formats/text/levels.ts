@@ -14,9 +14,9 @@ const toPattern = (words: string, consoleWords: string): string =>
 const LEVEL = new RegExp(
   String.raw`(?<![\w'"-])(?:(?<error>${toPattern('ERROR|FATAL|CRITICAL|ALERT|EMERGENCY|ERR|FTL', 'fail|crit')})|(?<warning>${toPattern('WARNING|WARN|WRN', 'warn')})|${toPattern('INFORMATION|INFO|DEBUG|NOTICE|TRACE|INF|DBG', 'info|dbug|trce')})(?![\w'"])(?:/[\w:.-]{1,60})?`,
 );
-/** What a logging format puts between the level and the message. */
+/** What a logging format puts between the level and the message. Django's `verbose` has the module, process and thread. */
 const FORMAT = new RegExp(
-  String.raw`^(?:[\s:|\]-]|\[?${TIMESTAMP}|(?:pid|tid|jid|class)=\S{1,200}|\[[\w.:/ -]{1,80}\](?= *[:[]))*`,
+  String.raw`^(?:(?!(?<=\] ):$)[\s:|\]-]|\[?${TIMESTAMP}|(?:pid|tid|jid|class)=\S{1,200}|[\w.]{1,60} \d{1,7} \d{4,20}(?= )|\[[\w.:/ -]{1,80}\](?= *[:[]))*`,
 );
 const LEADING_TIME = new RegExp(String.raw`^\[?(?:${TIMESTAMP})\]? `);
 const MAX_HEADER_LENGTH = 300;
@@ -24,7 +24,7 @@ const MAX_HEADER_LENGTH = 300;
 const MAX_UNTIMED_HEADER_LENGTH = 40;
 
 /** The level in a JSON line's fields. Pino and Bunyan write 50 and 60 for errors. */
-export const getLevelField = ({ fields }: UnwrappedLine): string | undefined =>
+const getLevelField = ({ fields }: UnwrappedLine): string | undefined =>
   getText(fields, ...LEVEL_KEYS)
     ?.toUpperCase()
     .replace(/^[56]0$/, 'ERROR');

@@ -10,10 +10,6 @@ export class LineCounter {
     this.report.skip(reason, line);
   }
 
-  skipFailure(line: number, reason: string): void {
-    this.report.skip(reason, line, true);
-  }
-
   toReport(format: string, unit: ImportReport['unit']): ImportReport {
     return this.report.build(format, unit, this.total);
   }

@@ -1,3 +1,4 @@
+import { groupBy } from '../../values/messageTemplates.ts';
 import type { TimedEvent } from './types.ts';
 
 /** Finds the arrivals that no end answers, in order. Of a job that arrives twice and ends once, it is the first. */
@@ -15,20 +16,29 @@ function findUnanswered(events: readonly TimedEvent[]): readonly TimedEvent[] {
   return [...byJob.values()].flat().sort((a, b) => a.atMs - b.atMs);
 }
 
-/** Gives each `isLostJob` failure the id of the oldest job that its source has fetched and never ends. */
+/**
+ * Finds the jobs of the `isLostJob` failures by elimination: those that their source had fetched, that were due, and
+ * that never end. If there are more such jobs than failures, the log doesn't say which died, and the failure is left out.
+ */
 export function identifyLostJobs(events: TimedEvent[]): TimedEvent[] {
-  if (!events.some(({ event }) => event.isLostJob)) return events;
-  const newestFirst = new Map<string | undefined, TimedEvent[]>();
-  for (const arrival of findUnanswered(events).toReversed()) {
-    const arrivals = newestFirst.get(arrival.source) ?? [];
-    arrivals.push(arrival);
-    newestFirst.set(arrival.source, arrivals);
+  const lostBySource = groupBy(
+    events.filter(({ event }) => event.isLostJob),
+    ({ source }) => source,
+  );
+  if (lostBySource.size === 0) return events;
+  const retries = events.filter(({ event }) => event.retryInMs !== undefined);
+  const retryTimesMs = new Map(retries.map(({ event, atMs }) => [event.jobId, atMs + event.retryInMs!]));
+  const getDueMs = ({ event, atMs }: TimedEvent) => Math.max(atMs, retryTimesMs.get(event.jobId) ?? atMs);
+  const unanswered = groupBy(findUnanswered(events), ({ source }) => source);
+  const replacements = new Map<TimedEvent, TimedEvent[]>();
+  for (const [source, lost] of lostBySource) {
+    const candidates = (unanswered.get(source) ?? []).filter((arrival) => getDueMs(arrival) <= lost.at(-1)!.atMs);
+    const isAmbiguous = candidates.length > lost.length;
+    candidates.sort((a, b) => getDueMs(b) - getDueMs(a));
+    for (const timed of lost) {
+      const job = candidates.length > 0 && getDueMs(candidates.at(-1)!) <= timed.atMs ? candidates.pop() : undefined;
+      replacements.set(timed, isAmbiguous ? [] : [{ ...timed, event: { ...timed.event, jobId: job?.event.jobId } }]);
+    }
   }
-  return events.map((timed) => {
-    const arrivals = timed.event.isLostJob ? newestFirst.get(timed.source) : undefined;
-    const oldest = arrivals?.at(-1);
-    if (oldest === undefined || oldest.atMs > timed.atMs) return timed;
-    arrivals?.pop();
-    return { ...timed, event: { ...timed.event, jobId: oldest.event.jobId } };
-  });
+  return events.flatMap((timed) => replacements.get(timed) ?? timed);
 }

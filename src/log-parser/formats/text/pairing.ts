@@ -1,13 +1,12 @@
 import { suggestsRedelivery } from '../../jobs/reusedIds.ts';
 import { toMessage } from '../../values/errorMessages.ts';
-import { UNMATCHED_FAILURE } from '../importReport.ts';
 import { findOverlappingStarts, type RunBoundary, SAME_END_MS } from '../overlappingStarts.ts';
 import type { ParsedAttempt } from '../parsedAttempt.ts';
 import { NOT_ABOUT_A_JOB } from './events.ts';
 import type { LineCounter } from './lineCounter.ts';
 import { identifyLostJobs } from './lostJobs.ts';
 import { findSilentFailures } from './silentFailures.ts';
-import { INTERRUPTED, type TimedEvent } from './types.ts';
+import { INTERRUPTED, RELEASED, type TimedEvent } from './types.ts';
 
 type Attempt = { -readonly [Key in keyof ParsedAttempt]: ParsedAttempt[Key] } & {
   /** Dropped once it is no longer needed, to free its memory. */
@@ -23,6 +22,8 @@ type Attempt = { -readonly [Key in keyof ParsedAttempt]: ParsedAttempt[Key] } & 
   isOverlapping?: boolean;
   /** When its process put its job back in the queue. */
   shutdownMs?: number;
+  maySuspend?: boolean;
+  originalId?: string;
 };
 
 /** The attempts that share an id, or a worker and a job type if they have none. */
@@ -51,6 +52,12 @@ const getProcess = ({ source, event: { worker } }: TimedEvent): string | undefin
 
 const getThreadKey = (timed: TimedEvent): string => `${getProcess(timed)}\0${timed.event.thread}`;
 
+const getOrderKey = (timed: TimedEvent): string => `${getThreadKey(timed)}\0${timed.event.jobType}`;
+
+/** Whether it is a start or an end that only its order can pair. */
+export const lacksId = ({ event: { type, attemptId, jobId, isLostJob } }: TimedEvent): boolean =>
+  (attemptId ?? jobId) === undefined && type !== 'details' && type !== 'arrived' && !isLostJob;
+
 /** Yields the items in order and removes them, so that each can be freed once it is used. */
 function* drain<Item>(items: Item[]): Generator<Item> {
   items.reverse();
@@ -70,6 +77,7 @@ class Pairing {
   constructor(
     private readonly counter: LineCounter,
     private readonly overlappingStarts: ReadonlySet<TimedEvent>,
+    private readonly runningCounts: ReadonlyMap<TimedEvent, number>,
   ) {}
 
   add(timed: TimedEvent): void {
@@ -89,7 +97,6 @@ class Pairing {
         endedMs,
         end: 'failed',
         isEndAssumed: true,
-        nextRetry: 'assumed',
         error: 'No end logged (taken as a failure)',
       });
     const waiting: ParsedAttempt[] = [];
@@ -104,9 +111,12 @@ class Pairing {
       // A process may exit before its interrupted jobs log their failure.
       if (attempt.shutdownMs !== undefined && attempt.end === undefined)
         Object.assign(attempt, { endedMs: attempt.shutdownMs, end: 'failed', isRequeued: true, error: INTERRUPTED });
+      const isResumable = attempt.maySuspend && (attempt.error ?? attempt.nextRetry) === undefined;
+      if (isResumable) Object.assign(attempt, { isRequeued: true, error: INTERRUPTED });
       const {
         start,
         job,
+        originalId,
         jobType,
         graceMs,
         isEndAssumed,
@@ -152,13 +162,16 @@ class Pairing {
           ...(end !== 'done' && { line, endLine, errorLine }),
           ...(graceMs !== undefined && { graceMs }),
           ...(isEndAssumed && { isEndAssumed }),
+          ...(isResumable && { isResumable }),
+          ...(attempt.totalMs !== undefined && { totalMs: attempt.totalMs }),
+          ...(originalId !== undefined && { job: originalId, loggedId: job }),
         });
     }
     return parsed.concat(waiting);
   }
 
   private getTrack(timed: TimedEvent): Track {
-    const { attemptId, jobId, jobType } = timed.event;
+    const { attemptId, jobId } = timed.event;
     const known = attemptId === undefined ? undefined : this.byAttempt.get(attemptId);
     if (known !== undefined) return known;
     const [tracks, key] =
@@ -166,7 +179,7 @@ class Pairing {
         ? [this.byAttempt, attemptId]
         : jobId !== undefined
           ? [this.byJob, jobId]
-          : [this.byOrder, `${getThreadKey(timed)}\0${jobType}`];
+          : [this.byOrder, getOrderKey(timed)];
     const track = tracks.get(key) ?? { open: [] };
     tracks.set(key, track);
     return track;
@@ -220,6 +233,8 @@ class Pairing {
       return;
     }
     if (before?.event.isTentative && !isTentative) track.open.pop();
+    if (timed.event.followsRelease && track.lastEnded !== undefined)
+      Object.assign(track.lastEnded, { end: 'failed', error: RELEASED, nextRetry: 'announced' });
     // A job that starts again has lost its earlier attempt, unless that one's end follows, as it may in the same instant.
     const seemsLost =
       (attemptId ?? jobId) !== undefined &&
@@ -238,7 +253,7 @@ class Pairing {
   private end(timed: TimedEvent, end: 'done' | 'failed'): void {
     const { event, atMs } = timed;
     const track = this.getTrack(timed);
-    const open = takeOpenAttempt(track, timed);
+    const open = takeOpenAttempt(track, timed, this.runningCounts.get(timed) ?? 1);
     const repeated = open === undefined && isSameEnd(track, timed) ? track.lastEnded : undefined;
     const attempt = open ?? repeated ?? this.createAttempt(timed, track, undefined);
     if (repeated === undefined || repeated.isTentativeEnd) {
@@ -250,6 +265,8 @@ class Pairing {
     if (end === 'failed') attempt.endLine ??= timed.line;
     attempt.isRequeued ||= event.isRequeued;
     attempt.isLastAttempt ||= event.isLastAttempt;
+    if (event.maySuspend) attempt.maySuspend = true;
+    for (const entry of timed.entries ?? []) entry.enclosingJobId = attempt.job;
     track.lastEnded = attempt;
     track.seenMs = atMs + (event.retryInMs ?? 0);
     if (track.unanswered && repeated === undefined) track.unanswered--;
@@ -265,7 +282,6 @@ class Pairing {
     if (attempt === undefined) {
       if (isFailure) this.end(timed, 'failed');
       else if (error === undefined) this.counter.skip(timed.line, 'are about an attempt that is not in the file');
-      else this.counter.skipFailure(timed.line, UNMATCHED_FAILURE);
       return;
     }
     attempt.isFailure ||= isFailure;
@@ -317,6 +333,7 @@ class Pairing {
       attempt.arrivedMs ??= job?.arrivedMs;
       if (job !== undefined) job.hasAttempts = true;
     }
+    if (timed.event.originalId !== undefined) attempt.originalId = timed.event.originalId;
     attempt.jobType ??= timed.event.jobType;
     attempt.arrivedMs ??= arrivedMs;
     attempt.attemptNumber ??= attemptNumber;
@@ -327,6 +344,7 @@ class Pairing {
       attempt.worker = getProcess(timed);
     if (durationMs !== undefined && attempt.endedMs !== undefined) {
       const startedMs = attempt.endedMs - durationMs;
+      if (type === 'details') attempt.totalMs = durationMs;
       // A failure's duration may be only its time limit.
       attempt.startedMs ??= type === 'failed' ? Math.max(startedMs, attempt.arrivedMs ?? startedMs) : startedMs;
       if (timed.isRounded && Math.abs(startedMs - attempt.startedMs) <= DURATION_SLACK_MS)
@@ -347,15 +365,32 @@ function getTimes({ startedMs, endedMs, notBeforeMs, statedMs, hasStart }: Attem
 }
 
 /**
- * Without an id, an end belongs to the oldest open attempt that its duration allows: an older one may have been killed.
+ * For each end without an id, how many attempts of its class are known to be running, if more than one: the ends that
+ * follow outnumber the starts by that many. Any older open attempt never ends.
+ */
+function countRunningAttempts(events: readonly TimedEvent[]): ReadonlyMap<TimedEvent, number> {
+  const counts = new Map<TimedEvent, number>();
+  const surplusByKey = new Map<string, number>();
+  for (const timed of events.filter(lacksId).reverse()) {
+    const isStart = timed.event.type === 'started';
+    const surplus = Math.max(0, (surplusByKey.get(getOrderKey(timed)) ?? 0) + (isStart ? -1 : 1));
+    surplusByKey.set(getOrderKey(timed), surplus);
+    if (!isStart && surplus > 1) counts.set(timed, surplus);
+  }
+  return counts;
+}
+
+/**
+ * Without an id, an end belongs to the start that its duration fits, or else to the oldest of the `runningCount` latest.
  * With an id, it belongs to the latest, preferably on its worker.
  */
-function takeOpenAttempt({ open }: Track, timed: TimedEvent): Attempt | undefined {
-  const { attemptId, jobId, durationMs = Number.POSITIVE_INFINITY } = timed.event;
+function takeOpenAttempt({ open }: Track, timed: TimedEvent, runningCount: number): Attempt | undefined {
+  const { durationMs = Number.NaN } = timed.event;
   if (open.length <= 1) return open.shift();
-  if ((attemptId ?? jobId) === undefined) {
-    const index = open.findIndex(({ startedMs = 0 }) => timed.atMs - startedMs <= durationMs + DURATION_SLACK_MS);
-    return open.splice(Math.max(0, index), 1)[0];
+  if (lacksId(timed)) {
+    const fits = ({ startedMs = 0 }: Attempt) => Math.abs(timed.atMs - startedMs - durationMs) <= DURATION_SLACK_MS;
+    const index = open.findIndex(fits);
+    return open.splice(index < 0 ? Math.max(0, open.length - runningCount) : index, 1)[0];
   }
   const own = open.filter(({ start }) => start !== undefined && getThreadKey(start) === getThreadKey(timed));
   const candidates = own.length > 0 ? own : open;
@@ -395,7 +430,7 @@ function isSameEnd({ lastEnded }: Track, { event, atMs }: TimedEvent): boolean {
 
 /** Builds attempts from events that are in order of time, and may empty `events`. */
 export function pairEvents(events: TimedEvent[], counter: LineCounter): readonly ParsedAttempt[] {
-  const pairing = new Pairing(counter, findOverlappingStarts(events, toRunBoundary));
+  const pairing = new Pairing(counter, findOverlappingStarts(events, toRunBoundary), countRunningAttempts(events));
   for (const event of drain(identifyLostJobs(events))) pairing.add(event);
   return pairing.finish();
 }

@@ -16,5 +16,10 @@ export function readPrintedError({ number, message, atMs }: LogLine, failure: Ti
   const error = ERROR.exec(message.slice(0, MAX_SEARCHED_LENGTH))?.[0].replace(/ {2,}/g, ' ');
   if (error === undefined) return undefined;
   const { jobId, attemptId, jobType, worker, thread } = failure.event;
-  return { ...failure, line: number, event: { type: 'details', jobId, attemptId, jobType, worker, thread, error } };
+  return {
+    ...failure,
+    line: number,
+    entries: undefined,
+    event: { type: 'details', jobId, attemptId, jobType, worker, thread, error },
+  };
 }

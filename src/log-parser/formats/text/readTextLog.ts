@@ -9,12 +9,12 @@ import { fillMissingWorkers, fillStartsWithoutDurations } from './gaps.ts';
 import { isTableRow } from './jsonRows.ts';
 import { LineCounter } from './lineCounter.ts';
 import { getTimestamp, unwrapRecord } from './lines.ts';
-import { pairEvents } from './pairing.ts';
+import { lacksId, pairEvents } from './pairing.ts';
 import { type LogRecord, splitRecords } from './records.ts';
 import { activeJob } from './systems/activeJob.ts';
 import { SYSTEMS } from './systems/index.ts';
 import { sidekiq } from './systems/sidekiq.ts';
-import { type Calendar, findTimestamp } from './timestamps.ts';
+import { type Calendar, findTimestamp, type Timestamp } from './timestamps.ts';
 import type { LogSystem } from './types.ts';
 import { findUnlinkedRetryWarning, markUnlinkedFailures } from './unlinkedRetries.ts';
 
@@ -22,6 +22,8 @@ type Survey = {
   readonly system: LogSystem;
   readonly omissions: readonly Omission[];
   readonly isNewestFirst: boolean;
+  /** The time of a job's line. */
+  readonly sample: Timestamp | undefined;
   /** A timestamp for each date that may begin with the day or the month. */
   readonly dates: readonly string[];
 };
@@ -39,12 +41,19 @@ const WORDS_OR_JSON = /[a-z:] |\s[a-z]|\{/i;
 
 /** Finds the system that most lines are from, and how the file writes and orders its times. */
 function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | undefined {
-  const candidates = SYSTEMS.map((system) => ({ system, parse: system.createParser(), count: 0, failures: 0 }));
+  const candidates = SYSTEMS.map((system) => ({
+    system,
+    parse: system.createParser(),
+    count: 0,
+    starts: 0,
+    failures: 0,
+  }));
   /** The systems that have a line which no other system reads. */
   const present = new Set<LogSystem>();
   const direction = new DirectionDetector();
   const dates = new Map<string, string>();
   let samples = 0;
+  let sample: Timestamp | undefined;
   const rows = { count: 0, sampled: 0, ofTable: 0 };
   for (const record of records) {
     if (typeof record.content === 'string' && !WORDS_OR_JSON.test(record.content)) continue;
@@ -60,7 +69,9 @@ function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | u
       isMatched = true;
       if (event.isTentative) continue;
       owner = candidate.system;
+      if (samples < MAX_DIRECTION_SAMPLES) direction.addEvent(event);
       candidate.count++;
+      if (event.type === 'started') candidate.starts++;
       if (event.type === 'failed') candidate.failures++;
     }
     if (owner !== undefined && readerCount === 1) present.add(owner);
@@ -76,11 +87,12 @@ function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | u
     if (date !== undefined) dates.set(date, time);
     const timestamp = samples++ < MAX_DIRECTION_SAMPLES ? getTimestamp(line, calendar) : undefined;
     if (timestamp !== undefined) direction.add(timestamp, line.source);
+    sample ??= timestamp;
   }
-  // ActiveJob and Sidekiq log the same jobs, and each calls some failures a success.
-  const { system, count } = candidates.reduce((best, candidate) =>
-    (candidate.count - best.count || candidate.failures - best.failures) > 0 ? candidate : best,
-  );
+  const best = candidates.reduce((a, b) => ((b.count - a.count || b.failures - a.failures) > 0 ? b : a));
+  // Sidekiq logs the jobs that ActiveJob does, and may run others too.
+  const runner = candidates.find((candidate) => candidate.system === sidekiq)!;
+  const { system, count } = best.system === activeJob && runner.starts > best.starts ? runner : best;
   // A few of a system's lines between an application's own JSON rows don't make the file that system's log.
   const tableRowCount = (rows.count * rows.ofTable) / Math.max(1, rows.sampled);
   if (count === 0 || tableRowCount > count * MAX_ROWS_PER_EVENT) return undefined;
@@ -88,7 +100,7 @@ function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | u
   if (system === sidekiq) present.delete(activeJob);
   const leftOut = Array.from(present, ({ name }) => name);
   const omissions = leftOut.length > 0 ? [{ kind: 'otherSystems', read: system.name, leftOut } as const] : [];
-  return { system, omissions, isNewestFirst: direction.isNewestFirst, dates: [...dates.values()] };
+  return { system, omissions, sample, isNewestFirst: direction.isNewestFirst, dates: [...dates.values()] };
 }
 
 /** Reads what the workers of a known system print. Undefined if the text has no such line. */
@@ -114,13 +126,14 @@ export function readTextLog(
     });
   const counter = new LineCounter();
   const lines = track(records.read(isNewestFirst), 0.45, 1);
-  const { events, clockFormat, findings, errorLines } = readEvents(lines, system, { order, year }, counter, warnings);
+  const { events, clockFormat, findings, errorLines } = readEvents(lines, survey, { order, year }, counter);
   if (events.length === 0)
     throw new LogParseError(
       'file',
       `These lines of ${system.name} have no times: expected a time on each, as “docker compose logs -t” and “kubectl logs --timestamps” add.`,
     );
   const loggedIds = new Set(events.map(({ event }) => event.jobId));
+  const isPairedByOrder = events.some((timed) => lacksId(timed) && timed.event.type === 'started');
   const paired = fillMissingWorkers(pairEvents(events, counter));
   if (paired.every(({ startedMs, endedMs }) => (startedMs ?? endedMs) === undefined))
     throw new LogParseError(
@@ -136,6 +149,7 @@ export function readTextLog(
     clockFormat,
     findings,
     errorLines,
+    isPairedByOrder,
     omissions,
     report: counter.toReport(system.name, records.unit),
   };
@@ -148,9 +162,9 @@ export function readJoblessLog(text: string): ParsedAttempts | undefined {
   const records = splitRecords(text);
   if (records === undefined) return undefined;
   const calendar = { order: 'month first', year: findYear(text) } as const;
-  const { system = NO_SYSTEM, isNewestFirst = false } = surveyLog(records.read(false), calendar) ?? {};
+  const { system = NO_SYSTEM, isNewestFirst = false, sample } = surveyLog(records.read(false), calendar) ?? {};
   const counter = new LineCounter();
-  const { events, ...read } = readEvents(records.read(isNewestFirst), system, calendar, counter, []);
+  const { events, ...read } = readEvents(records.read(isNewestFirst), { system, sample }, calendar, counter);
   if (!read.errorLines.entries.some(({ atMs, level }) => atMs !== undefined && level !== undefined)) return undefined;
   return { ...read, attempts: pairEvents(events, counter), report: counter.toReport(system.name, records.unit) };
 }

@@ -1,6 +1,7 @@
 import type { Json } from '../../../simulation/kernel/types.ts';
 import type { Disposal } from '../../values/disposal.ts';
 import type { NextRetry } from '../../values/nextRetry.ts';
+import type { LogEntry } from '../logEntry.ts';
 import type { ParsedAttempt } from '../parsedAttempt.ts';
 
 /** A line of a text log, after its prefixes have been stripped and any JSON has been unwrapped. */
@@ -21,13 +22,16 @@ export type LogLine = {
 };
 
 export const INTERRUPTED = 'Interrupted by a shutdown';
+export const RELEASED = 'Released back to the queue';
 
 /** What a line says about a job. */
 export type JobEvent = {
   /** `details` adds fields to the attempt that is open, or has just ended. Its `error` makes a done attempt a failure. */
   readonly type: 'arrived' | 'started' | 'done' | 'failed' | 'details';
-  /** The same for all attempts of a job. Without any id, an end belongs to the worker's oldest open attempt. */
+  /** The same for all attempts of a job. Without any id, starts and ends are paired by their order. */
   readonly jobId?: string;
+  /** With `details`: the id that the job had at first, if each retry gets a new one. */
+  readonly originalId?: string;
   /** Pairs a start with its end, if each attempt has an id of its own. */
   readonly attemptId?: string;
   /** The job's class or function, which narrows the pairing by order. */
@@ -56,6 +60,10 @@ export type JobEvent = {
   readonly retryInMs?: number;
   /** With `failed`: a shutdown interrupted the job, and put it back in the queue. */
   readonly isRequeued?: boolean;
+  /** With `failed`: unless an error follows, the job stopped for a shutdown, and will continue from there. */
+  readonly maySuspend?: boolean;
+  /** With `started`: the job released itself, so its previous end was no success. */
+  readonly followsRelease?: boolean;
   /** With `failed`: the system is done with the job, so its id may come back for a new one. */
   readonly isLastAttempt?: boolean;
   /** With `failed` or `details`: what the line says about a retry. */
@@ -66,16 +74,23 @@ export type JobEvent = {
   readonly arrivedMs?: number;
   readonly attemptNumber?: number;
   readonly error?: string;
+  /** With `done`: the value that the job returned. */
+  readonly result?: string;
 };
 
-/** `ignored`: one of the system's own lines that says nothing new, such as a retry notice after a failure. */
-export type LineParser = (line: LogLine) => JobEvent | 'ignored' | undefined;
+/**
+ * `ignored`: one of the system's own lines that says nothing new, such as a retry notice after a failure. `echo`: such a
+ * line repeats an error that the system also logs with the job's id.
+ */
+export type LineParser = (line: LogLine) => JobEvent | 'ignored' | 'echo' | undefined;
 
 /** A queue or job runner whose log we can read. */
 export type LogSystem = {
   readonly name: string;
   /** Called once for each file, so that a parser can remember earlier lines. */
   createParser(): LineParser;
+  /** A worker runs one job at a time, so a line without a thread can still be that job's. */
+  readonly isSingleThreaded?: boolean;
   /** The job ids that a retry may not keep. `reason` is a clause that can begin a sentence. */
   readonly changingIds?: { readonly pattern: RegExp; readonly reason: string };
   /** Corrects the attempts by what only the whole log shows, and adds the caveats that depend on it. */
@@ -91,4 +106,6 @@ export type TimedEvent = {
   readonly source: string | undefined;
   /** Events of a source share this number while its time stands still. */
   readonly tick: number;
+  /** With an end: the errors that its thread logged during the attempt. */
+  readonly entries?: readonly LogEntry[] | undefined;
 };

@@ -83,13 +83,21 @@ function describeClass(finding: ClassFinding): FindingText {
 }
 
 function describeShutdown(finding: ShutdownFinding): FindingText {
-  const { jobCount, graceMs, neededMs } = finding;
+  const { jobCount, graceMs, neededMs, resumableCount } = finding;
+  const fact = `In your log, a shutdown interrupted ${formatCounted(jobCount, 'job')}${formatExample(finding)}.`;
+  if (resumableCount === jobCount)
+    return {
+      failureId: 'killed-mid-job',
+      fact,
+      cause: 'Sidekiq logs “fail” without an error when an iterable job stops for a shutdown.',
+      advice: 'Such a job goes back in the queue, and continues where it stopped.',
+    };
   const waited =
     graceMs === undefined ? 'The worker stopped' : `The worker waited ${formatMs(graceMs)}, and then stopped`;
   const needed = neededMs === undefined ? '' : ` A complete run took up to ${formatMs(neededMs)}.`;
   return {
     failureId: 'killed-mid-job',
-    fact: `In your log, a shutdown interrupted ${formatCounted(jobCount, 'job')}${formatExample(finding)}.`,
+    fact,
     cause: `${waited} before the work was done.${needed}`,
     advice:
       'Raise the worker’s shutdown timeout and the platform’s grace period above your longest job, or split long jobs into shorter ones. A retry starts from the beginning, so make the job safe to run twice.',

@@ -85,10 +85,14 @@ function detectShutdowns(failedOrRepeated: readonly Job[]): readonly ShutdownFin
   const attempts = jobs.flatMap((job) => job.attempts);
   const graceMs = attempts.find((attempt) => attempt.graceMs !== undefined)?.graceMs;
   const durations = attempts.filter(isDone).flatMap(({ startedMs, endedMs }) => (endedMs ? endedMs - startedMs! : []));
+  const resumableCount = countWhere(jobs, (job) =>
+    job.attempts.filter(isInterrupted).every((one) => !!one.isResumable),
+  );
   return [
     {
       kind: 'interruptedByShutdown',
       ...summarizeJobs(jobs),
+      ...(resumableCount > 0 && { resumableCount }),
       ...(graceMs !== undefined && { graceMs: Math.round(graceMs) }),
       ...(durations.length > 0 && { neededMs: Math.round(maxOf(durations)) }),
     },

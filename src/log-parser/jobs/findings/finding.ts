@@ -40,6 +40,8 @@ export type ShutdownFinding = Common & {
   readonly graceMs?: number;
   /** The longest time that one of these jobs took when it did finish. */
   readonly neededMs?: number;
+  /** The jobs that stopped by themselves, and will continue from there. */
+  readonly resumableCount?: number;
 };
 
 /** A worker logged connection errors, and ran no job meanwhile. `jobCount` is the attempts that it ended afterwards. */

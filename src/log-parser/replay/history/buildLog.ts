@@ -2,10 +2,13 @@ import { formatCounted } from '../../../format/format.ts';
 import type { Writable } from '../../../utils/values.ts';
 import type { Groups } from '../../collections/groups.ts';
 import { keepWhere } from '../../collections/lists.ts';
+import { LogParseError } from '../../file/logParseError.ts';
+import type { Fate } from '../../report/logReport.ts';
 import { createClock } from '../../values/clock.ts';
 import type { ClockFormat } from '../../values/dates.ts';
+import type { NextRetry } from '../../values/nextRetry.ts';
 import { groupErrors } from '../errorGroups/groupErrors.ts';
-import { endsInFailure, findAssumedRetries } from './failedJobs.ts';
+import { endsInFailure } from './failedJobs.ts';
 import type { AttemptOutcome, QueueLog, RecordedAttempt, RecordedJob } from './log.ts';
 import { listLostWorkers, markLostAttempts } from './lostWorkers.ts';
 import { detectBursts, isInOutage, type LoggedOutage } from './outages.ts';
@@ -71,9 +74,20 @@ function toRecordedAttempt(attempt: StartedAttempt, outages: readonly LoggedOuta
   return recorded;
 }
 
+/** The replay may have to fail an attempt that has no end. Its job then waits, so that it still has no end. */
+const NEXT_RETRY_BY_FATE: { readonly [fate in Fate]?: NextRetry } = {
+  waitingForRetry: 'announced',
+  noEnd: 'assumed',
+  kept: 'ruledOut',
+  discarded: 'ruledOut',
+};
+
 /** Builds the queue's history, appending to `warnings`. */
 export function buildLog(started: StartedJobs, warnings: string[], clockFormat?: ClockFormat): QueueLog {
   const { names, arrivalsMs, unseenCounts, attempts: jobs, zeroMs, precisionMs, findings, failingClassJobs } = started;
+  const { fates } = started;
+  if (jobs.length === 0)
+    throw new LogParseError('file', 'Every job in this log ended without starting, so there’s nothing to replay.');
   const inOrder = sortByStart(jobs);
   markRunningAttempts(jobs, inOrder, precisionMs);
   const threads = assignThreads(keepWhere(inOrder, isKept), jobs.length, precisionMs, warnings);
@@ -86,19 +100,18 @@ export function buildLog(started: StartedJobs, warnings: string[], clockFormat?:
   const outages = bursts.filter(({ cause }) => cause === 'outage');
   const recorded = jobs.map((attempts, index) => {
     const kept = keepWhere(attempts, isKept).map((attempt) => toRecordedAttempt(attempt, outages));
-    const job: Writable<RecordedJob> = { name: names[index]!, arrivedMs: arrivalsMs[index]!, attempts: kept };
+    const fate = fates[index]!;
+    const job: Writable<RecordedJob> = { name: names[index]!, arrivedMs: arrivalsMs[index]!, attempts: kept, fate };
     const unseen = unseenCounts[index]!;
     if (failingClassJobs.has(index)) job.hasFailingClass = true;
     if (unseen > 0) job.unseen = unseen;
     if (kept.length < attempts.length) job.hasOmittedAttempt = true;
-    const nextRetry = attempts.at(-1)?.nextRetry;
+    const nextRetry = NEXT_RETRY_BY_FATE[fate] ?? attempts.at(-1)?.nextRetry;
     if (nextRetry !== undefined && endsInFailure(job)) job.nextRetry = nextRetry;
     return job;
   });
   const lastArrivalMs = recorded.at(-1)!.arrivedMs;
   const lengthMs = inOrder.reduce((a, { startMs, endMs = startMs }) => Math.max(a, endMs), lastArrivalMs);
-  const assumed: readonly Writable<RecordedJob>[] = findAssumedRetries({ jobs: recorded, lengthMs });
-  for (const job of assumed) job.nextRetry = 'assumed';
   const { groups: errorGroups, evidenceByJob } = groupErrors(recorded, started);
   for (const job of recorded) if (evidenceByJob.has(job)) job.evidence = evidenceByJob.get(job);
   const omittedCount = recorded.filter((job) => job.hasOmittedAttempt).length;

@@ -1,4 +1,5 @@
 import type { LogFinding } from '../../jobs/findings/finding.ts';
+import type { Fate } from '../../report/logReport.ts';
 import type { LogClock } from '../../values/clock.ts';
 import type { NextRetry } from '../../values/nextRetry.ts';
 import type { ErrorGroup, RetryEvidence } from '../errorGroups/errorGroup.ts';
@@ -30,11 +31,13 @@ export type RecordedJob = {
   readonly name: string;
   readonly arrivedMs: number;
   readonly attempts: readonly RecordedAttempt[];
+  /** As in the report. */
+  readonly fate: Fate;
   /** The number of earlier attempts that the file counts but doesn't contain. */
   readonly unseen?: number;
   /** Its last attempt has no end in the file, and is missing from `attempts`. */
   readonly hasOmittedAttempt?: true;
-  /** Only if its last attempt failed. Without it, the job is assumed to be given up. */
+  /** Only if its last attempt failed. Without it, the job has failed, and the log says nothing about a retry. */
   readonly nextRetry?: NextRetry;
   /** The class of its last error, unless it succeeded in the end. */
   readonly evidence?: RetryEvidence | undefined;
@@ -57,8 +60,6 @@ export type QueueLog = {
   readonly findings?: readonly LogFinding[] | undefined;
   /** Of the whole log too. */
   readonly errorGroups?: readonly ErrorGroup[] | undefined;
-  /** The log says that all its given-up jobs were kept. */
-  readonly hasDeadSet?: true;
   readonly lostWorkers: readonly LostWorker[];
   readonly lengthMs: number;
   /** The resolution of the file's timestamps. */

@@ -148,8 +148,12 @@ export function markRunningAttempts(
   const durations = listDurations(inOrder);
   const [longestMs, medianMs] = [maxOf(durations), median(durations)];
   // A name that goes on working may stand for several threads, so only the time shows that such an attempt is over.
-  const isAbandoned = (attempt: StartedAttempt) =>
+  const isOverdueAttempt = (attempt: StartedAttempt) =>
     longestMs > 0 && isOverdue(histories.get(attempt.worker)!.last.startMs - attempt.startMs, longestMs);
+  // A single worker that keeps losing attempts has lost the latest ones too.
+  const losesAttempts = peakCount === 1 && open.some(isOverdueAttempt);
+  const isAbandoned = (attempt: StartedAttempt) =>
+    losesAttempts ? !isLastOfWorker(attempt) : isOverdueAttempt(attempt);
   // That frees its thread.
   for (const attempt of open.filter(isAbandoned)) attempt.crashMs = attempt.startMs + medianMs;
   const running = open.filter(

@@ -1,5 +1,4 @@
 import type { LoggedSpan } from '../../formats/parsedAttempt.ts';
-import type { NextRetry } from '../../values/nextRetry.ts';
 
 /** A started attempt. Its times are adjusted in place to remove overlaps caused by rounding. */
 export type StartedAttempt = {
@@ -22,7 +21,7 @@ export type StartedAttempt = {
   hasOwnCause?: true;
   /** A shutdown interrupted it, and put its job back in the queue. */
   isRequeued?: boolean | undefined;
-  nextRetry?: NextRetry;
+  nextRetry?: 'ruledOut';
   error?: string | undefined;
   readonly span?: LoggedSpan | undefined;
   /** After a later start, its stated duration would outlast its logged end. */

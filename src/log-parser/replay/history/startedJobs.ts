@@ -5,6 +5,7 @@ import { LogParseError } from '../../file/logParseError.ts';
 import { hasStarted, type ParsedAttempt } from '../../formats/parsedAttempt.ts';
 import { type DetectedFindings, detectFindings, findClass, isInterrupted } from '../../jobs/findings/detectFindings.ts';
 import type { ParsedJobs } from '../../jobs/jobs.ts';
+import { type Fate, isUndone } from '../../report/logReport.ts';
 import { shortenError } from '../../values/errorMessages.ts';
 import type { StartedAttempt } from './startedAttempt.ts';
 
@@ -14,6 +15,7 @@ import type { StartedAttempt } from './startedAttempt.ts';
  */
 export type StartedJobs = DetectedFindings & {
   readonly names: readonly string[];
+  readonly fates: readonly Fate[];
   readonly jobTypes: readonly (string | undefined)[];
   /** The indexes of the failed jobs whose retry would look like a new job. */
   readonly unlinkedJobs: ReadonlySet<number>;
@@ -64,19 +66,22 @@ function toStartedAttempt(attempt: ParsedAttempt, job: number, isRetried: boolea
   else if (isInterrupted(attempt)) started.hasOwnCause = true;
   if (started.end === 'failed' && (attempt.end !== 'failed' || attempt.isEndAssumed))
     started.loggedEnd = attempt.end === 'done' ? 'done' : 'none';
-  const nextRetry = attempt.isLastAttempt ? 'ruledOut' : attempt.nextRetry;
-  if (nextRetry !== undefined) started.nextRetry = nextRetry;
+  if (attempt.isLastAttempt || attempt.nextRetry === 'ruledOut') started.nextRetry = 'ruledOut';
   if (startSlackMs !== undefined) started.latestStartMs = Math.round(startedMs! + startSlackMs - zeroMs);
   return started;
 }
 
-/** Keeps what the replay needs of the jobs, appending to `warnings`. */
-export function toStartedJobs(
-  { attempts, arrivalsMs, unseenCounts, order }: ParsedJobs,
-  warnings: string[],
-): StartedJobs {
-  if (order.length === 0)
+/** Keeps what the replay needs of the jobs, appending to `warnings`. `fates` are the report's, by the job's index. */
+export function toStartedJobs(jobs: ParsedJobs, fates: ReadonlyMap<number, Fate>, warnings: string[]): StartedJobs {
+  const { attempts, arrivalsMs, unseenCounts } = jobs;
+  if (jobs.order.length === 0)
     throw new LogParseError('file', 'No job in this file has a time: expected when jobs arrive, start and end.');
+  const getFate = (job: number) => fates.get(job) ?? 'done';
+  // The replay can only give a job up after a failed attempt, so it would show any other such job as waiting.
+  const order = keepWhere(
+    jobs.order,
+    (job) => !isUndone(getFate(job)) || attempts.get(job).findLast(hasStarted)?.end === 'failed',
+  );
   const withStart = keepWhere(attempts.items, hasStarted);
   const precisionMs = detectPrecisionMs(withStart);
   if (precisionMs > 1) warnings.push(describePrecision(withStart, precisionMs));
@@ -102,6 +107,7 @@ export function toStartedJobs(
   return {
     ...detectFindings(attempts, order, precisionMs),
     names: order.map((job) => attempts.getItem(job, 0)!.job),
+    fates: order.map(getFate),
     jobTypes: order.map((job) => findClass(attempts.get(job))),
     unlinkedJobs,
     arrivalsMs: order.map((job) => Math.round(arrivalsMs[job]! - zeroMs)),

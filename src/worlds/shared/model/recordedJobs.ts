@@ -38,6 +38,8 @@ export type RecordedJob = {
   readonly hasPermanentError?: true;
   /** No job of its class succeeds in the log. */
   readonly hasFailingClass?: true;
+  /** The log has kept other jobs but not this one, or has discarded it. */
+  readonly isUnkept?: true;
   readonly name?: string;
 };
 
@@ -63,6 +65,8 @@ export type RecordText = {
   readonly permanent?: string;
   /** One symbol per job: `!` if its class never succeeds, or else a dot. */
   readonly failingClass?: string;
+  /** One symbol per job: `!` for `isUnkept`, or else a dot. */
+  readonly unkept?: string;
   readonly names?: string;
 };
 
@@ -121,6 +125,7 @@ export function parseRecordedJobs(record: RecordText): readonly RecordedJob[] {
       ...(evidence && { evidence }),
       ...(record.permanent?.[index] === '!' && { hasPermanentError: true }),
       ...(record.failingClass?.[index] === '!' && { hasFailingClass: true }),
+      ...(record.unkept?.[index] === '!' && { isUnkept: true }),
       ...(name !== undefined && { name }),
     };
   });
@@ -140,6 +145,8 @@ export type RecordedOutcomes = {
   readonly own: readonly AttemptSample[];
   /** The job was waiting for a retry when the log ended. */
   readonly awaitsRetry?: true;
+  /** In a replay, it doesn't go to the dead-letter queue. */
+  readonly isUnkept?: true;
 };
 
 const getAttemptOutcomes = ({ attempts }: RecordedJob): readonly AttemptSample[] =>
@@ -191,6 +198,7 @@ export function sampleJobOutcomes(
   const withSamples = (samples: readonly AttemptSample[]) => ({
     asItWas: job.attempts,
     own: [...outcomes, ...samples],
+    ...(job.isUnkept && { isUnkept: job.isUnkept }),
   });
   if (isRetryPending(job.nextRetry)) {
     const { workMicros } = pool.find(({ fails }) => !fails) ?? job.attempts.at(-1) ?? { workMicros: 0 };

@@ -140,6 +140,8 @@ export function describeWorkQueueEntry(entry: TraceEntry<WorkQueue>, view?: Worl
     case 'resultIgnored':
       return createSentence('trouble', `the album ignores the result of ${job(data)}, and has no other`, data.itemId);
     case 'itemDeleted':
+      if (data.why === 'givenUp' && view?.parameters.asRecorded)
+        return createSentence('detail', `${job(data)} has failed, and your log has no further attempt`, data.itemId);
       return createSentence(
         'detail',
         `${job(data)} is deleted from the queue${DELETE_REASON_SUFFIXES[data.why] ?? ''}`,

@@ -11,7 +11,7 @@ import type { Params } from './parameters.ts';
 
 /*
  * A run can start from the record of a real queue: `{ record: { arrivals, attempts, works, ends, waits, workers,
- * retries, evidence, permanent, failingClass, names }, errorGroups, findings }` (`worlds/shared/model/recordedJobs.ts`).
+ * retries, evidence, permanent, failingClass, unkept, names }, errorGroups, findings }` (`worlds/shared/model/recordedJobs.ts`).
  * It is stored on the producers' disks, and they submit its jobs instead of generating their own.
  */
 
@@ -24,6 +24,7 @@ const COLUMNS: readonly string[] = [
   'evidence',
   'permanent',
   'failingClass',
+  'unkept',
   'names',
 ];
 const MAX_JOBS = 20_000;
@@ -62,7 +63,7 @@ export function validateWorkQueueStart(start: Json): string | undefined {
 }
 
 function checkColumns(record: RecordText): string | undefined {
-  const { names, ends, retries, evidence, permanent, failingClass, ...columns } = record;
+  const { names, ends, retries, evidence, permanent, failingClass, unkept, ...columns } = record;
   for (const [name, column] of Object.entries(columns))
     if (!NUMBERS.test(column))
       return `start.record.${name} is ${describeValue(column)}: expected whole numbers with a space between them`;
@@ -71,7 +72,7 @@ function checkColumns(record: RecordText): string | undefined {
     return `start.record.retries is ${describeValue(retries)}: expected only . + ? and !`;
   if (evidence !== undefined && !/^[.hbf?]*$/.test(evidence))
     return `start.record.evidence is ${describeValue(evidence)}: expected only . h b f and ?`;
-  for (const [name, flags = ''] of Object.entries({ permanent, failingClass }))
+  for (const [name, flags = ''] of Object.entries({ permanent, failingClass, unkept }))
     if (!/^[.!]*$/.test(flags)) return `start.record.${name} is ${describeValue(flags)}: expected only . and !`;
   const jobs = countEntries(record.arrivals);
   if (jobs === 0 || jobs > MAX_JOBS) return `start.record has ${jobs} jobs: expected 1 to ${MAX_JOBS}`;
@@ -86,6 +87,7 @@ function checkColumns(record: RecordText): string | undefined {
     ['evidence', evidence?.length, jobs, 'job'],
     ['permanent', permanent?.length, jobs, 'job'],
     ['failingClass', failingClass?.length, jobs, 'job'],
+    ['unkept', unkept?.length, jobs, 'job'],
     ['names', names?.split('\n').length, jobs, 'job'],
   ];
   const mismatch = expected.find(([, count, expectedCount]) => count !== undefined && count !== expectedCount);

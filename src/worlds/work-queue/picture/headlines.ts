@@ -39,7 +39,7 @@ export function formatWorkQueueHeadline(
     case 'letters':
       return `${isShort ? '' : `${done} · `}${deadLetterText}`;
     default:
-      return `${done} · ${count('lost')} lost`;
+      return `${done} · ${count('lost')} ${metrics.get('lost')?.label.toLowerCase() ?? 'lost'}`;
   }
 }
 

@@ -21,7 +21,7 @@ const MAX_RETRY_NOTICE_MS = 5_000;
  */
 type State = 'running' | 'rescued' | 'closed' | 'done' | 'failed';
 
-function parseCause(text: string): string | undefined {
+export function parseCause(text: string): string | undefined {
   const cause = CAUSE.exec(text)?.[1]?.split(', which reoccurred', 1)[0]?.split('. The original exception', 1)[0];
   return cause?.trimEnd().replace(/\.$/, '');
 }

@@ -141,5 +141,6 @@ function createParser(): LineParser {
 export const awsLambda: LogSystem = {
   name: 'AWS Lambda',
   createParser,
+  isSingleThreaded: true,
   changingIds: { pattern: /./, reason: 'A message that SQS delivers again gets a new request id' },
 };

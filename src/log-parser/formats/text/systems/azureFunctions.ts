@@ -10,12 +10,14 @@ const EXECUTED =
 // Version 1 of the runtime.
 const STARTED = /Function started \(Id=([^\s,)]{1,100})\)/;
 const COMPLETED = /Function completed \((Success|Failure), Id=([^\s,)]{1,100})(?:, Duration=(\d{1,12})ms)?\)/;
-const TIMEOUT = /(Timeout value of [\d:.]{1,20}) exceeded by function '[^']{1,300}' \(Id: '([^']{1,100})'\)/;
+const TIMEOUT = /(Timeout value of [\d:.]{1,20}) exceeded by function '([^']{1,300})' \(Id: '([^']{1,100})'\)/;
 const MESSAGE_ID = /Trigger Details: MessageId: ([^,\s]{1,200})/;
 const DELIVERY_COUNT = /(?:Delivery|Dequeue)Count: (\d{1,9})/;
 const ENQUEUED = /(?:EnqueuedTime(?:Utc)?|InsertionTime|InsertedOn): ([^,]{1,50})/;
 const NO_MESSAGE = /Reason='(?:Timer fired|This function was programmatically called)/;
 const RETRY = /Waiting for `[\d:.]{1,30}` before retrying function execution/;
+/** `QueueProcessor` moves a message that fails at this count, and names neither it nor its invocation. */
+const POISON = /Message has reached MaxDequeueCount of (\d{1,9})\. Moving message to queue/;
 const WRAPPER = /Exception while executing function: ?\S{1,300}\s*(.*)/s;
 /** How a language worker or an inner exception introduces the message. */
 const CAUSE = /(?:^|Result: Failure\s?)Exception: (.+)|---> (.+)/;
@@ -35,10 +37,14 @@ function createParser(): LineParser {
   const waitingBySource = new Map<string | undefined, Map<string, number | undefined>>();
   /** The notice of a retry doesn't name its invocation either. It follows the failure. */
   const lastFailedBySource = new Map<string | undefined, string>();
+  /** The latest delivery of each message, until it succeeds or is moved. */
+  const deliveries = new Map<string, { readonly attemptId: string; readonly count: number }>();
+  const messageIds = new Map<string, string>();
   let unexplained: { attemptId: string; line: number } | undefined;
 
   function start(line: LogLine, attemptId: string, jobType?: string): JobEvent | 'ignored' {
-    if (states.get(attemptId) === 'running') return 'ignored';
+    // Version 1 logs two lines, and only one of them names the function.
+    if (states.get(attemptId) === 'running') return jobType ? { type: 'details', attemptId, jobType } : 'ignored';
     states.set(attemptId, 'running');
     if (!NO_MESSAGE.test(line.message)) {
       const waiting = waitingBySource.get(line.source) ?? new Map<string, number | undefined>();
@@ -52,6 +58,8 @@ function createParser(): LineParser {
     states.set(attemptId, 'ended');
     waitingBySource.get(line.source)?.delete(attemptId);
     if (hasEnded) return { type: 'details', attemptId, durationMs: event.durationMs };
+    if (event.type === 'done') deliveries.delete(messageIds.get(attemptId) ?? '');
+    messageIds.delete(attemptId);
     if (event.type === 'failed') lastFailedBySource.set(line.source, attemptId);
     if (event.type === 'failed' && !event.error) unexplained = { attemptId, line: line.number };
     return { ...event, attemptId };
@@ -65,9 +73,20 @@ function createParser(): LineParser {
       waiting.delete(attemptId);
       if (waiting.size > 0 && (atMs ?? 0) - (startedMs ?? 0) > MAX_DETAILS_DELAY_MS) continue;
       const attemptNumber = Number(DELIVERY_COUNT.exec(message)?.[1]) || undefined;
+      deliveries.set(jobId, { attemptId, count: attemptNumber ?? 0 });
+      messageIds.set(attemptId, jobId);
       return { type: 'details', attemptId, jobId, attemptNumber, arrivedMs: parseUtcMs(ENQUEUED.exec(message)?.[1]) };
     }
     return 'ignored';
+  }
+
+  function parsePoisonNotice(maxCount: number): JobEvent | undefined {
+    for (const [jobId, { attemptId, count }] of deliveries) {
+      if (count < maxCount || states.get(attemptId) !== 'ended') continue;
+      deliveries.delete(jobId);
+      return { type: 'details', attemptId, jobId, nextRetry: 'ruledOut', disposal: 'kept' };
+    }
+    return undefined;
   }
 
   function parseException({ message, number, atMs }: LogLine): JobEvent | 'ignored' | undefined {
@@ -101,8 +120,10 @@ function createParser(): LineParser {
       const type = result === 'Success' ? 'done' : 'failed';
       return end(line, completedId, { type, durationMs: ms ? Number(ms) : undefined });
     }
-    const [, timeout, timedOutId] = TIMEOUT.exec(message) ?? [];
-    if (timedOutId) return end(line, timedOutId, { type: 'failed', error: `${timeout} exceeded` });
+    const [, timeout, name, timedOutId] = TIMEOUT.exec(message) ?? [];
+    if (timedOutId) return end(line, timedOutId, { type: 'failed', jobType: name, error: `${timeout} exceeded` });
+    const maxCount = POISON.exec(message)?.[1];
+    if (maxCount !== undefined) return parsePoisonNotice(Number(maxCount));
     const failedId = lastFailedBySource.get(line.source);
     if (failedId && RETRY.test(message)) return { type: 'details', attemptId: failedId, nextRetry: 'announced' };
     return message.includes('Trigger Details: ') ? parseTrigger(line) : parseException(line);

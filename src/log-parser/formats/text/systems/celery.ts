@@ -22,6 +22,9 @@ const POOL_ERROR = /Task handler raised error: (?<error>.*)/;
 const POOL_EXIT = /Process '(?<name>[\w:-]{1,40})' pid:\d+ exited with/;
 const POOL_PROCESS = /\b(?:(?:Fork|Spawn)?PoolWorker|Worker)-\d+(?::\d+)?\b/;
 
+/** Celery acknowledges such a task, and stores no result (`Ignore` in celery/exceptions.py). */
+const IGNORED = 'The task raised Ignore';
+
 /** Celery cuts results at 1,024 characters, and nothing after them matters. */
 const MAX_LENGTH = 1_000;
 
@@ -34,10 +37,12 @@ function parseOutcome({ fields }: LogLine, text: string): JobEvent | undefined {
   const process = getText(fields, 'processName', 'process_name', 'process') ?? '';
   const worker = (POOL_PROCESS.exec(process) ?? POOL_PROCESS.exec(text.slice(0, found.index)))?.[0];
   const rest = text.slice(found.index + found[0].length).trim();
-  if (verb === 'ignored') return { type: 'done', jobId, jobType, worker };
+  if (verb === 'ignored')
+    return { type: 'failed', jobId, jobType, worker, error: IGNORED, nextRetry: 'ruledOut', disposal: 'discarded' };
   if (verb === 'succeeded in') {
     const seconds = Number.parseFloat(rest);
-    return { type: 'done', jobId, jobType, worker, durationMs: Number.isNaN(seconds) ? undefined : seconds * 1_000 };
+    const durationMs = Number.isNaN(seconds) ? undefined : seconds * 1_000;
+    return { type: 'done', jobId, jobType, worker, durationMs, result: /^\S+: (.+)/.exec(rest)?.[1] };
   }
   const error = verb?.startsWith('reject')
     ? `Rejected ${rest}`.trim()
@@ -92,7 +97,7 @@ function createParser(): LineParser {
     }
     const error = POOL_ERROR.exec(text)?.groups?.error;
     if (error === undefined) return undefined;
-    if (/^(?:TimeLimitExceeded|Terminated)\b/.test(error)) return 'ignored';
+    if (/^(?:TimeLimitExceeded|Terminated)\b/.test(error)) return 'echo';
     const worker = exited.get(line.source);
     exited.delete(line.source);
     // The pool's own job number would make each error different.

@@ -3,7 +3,7 @@
 
 import { SAME_END_MS } from '../../overlappingStarts.ts';
 import { getNumber, getText } from '../jsonFields.ts';
-import type { JobEvent, LineParser, LogLine, LogSystem } from '../types.ts';
+import { type JobEvent, type LineParser, type LogLine, type LogSystem, RELEASED } from '../types.ts';
 import { parseDurationMs } from './duration.ts';
 
 const CLASS = String.raw`(?<![\w\\])(\w{1,100}(?:\\{1,2}\w{1,100}){1,20}(?:@\w{1,100})?|Closure(?: \([^)]{1,200}\))?)`;
@@ -20,6 +20,10 @@ const EXCEPTION = /"exception":"\[object\] \(([\w\\]{1,200})\(code: [^)]{0,20}\)
 const LINE_START = / \d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?= )/;
 const SECOND_HALF = /^[ .]*(?:\d[\w.,]{0,20} (?:[a-z]{1,4} )?){0,5}(?:RUNNING|DONE|FAIL)$/;
 const MAX_LINE_LENGTH = 2000;
+/** The database queue's id is the row's, and `DatabaseJob::release` deletes that row and inserts another. */
+const ROW_ID = /^\d+$/;
+/** A longer run may have outlasted `retry_after` or SQS's visibility timeout, which also brings a job back. */
+const MAX_RELEASED_RUN_MS = 30_000;
 
 const TYPES: Readonly<Record<string, JobEvent['type']>> = {
   Processing: 'started',
@@ -37,7 +41,11 @@ const TYPES: Readonly<Record<string, JobEvent['type']>> = {
 /** The output of `queue:work --json`. */
 function parseJson({ fields }: LogLine): JobEvent | undefined {
   if (!fields || !('connection' in fields && 'uuid' in fields)) return undefined;
-  const type = TYPES[getText(fields, 'status') ?? ''];
+  const status = getText(fields, 'status') ?? '';
+  // A job that releases itself returns normally, so its status is “success”.
+  const isReleased = status === 'success' && getText(fields, 'result') === 'released';
+  const type = isReleased ? 'failed' : TYPES[status];
+  const error = isReleased ? RELEASED : (getText(fields, 'message') ?? getText(fields, 'exception'));
   const seconds = getNumber(fields, 'duration');
   if (typeof type !== 'string') return undefined;
   return {
@@ -46,9 +54,9 @@ function parseJson({ fields }: LogLine): JobEvent | undefined {
     jobType: getText(fields, 'job'),
     attemptNumber: getNumber(fields, 'attempts'),
     durationMs: seconds === undefined ? undefined : seconds * 1000,
-    isLastAttempt: getText(fields, 'status') === 'failed',
-    nextRetry: getText(fields, 'status') === 'released_after_exception' ? 'announced' : undefined,
-    error: type === 'failed' ? (getText(fields, 'message') ?? getText(fields, 'exception')) : undefined,
+    isLastAttempt: status === 'failed',
+    nextRetry: isReleased || status === 'released_after_exception' ? 'announced' : undefined,
+    error: type === 'failed' ? error : undefined,
   };
 }
 
@@ -68,7 +76,11 @@ function parseText(text: string): JobEvent | undefined {
 function createParser(): LineParser {
   const running = new Map<string, number>();
   const failedAtMs = new Map<string, number>();
-  let unexplained: JobEvent | undefined;
+  const startedAtMs = new Map<string, number>();
+  /** The jobs whose text says “DONE”, as it also does for a job that released itself. */
+  const maybeReleased = new Set<string>();
+  /** By source, the failure that the latest end reported, until its exception follows. */
+  const unexplained = new Map<string | undefined, JobEvent & { readonly atMs: number }>();
 
   const firstHalves = new Map<string | undefined, string[]>();
 
@@ -84,27 +96,37 @@ function createParser(): LineParser {
   }
 
   return (line) => {
-    const event = parseJson(line) ?? parseMixedText(line);
+    const { source, atMs = 0 } = line;
+    const json = parseJson(line);
+    const event = json ?? parseMixedText(line);
     if (!event) {
-      // The application's log, if it goes to the same stream, reports the exception after the failure.
-      const exception = unexplained && EXCEPTION.exec(line.message);
-      if (!exception || !unexplained) return undefined;
-      const { jobId, jobType } = unexplained;
-      unexplained = undefined;
-      return { type: 'details', jobId, jobType, error: exception[2] || exception[1] };
+      // The application's log, if it goes to the same stream, reports the exception right after the failure.
+      const failure = unexplained.get(source);
+      const exception = failure && atMs - failure.atMs <= SAME_END_MS && EXCEPTION.exec(line.message);
+      if (!exception) return undefined;
+      unexplained.delete(source);
+      return { type: 'details', jobId: failure.jobId, jobType: failure.jobType, error: exception[2] || exception[1] };
     }
-    const key = event.jobId ?? `${line.source} ${event.jobType}`;
+    const key = event.jobId ?? `${source} ${event.jobType}`;
     const count = running.get(key);
     // A job that calls $this->fail() returns normally, so it is reported as failed and then as done.
     // If another run of it is open, a much later line is that run's end.
-    const { atMs = 0 } = line;
     const isSoon = event.jobId !== undefined && count !== undefined && atMs - (failedAtMs.get(key) ?? 0) <= SAME_END_MS;
     if (event.type === 'done' && (count === 0 || isSoon) && failedAtMs.delete(key)) return 'ignored';
     if (event.type === 'started') running.set(key, (count ?? 0) + 1);
     else if (count) running.set(key, count - 1);
     if (event.type === 'failed') failedAtMs.set(key, atMs);
     else failedAtMs.delete(key);
-    if (event.type !== 'started') unexplained = event.type === 'failed' && !event.error ? event : undefined;
+    if (event.type === 'started') {
+      startedAtMs.set(key, atMs);
+      return maybeReleased.delete(key) ? { ...event, followsRelease: true } : event;
+    }
+    const keepsId = event.jobId !== undefined && !ROW_ID.test(event.jobId);
+    const wasShort = count === 1 && atMs - startedAtMs.get(key)! < MAX_RELEASED_RUN_MS;
+    startedAtMs.delete(key);
+    if (event.type === 'done' && json === undefined && keepsId && wasShort) maybeReleased.add(key);
+    if (event.type === 'failed' && !event.error) unexplained.set(source, { ...event, atMs });
+    else unexplained.delete(source);
     return event;
   };
 }
@@ -112,6 +134,6 @@ function createParser(): LineParser {
 export const laravel: LogSystem = {
   name: 'Laravel',
   createParser,
-  // The id is the row's, and `DatabaseJob::release` deletes that row and inserts another.
-  changingIds: { pattern: /^\d+$/, reason: 'Laravel’s database queue gives each retry a new id' },
+  isSingleThreaded: true,
+  changingIds: { pattern: ROW_ID, reason: 'Laravel’s database queue gives each retry a new id' },
 };

@@ -1,8 +1,9 @@
+import type { ParsedAttempt } from '../../parsedAttempt.ts';
 import type { JobEvent, LineParser, LogSystem } from '../types.ts';
 
 /*
  * Sources: the worker in github.com/rq/rq, in 1.x and 2.x (dequeue_job_and_maintain_ttl, perform_job,
- * monitor_work_horse, handle_work_horse_killed and handle_exception), and Job.retry. Late 2.x puts “Worker name: ” before most lines.
+ * monitor_work_horse, handle_work_horse_killed and handle_exception), Job.retry, handle_job_retry and StartedJobRegistry.cleanup. Late 2.x puts “Worker name: ” before most lines.
  */
 
 const ID = String.raw`(?<id>[\w.:-]{1,200})`;
@@ -11,12 +12,16 @@ const DONE = new RegExp(String.raw`(?:^|\s)(?<queue>\S{1,100}): Job OK \(${ID}\)
 const OLD_DONE = /(?:^|\s)Job OK(?:$|, result = )/;
 const RAISED = new RegExp(String.raw`\b[Jj]ob ${ID}\]?: exception raised while executing`);
 const KILLED = new RegExp(
-  String.raw`\bjob ${ID} (?:failed \((?<reason>Work-horse [^;)]*)|stopped by user)|Work horse killed for job (?<killedId>[\w.-]{1,200}):|\bJob (?<stoppedId>[\w.:-]{1,200}) stopped by user`,
+  String.raw`\bjob ${ID} (?:failed \((?<reason>Work-horse [^;)]*(?:; waitpid returned \d+(?: \(signal \d+\))?)?)|stopped by user)|Work horse killed for job (?<killedId>[\w.-]{1,200}):|\bJob (?<stoppedId>[\w.:-]{1,200}) stopped by user`,
 );
 /** Before 2, these name no job. */
 const MOVED =
   /(?<!cleanup: )Moving job to (?:FailedJobRegistry|u?['"]?failed['"]? queue)(?: \((?<reason>.*?)[; ]*\)$)?|Job stopped by user/;
 const RETRY = /\b[Jj]ob (?<id>[\w.-]{1,200}):? (?:scheduled|enqueued) for retry\b/;
+/** Of a job that returns `Retry`, and so raises no exception. */
+const OUT_OF_RETRIES = /\bjob (?<id>[\w.-]{1,200}) has (?<error>exceeded maximum retry attempts.*)/;
+/** A later cleanup finds the job of a worker that died. */
+const ABANDONED = /\bcleanup: (?<id>[\w.-]{1,200}) Moved to FailedJobRegistry, due to (?<error>AbandonedJobError)/;
 const TRACEBACK = /Traceback \(most recent call last\):$/m;
 const EXCEPTION = /^(?:[A-Z]\w*|\w+(?:\.\w+)+)(?:: |$)/;
 const ROUTINE = /Result is kept for|Result will never expire|Result discarded|Successfully completed |Killed horse pid/;
@@ -51,13 +56,17 @@ const findException = (message: string): string | undefined =>
 function parseFailure(head: string, message: string, { running, failedId }: Worker): JobEvent | undefined {
   const raisedId = RAISED.exec(head)?.groups?.id;
   if (raisedId !== undefined) return { type: 'failed', jobId: raisedId, error: findException(message) };
+  const final = (OUT_OF_RETRIES.exec(head) ?? ABANDONED.exec(head))?.groups;
+  if (final !== undefined) return { type: 'failed', jobId: final.id, error: final.error, nextRetry: 'ruledOut' };
+  const retriedId = RETRY.exec(head)?.groups?.id;
+  if (retriedId !== undefined)
+    return { type: retriedId === running?.id ? 'failed' : 'details', jobId: retriedId, nextRetry: 'announced' };
   const killed = KILLED.exec(head) ?? MOVED.exec(head);
   if (killed !== null) {
     const { id, killedId, stoppedId, reason } = killed.groups ?? {};
     const jobId = id ?? killedId ?? stoppedId ?? running?.id ?? failedId;
     const error = reason ?? (killedId ? 'Work horse killed' : /stopped by user/.exec(head)?.[0]);
-    const disposal = /moving job to/i.test(head) ? 'kept' : undefined;
-    return jobId === undefined ? undefined : { type: 'failed', jobId, error, disposal, mayRepeat: true };
+    return jobId === undefined ? undefined : { type: 'failed', jobId, error, mayRepeat: true };
   }
   // Early 1.x logs only the traceback. So may a job that handles an exception, and then ends well.
   if (running === undefined || failedId !== undefined || !TRACEBACK.test(head)) return undefined;
@@ -109,11 +118,9 @@ function createParser(): LineParser {
       doneId === undefined ? parseFailure(head, message, worker) : { type: 'done', jobId: doneId };
     if (end !== undefined) {
       if (worker.running?.id === end.jobId) worker.running = undefined;
-      worker.failedId = end.type === 'failed' ? end.jobId : undefined;
+      worker.failedId = end.type === 'done' ? undefined : end.jobId;
       return end;
     }
-    const retriedId = RETRY.exec(head)?.groups?.id;
-    if (retriedId !== undefined) return { type: 'details', jobId: retriedId, nextRetry: 'announced' };
     if (ROUTINE.test(head)) return 'ignored';
     if (worker.failedId !== undefined && worker.isInTraceback && EXCEPTION.test(head)) {
       worker.isInTraceback = false;
@@ -123,4 +130,14 @@ function createParser(): LineParser {
   };
 }
 
-export const rq: LogSystem = { name: 'RQ', createParser };
+/** An abandoned attempt died at some time before its line, and no later than the next start on its worker. */
+function endAbandonedAttempts(attempts: readonly ParsedAttempt[]): readonly ParsedAttempt[] {
+  return attempts.map((attempt, index) => {
+    if (attempt.error !== 'AbandonedJobError' || attempt.startedMs === undefined) return attempt;
+    const next = attempts[index + 1];
+    const nextMs = next?.worker === attempt.worker ? next?.startedMs : undefined;
+    return { ...attempt, endedMs: Math.min(attempt.endedMs!, nextMs ?? attempt.endedMs!), isTimeAssumed: true };
+  });
+}
+
+export const rq: LogSystem = { name: 'RQ', createParser, isSingleThreaded: true, adjust: endAbandonedAttempts };

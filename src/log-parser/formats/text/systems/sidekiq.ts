@@ -1,6 +1,7 @@
 import { getText } from '../jsonFields.ts';
 import { INTERRUPTED, type JobEvent, type LineParser, type LogLine, type LogSystem } from '../types.ts';
-import { findDeadJobId, parseNextRetry } from './sidekiqRetries.ts';
+import { parseCause } from './activeJob.ts';
+import { findDeadJobId, parseRetryState } from './sidekiqRetries.ts';
 
 /*
  * Sources, in github.com/sidekiq/sidekiq: lib/sidekiq/job_logger.rb (start, done, fail) and lib/sidekiq/logger.rb (the
@@ -33,6 +34,11 @@ const JOB_CONTEXT = /^\{.*\b(?:jid|context|class|retry|queue)\b|^Job raised exce
 const BACKTRACE = /^\s*\S+:\d+:in /;
 /** `hard_shutdown` in lib/sidekiq/manager.rb puts the running jobs back in the queue, and then makes them fail. */
 const PUSHED_BACK = /^(?:Terminating \d+ busy|Pushed \d+ (?:jobs|messages) back to Redis)/;
+/** From then on, an iterable job requeues itself, and fails without an error (lib/sidekiq/job/interrupt_handler.rb). */
+const QUIET = /^Terminating quiet threads for /;
+/** ActiveJob's `retry_on` and `discard_on` handle the error, so Sidekiq logs “done”. A retry gets a new `jid`. */
+const ACTIVE_JOB =
+  /\b(?<verb>Performing|Retrying|Stopped retrying|Discarded) [A-Z][\w:]{0,200} (?:\(Job ID: (?<id>[^\s)]{1,100})\) )?(?:from \w+\(|in \d|after \d|due to a )/;
 const MAX_LENGTH = 4_000;
 const MAX_OWN_START_DELAY_MS = 1_000;
 
@@ -90,6 +96,7 @@ function createAttemptParser(): LineParser {
   /** For each process, the thread that failed last: its further warnings are the backtrace. */
   const lastFailed = new Map<string, string>();
   const stopping = new Set<string>();
+  const quiet = new Set<string>();
   const signalledMs = new Map<string, number>();
 
   return (line) => {
@@ -101,6 +108,7 @@ function createAttemptParser(): LineParser {
     const { verb, seconds = elapsed } = OUTCOME.exec(text)?.groups ?? {};
     const { atMs = 0 } = line;
     if (text === 'Shutting down') signalledMs.set(process, atMs);
+    if (QUIET.test(text)) quiet.add(process);
     if (PUSHED_BACK.test(text)) {
       if (stopping.has(process)) return 'ignored';
       stopping.add(process);
@@ -108,7 +116,7 @@ function createAttemptParser(): LineParser {
       signalledMs.delete(process);
       return { type: 'details', worker, shutdown: graceMs > 0 ? { graceMs } : {} };
     }
-    if (verb === 'start') stopping.delete(process);
+    if (verb === 'start') for (const processes of [stopping, quiet]) processes.delete(process);
     const current = running.get(key);
     // A job may log “start” and “done” itself. Sidekiq's own end has the time elapsed.
     if (
@@ -128,8 +136,8 @@ function createAttemptParser(): LineParser {
       const type: JobEvent['type'] = verb === 'start' ? 'started' : verb === 'done' ? 'done' : 'failed';
       if (seconds === undefined) return { type, jobId, jobType, worker, thread, isTentative: verb !== 'start' };
       const event = { type, jobId, jobType, worker, thread, durationMs: Number(seconds) * 1_000 };
-      const isRequeued = verb === 'fail' && stopping.has(process);
-      return isRequeued ? { ...event, isRequeued, error: INTERRUPTED } : event;
+      if (verb === 'fail' && stopping.has(process)) return { ...event, isRequeued: true, error: INTERRUPTED };
+      return verb === 'fail' && quiet.has(process) ? { ...event, maySuspend: true } : event;
     }
     const failedJob = failed.get(key);
     const error = failedJob === undefined ? undefined : parseError(text);
@@ -149,9 +157,36 @@ function createAttemptParser(): LineParser {
   };
 }
 
+function createActiveJobParser(): (entry: Entry) => JobEvent | undefined {
+  /** Both ids of the job that each thread runs. */
+  const running = new Map<string, { readonly jid: string; readonly id: string | undefined }>();
+  /** By ActiveJob's id, the first `jid` of each job that was retried. */
+  const originalIds = new Map<string | undefined, string>();
+
+  return ({ text, pid: worker, tid: thread, jid }) => {
+    const { verb, id } = ACTIVE_JOB.exec(text)?.groups ?? {};
+    if (verb === undefined || jid === undefined) return undefined;
+    const details = { type: 'details', jobId: jid, worker, thread } as const;
+    const key = `${worker} ${thread}`;
+    const outer = running.get(key)?.jid === jid ? running.get(key) : undefined;
+    if (verb === 'Performing') {
+      // A job that is performed inside another has the same `jid`.
+      running.set(key, outer ?? { jid, id });
+      return originalIds.has(id) ? { ...details, originalId: originalIds.get(id) } : undefined;
+    }
+    const ownId = outer?.id ?? id;
+    if (id !== undefined && id !== ownId) return undefined;
+    if (verb === 'Retrying' && ownId !== undefined && !originalIds.has(ownId)) originalIds.set(ownId, jid);
+    const nextRetry = verb === 'Retrying' ? 'announced' : 'ruledOut';
+    const disposal = verb === 'Discarded' ? 'discarded' : undefined;
+    return { ...details, isFailure: true, error: parseCause(text), nextRetry, disposal };
+  };
+}
+
 /** Adds what the lines around a failure say about its retry. */
 function createParser(): LineParser {
   const parseAttempt = createAttemptParser();
+  const parseActiveJob = createActiveJobParser();
   /** Each thread's failed job, until the thread starts another. */
   const failed = new Map<string, string | undefined>();
   /** A job may be moved to the dead set before its failure is logged. */
@@ -169,15 +204,17 @@ function createParser(): LineParser {
     }
     const entry = parseText(line.message) ?? parseJson(line);
     if (entry === undefined) return parsed;
+    const activeJobEvent = parseActiveJob(entry);
+    if (activeJobEvent !== undefined) return activeJobEvent;
     const { text, pid: worker, tid: thread } = entry;
     const deadId = findDeadJobId(text);
     if (deadId !== undefined) deadIds.add(deadId);
     const jobId = deadId ?? failed.get(`${line.source} ${worker} ${thread}`);
     if (jobId === undefined) return parsed;
-    const nextRetry = deadId === undefined ? parseNextRetry(line) : 'ruledOut';
-    if (nextRetry === undefined) return parsed;
-    const fate = deadIds.has(jobId) ? ({ nextRetry: 'ruledOut', disposal: 'kept' } as const) : { nextRetry };
-    return { ...event, type: 'details', jobId, worker, thread, ...fate };
+    const state = deadId === undefined ? parseRetryState(line) : {};
+    if (state === undefined) return parsed;
+    const dead = deadIds.has(jobId) && ({ nextRetry: 'ruledOut', disposal: 'kept' } as const);
+    return { ...event, type: 'details', jobId, worker, thread, ...state, ...dead };
   };
 }
 

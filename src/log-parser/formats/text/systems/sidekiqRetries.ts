@@ -1,7 +1,6 @@
 // Source: lib/sidekiq/job_retry.rb in github.com/sidekiq/sidekiq.
 
-import type { NextRetry } from '../../../values/nextRetry.ts';
-import type { LogLine } from '../types.ts';
+import type { JobEvent, LogLine } from '../types.ts';
 
 /** What `"retry": true` stands for, unless the application sets `max_retries`. */
 const DEFAULT_MAX_RETRIES = 25;
@@ -15,18 +14,23 @@ const MAX_LENGTH = 100_000;
 /** The id of the job that this message moves to the dead set. */
 export const findDeadJobId = (text: string): string | undefined => DEAD_JOB.exec(text)?.[1];
 
-/** What the job that Sidekiq logs after a failure says about its retry. Undefined for any other line. */
-export function parseNextRetry({ message, fields }: LogLine): NextRetry | undefined {
+/** What the job that Sidekiq logs after a failure says about that attempt and its retry. Undefined for any other line. */
+export function parseRetryState({
+  message,
+  fields,
+}: LogLine): Pick<JobEvent, 'nextRetry' | 'attemptNumber'> | undefined {
   const text = (fields === undefined ? message : JSON.stringify(fields)).slice(0, MAX_LENGTH);
   const options = new Set(Array.from(text.matchAll(RETRY), ([, value]) => value));
   // An argument may be named “retry” too.
   if (options.size !== 1) return undefined;
   const [option] = options;
-  if (option === 'false') return 'ruledOut';
+  if (option === 'false') return { nextRetry: 'ruledOut' };
   const maxRetries = option === 'true' ? DEFAULT_MAX_RETRIES : Number(option);
   // The job is logged as it was before this failure, and its first retry has the count 0.
   const retriesMade = Number(RETRY_COUNT.exec(text)?.[1] ?? -1) + 1;
-  // Some versions before 6 log the count after this failure, which leaves the last retry in doubt.
-  if (retriesMade === maxRetries && message.includes('TID-')) return undefined;
-  return retriesMade < maxRetries ? 'announced' : 'ruledOut';
+  // Some versions before 6 log the count after this failure, so they may have made one retry less.
+  const isOld = message.includes('TID-');
+  const attemptNumber = retriesMade === 0 ? undefined : retriesMade + Number(!isOld);
+  if (retriesMade === maxRetries && isOld) return { attemptNumber };
+  return { attemptNumber, nextRetry: retriesMade < maxRetries ? 'announced' : 'ruledOut' };
 }

@@ -92,7 +92,7 @@ function describeLoss(lost: EntryOf<WorkQueue, 'jobLost'>, run: WorkQueueCaption
       ? `${capitalize(nameJob(id, run))} is lost: the queue had already deleted it.`
       : `${capitalize(job)} is lost.`;
   if (run.view.parameters.asRecorded)
-    return `${capitalize(nameJob(id, run))} fails with no further retry in your log, so we assume it is lost.`;
+    return `${capitalize(nameJob(id, run))} fails, and your log has no further attempt.`;
   if (failures.length === 1) return `${run.subject(last.address)} fails ${job}. Nobody tries again: it is lost.`;
   return `${capitalize(nameJob(id, run))} fails ${formatTimes(failures.length)} in ${formatMs(getEntryMs(last) - getEntryMs(failures[0]!))} and is lost.`;
 }
@@ -132,7 +132,7 @@ function describeOutcome(run: WorkQueueCaptionContext): { readonly text: string;
   const lost = getJobIds(run.all('jobLost')).filter((id) => !done.has(id) && !dead.has(id));
   if (done.size + dead.size + lost.length < Math.max(itemCount, run.all('itemCreated').length)) return undefined;
   const rest = [
-    ...(lost.length > 0 ? [`${lost.length} lost`] : []),
+    ...(lost.length > 0 ? [`${lost.length} ${run.view.parameters.asRecorded ? 'failed' : 'lost'}`] : []),
     ...(dead.size > 0 ? [`${dead.size} in the dead-letter queue`] : []),
   ];
   if (rest.length === 0)
@@ -151,10 +151,10 @@ export const captionRules: readonly CaptionRule[] = [
     priority: (entry, run) => (run.ordinal(entry) <= MAX_KEY_LOSSES ? Priority.Key : Priority.Normal),
     format(entry, run, batch) {
       const ids = getJobIds(batch);
-      if (run.ordinal(entry) > 1) return { text: `${formatSubject(ids, run)} ${agree(ids, 'is', 'are')} lost too.` };
-      const others = ids.slice(1);
-      const more = others.length === 0 ? '' : ` ${formatSubject(others, run)} ${agree(others, 'is', 'are')} lost too.`;
-      return { text: describeLoss(entry, run) + more };
+      const describeMore = (jobs: readonly number[]) =>
+        `${formatSubject(jobs, run)} ${run.view.parameters.asRecorded ? `${agree(jobs, 'has', 'have')} failed` : `${agree(jobs, 'is', 'are')} lost`} too.`;
+      if (run.ordinal(entry) > 1) return { text: describeMore(ids) };
+      return { text: describeLoss(entry, run) + (ids.length > 1 ? ` ${describeMore(ids.slice(1))}` : '') };
     },
   }),
   rule({

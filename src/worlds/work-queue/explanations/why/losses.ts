@@ -16,7 +16,9 @@ import { explainCutOff } from './stops.ts';
 import type { Entry, WorkQueueHistory } from './types.ts';
 
 export function explainLoss(loss: Entry<'jobLost'>, run: WorkQueueHistory): Reason<WorkQueue> {
-  return { kind: 'trouble', question: `Why is job ${getItemId(loss)} lost?`, sentences: explainLossCause(loss, run) };
+  const job = `job ${getItemId(loss)}`;
+  const question = run.setting('asRecorded', loss.id) ? `Why did ${job} fail?` : `Why is ${job} lost?`;
+  return { kind: 'trouble', question, sentences: explainLossCause(loss, run) };
 }
 
 function explainLossCause(loss: Entry<'jobLost'>, run: WorkQueueHistory): Sentences {
@@ -113,7 +115,7 @@ function explainGivenUp(deleted: Entry<'itemDeleted'>, run: WorkQueueHistory): S
   if (logged !== undefined)
     return [
       cite(`${attempts}, ${describeFailureSource(run, itemId)}.`, ...failures),
-      cite('The log has no further attempt, so the replay counts the job as lost. Your queue may still have it.'),
+      cite('The log has no further attempt, and doesn’t say that your queue kept the job. It may still have it.'),
     ];
   return [...explainFailureCause(last, run), cite(`${attempts}, and there is no dead-letter queue.`, ...failures)];
 }

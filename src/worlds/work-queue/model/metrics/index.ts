@@ -6,6 +6,8 @@ import { type Chart, createSeriesSelector, optionalMicrosToMs } from '../../../.
 import { findWindowStart } from '../../../../simulation/metrics/slidingWindow.ts';
 import { count, duration, durationStats, metricValue, WINDOWS } from '../../../../simulation/metrics/values.ts';
 import { sumBy } from '../../../../utils/math.ts';
+import { capitalize } from '../../../../utils/text.ts';
+import { getLossWord } from '../protocol/index.ts';
 import { MAX_SHOWN_LOSSES } from '../protocol/workTracker.ts';
 import type { WorkQueue } from '../types.ts';
 import { getWorkQueueJobPlaces } from './jobPlaces.ts';
@@ -28,7 +30,8 @@ export const workQueueMetric: Metric<WorkQueueTotals, WorkQueue> = {
   getValues,
   series: ({ buckets }) => getCharts(buckets),
   jobPlaces: getWorkQueueJobPlaces,
-  bands: ({ tracker }) => tracker.losses.slice(0, MAX_SHOWN_LOSSES).map((loss) => toLossBand(loss)),
+  bands: ({ tracker }) =>
+    tracker.losses.slice(0, MAX_SHOWN_LOSSES).map((loss) => toLossBand(loss, 'job', loss.isLogged && 'has failed')),
 };
 
 const STATISTICS = {
@@ -45,7 +48,9 @@ function getValues(totals: WorkQueueTotals, nowMicros: Micros) {
   const { before, startMicros } = findWindowStart(buckets, BUCKET_MICROS, nowMicros, { counts, busy });
   const recentAttempts = getAttemptsPerJob(counts, before?.counts);
   return [
-    ...counters.getValuesWithRates(counts, before?.counts, nowMicros - startMicros),
+    ...counters
+      .getValuesWithRates(counts, before?.counts, nowMicros - startMicros)
+      .map((value) => (value.id === 'lost' ? { ...value, label: capitalize(getLossWord(tracker)) } : value)),
     metricValue('retryAmplification', 'Attempts per job', 'ratio', getAttemptsPerJob(counts)),
     metricValue('retryAmplificationSliding', 'Recent attempts per job', 'ratio', recentAttempts, 'sliding'),
     duration('wastedWorkMs', 'Work lost to interruptions', totals.wastedMicros),

@@ -37,7 +37,12 @@ export type Loss = {
   readonly because: string;
   /** The process that lost it. */
   readonly by: Address;
+  /** It failed in a replayed log. The real queue may still have it. */
+  readonly isLogged?: true;
 };
+
+/** What to call a run's lost jobs. A replay comes before any simulation, so the latest loss speaks for all. */
+export const getLossWord = ({ recentLosses }: WorkTracker) => (recentLosses.at(-1)?.isLogged ? 'failed' : 'lost');
 
 /**
  * Tracks every job: submitted, started, completed, failed, lost or dead-lettered. It is a fold over the trace, and no
@@ -280,7 +285,14 @@ function findLost(
       // The queue deleted it because a worker gave up, so that worker lost it.
       const by = entry.kind === 'itemDeleted' ? entry.data.by : entry.address;
       const because = describeLoss(itemId, entry, view);
-      const loss: Loss = { itemId, atMicros: entry.atMicros, entryId: entry.id, because, by };
+      const loss: Loss = {
+        itemId,
+        atMicros: entry.atMicros,
+        entryId: entry.id,
+        because,
+        by,
+        ...(isLoggedFailure(entry, view) && { isLogged: true }),
+      };
       next.counts = updateCounts(next, item.status, 'lost');
       next.losses = next.losses.append(loss);
       next.lostCount += 1;
@@ -375,6 +387,9 @@ const DROP_REASONS: { readonly [Reason in DropReason]?: string } = {
   byHand: 'someone removed it',
 };
 
+const isLoggedFailure = (entry: LossCause, { parameters }: WorldView<WorkQueue>): boolean =>
+  parameters.asRecorded && entry.kind === 'itemDeleted' && entry.data.why === 'givenUp';
+
 function describeLoss(itemId: number, entry: LossCause, view: WorldView<WorkQueue>): string {
   const { address } = entry;
   switch (entry.kind) {
@@ -391,8 +406,7 @@ function describeLoss(itemId: number, entry: LossCause, view: WorldView<WorkQueu
       return `${address} deleted job ${itemId} from the queue and then couldn’t finish it (${formatReason(entry.data.reason)})`;
     case 'itemDeleted':
       if (entry.data.why === 'done') return `the album ignored the only result of job ${itemId}`;
-      if (entry.data.why === 'givenUp' && view.parameters.asRecorded)
-        return `your log has no further attempt at job ${itemId}, so we assume that ${entry.data.by} gave up and deleted it`;
+      if (isLoggedFailure(entry, view)) return `job ${itemId} failed, and your log doesn’t say that your queue kept it`;
       return entry.data.why === 'beforeWork'
         ? `the queue deleted job ${itemId} for ${entry.data.by}, which no longer has it`
         : `${entry.data.by} deleted job ${itemId} after its last attempt, and no dead-letter queue is set up`;

@@ -270,9 +270,10 @@ function failAttempt(worker: ImageWorker, { env }: Event, reason: string): Resul
     effects.push(toBroker({ kind: 'release', ...receiptHandle(job), ...wait, reason }));
   }
   if (decision.do === 'giveUp') {
-    const hasDeadLetterQueue = env.parameters.maxReceiveCount > 0;
+    const { maxReceiveCount, asRecorded } = env.parameters;
+    const isKept = maxReceiveCount > 0 && !(asRecorded && item.recorded?.isUnkept);
     effects.push(
-      hasDeadLetterQueue
+      isKept
         ? toBroker({ kind: 'deadLetter', ...receiptHandle(job), reason, attempt })
         : toBroker({ kind: 'delete', ...receiptHandle(job), why: 'givenUp' }),
     );

@@ -1,0 +1,49 @@
+import type { LogEntry } from '../logEntry.ts';
+import type { JobEvent } from './types.ts';
+
+/** What a thread has logged since its latest start or end. */
+type Stretch = { readonly start?: JobEvent; readonly entries: LogEntry[] };
+
+const isSameJob = (start: JobEvent, end: JobEvent): boolean =>
+  start.jobId === undefined ? start.jobType === end.jobType : start.jobId === end.jobId;
+
+/** Finds the entries between a job's start and its end on its thread, by the order of the lines alone. */
+export class EnclosedEntries {
+  private readonly byThread = new Map<string, Stretch>();
+  /** For each job that was fetched and hasn't ended, the number of entries before it. */
+  private readonly fetched = new Map<string | undefined, number>();
+  private readonly ranks = new Map<LogEntry, number>();
+
+  /** With `isSingleThreaded`, each source is one thread. */
+  constructor(private readonly isSingleThreaded: boolean) {}
+
+  addEntry(entry: LogEntry, source: string | undefined, thread: string | undefined): void {
+    const key = this.getKey(source, thread);
+    if (key === undefined) return;
+    this.ranks.set(entry, this.ranks.size);
+    if (this.byThread.get(key)?.entries.push(entry) === undefined) this.byThread.set(key, { entries: [entry] });
+  }
+
+  /** Returns the entries of the attempt that this event ends, if it has any. */
+  addEvent(event: JobEvent, source: string | undefined, atMs: number | undefined): readonly LogEntry[] | undefined {
+    const { type, jobId, durationMs = Number.POSITIVE_INFINITY } = event;
+    if (event.isDelivery) this.fetched.set(jobId, this.ranks.size);
+    if (type === 'arrived' || type === 'details') return undefined;
+    const fetchedRank = this.fetched.get(jobId) ?? Number.POSITIVE_INFINITY;
+    if (type !== 'started') this.fetched.delete(jobId);
+    const key = this.getKey(source, event.thread ?? event.worker);
+    if (key === undefined) return undefined;
+    const { start, entries } = this.byThread.get(key) ?? { entries: [] };
+    this.byThread.set(key, { entries: [], ...(type === 'started' && { start: event }) });
+    if (type === 'started' || entries.length === 0) return undefined;
+    if (start !== undefined) return isSameJob(start, event) ? entries : undefined;
+    // Without a start line, the job began after it was fetched, and no earlier than its duration allows.
+    const isInTime = (entry: LogEntry) => atMs! - entry.atMs! <= durationMs + 1_000;
+    return entries.filter((entry) => this.ranks.get(entry)! >= fetchedRank && isInTime(entry));
+  }
+
+  private getKey(source: string | undefined, thread: string | undefined): string | undefined {
+    if (this.isSingleThreaded) return source ?? '';
+    return thread === undefined ? undefined : `${source}\0${thread}`;
+  }
+}

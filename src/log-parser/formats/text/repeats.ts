@@ -23,6 +23,7 @@ function findOriginals(events: readonly TimedEvent[]): ReadonlyMap<TimedEvent, T
       event.attemptNumber,
       event.error,
       event.nextRetry,
+      event.durationMs,
       source,
     ];
     const original = seen.get(key.join('\0'));

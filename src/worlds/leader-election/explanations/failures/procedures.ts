@@ -62,7 +62,7 @@ export const procedures = {
   'release-own-lock': {
     name: 'Release a lock only if its token is still yours',
     steps:
-      "Store a new random token each time that you take the lock. Compare it and delete the lock in one atomic step. In Redis, take the lock with `SET name token NX PX 30000`, and release it with `EVAL \"if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0\" 1 name token`.",
+      "Store a new random token each time that you take the lock. Compare it and delete the lock in one atomic step. In Redis, take the lock with `SET name token NX PX 30000`. Then `EVAL \"if redis.call('GET', KEYS[1]) == ARGV[1] then return redis.call('DEL', KEYS[1]) end return 0\" 1 name token` releases it safely.",
     price: 'It keeps a third worker out, but the first two still overlap after the lock has expired.',
   },
   'pin-lock-connection': {
@@ -74,7 +74,7 @@ export const procedures = {
   'write-under-lock': {
     name: 'Take the lock in the transaction that does the work',
     steps:
-      "In PostgreSQL, call `pg_try_advisory_xact_lock`, and skip the work if it returns false. In SQL Server, a timeout or a deadlock only makes `sp_getapplock` return a negative number, so check it: `BEGIN TRANSACTION; DECLARE @result int; EXEC @result = sp_getapplock 'scheduler', 'Exclusive', @LockTimeout = 0; IF @result < 0 BEGIN ROLLBACK; RETURN; END`. We haven’t run that code. If the connection breaks, the uncommitted writes end with the lock.",
+      "In PostgreSQL, call `pg_try_advisory_xact_lock`, and skip the work if it returns false. In SQL Server, a timeout or a deadlock only makes `sp_getapplock` return a negative number, so check its result. `BEGIN TRANSACTION; DECLARE @result int; EXEC @result = sp_getapplock 'scheduler', 'Exclusive', @LockTimeout = 0; IF @result < 0 BEGIN ROLLBACK; RETURN; END` does so, but we haven’t run this code. If the connection breaks, the uncommitted writes end with the lock.",
     price:
       'It protects only the writes of that transaction, which stays open for the whole work. It doesn’t prevent a later second run, so record that the work is done.',
   },

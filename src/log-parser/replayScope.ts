@@ -16,11 +16,11 @@ export function describeScope(log: ImportedLog): string {
   const { cut } = log.overview;
   if (cut !== undefined) {
     const hasUnstarted = log.report.errors.some(({ unstartedCount }) => unstartedCount > 0);
-    return hasUnstarted ? `${cut} The replay also leaves out the jobs that ended without starting.` : cut;
+    return hasUnstarted ? `${cut} The replay also leaves out the jobs that ended without a finished attempt.` : cut;
   }
   const missing = countMissingJobs(log);
   if (missing > 0)
-    return `The replay plays the log, except for ${formatCounted(missing, 'job')} that ended without starting.`;
+    return `The replay plays the log, except for ${formatCounted(missing, 'job')} that ended without a finished attempt.`;
   return 'The replay plays the whole log.';
 }
 

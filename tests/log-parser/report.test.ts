@@ -463,3 +463,106 @@ test('the short report has at most three opening lines and three caveats, and al
   expect(short.errors.map(({ message }) => message)).toContain('ArgumentError: no width');
   expect([short.errors.length, describeLogReport(report, true).errors.length]).toEqual([5, 7]);
 });
+
+describe('only the queue’s own words decide a fate', () => {
+  test('a job may discard rows', () => {
+    const [start, end] = sidekiqRun(0, 1, 'fail');
+    const report = read(start!, sidekiq(1, `class=SyncJob jid=${jid(1)} INFO: Discarded 3 duplicate rows`), end!);
+    expect([listFates(report), report.errors.length]).toEqual([{ failed: 1 }, 1]);
+  });
+
+  test.each([
+    'Failed sending message to DLQ',
+    'Error while moving it to the dead letter queue',
+    'It was not dead-lettered',
+  ])('“%s” keeps nothing', (text) => {
+    const task = `app.sync[${uuid(1)}]`;
+    const failure = celery(1, 'ERROR', `Task ${task} raised unexpected: OSError('x')`);
+    expect(listFates(read(received(0, 1), celery(1, 'ERROR', `${task}: ${text}`), failure))).toEqual({ failed: 1 });
+  });
+
+  test('a Celery task that replaces itself is done', () => {
+    const report = read(
+      received(0, 1),
+      celery(1, 'INFO', `Task app.sync[${uuid(1)}] ignored`),
+      ...succeeded(1, 1).map((line) => line.replace('app.sync', 'app.next')),
+    );
+    expect([listFates(report), report.errors]).toEqual([{ done: 1 }, []]);
+  });
+
+  test('RQ 2.0 words an abandoned job differently', () => {
+    const moved = `StartedJobRegistry cleanup: Moving job ${uuid(1)} to FailedJobRegistry (due to AbandonedJobError)`;
+    expect(listFates(read(`09:00:00 default: app.sync() (${uuid(1)})`, `09:10:00 ${moved}`))).toEqual({ failed: 1 });
+  });
+
+  test('a deletion is no failed attempt', () => {
+    const rows = ['1,Processing', '1,Deleted', '2,Processing', '2,Succeeded', '3,Scheduled', '3,Deleted'];
+    const report = read('JobId,Name,CreatedAt', ...rows.map((row, second) => `${row},${iso(second)}`));
+    expect([listFates(report), report.errors]).toEqual([{ done: 1, discarded: 2 }, []]);
+    expect(table(['a', 0, 1, 'deleted'], ['b', 2, 3, 'deleted']).errors).toEqual([]);
+    expect(listFates(table(['a', 0, 1, 'deleted'], ['b', 2, 3, 'succeeded']))).toEqual({ done: 1, discarded: 1 });
+  });
+});
+
+describe('ActiveJob on Sidekiq', () => {
+  const performing = `Performing SyncJob (Job ID: ${uuid(1)}) from Sidekiq(default) enqueued at ${iso(-20)}`;
+  const retrying = `Retrying SyncJob (Job ID: ${uuid(1)}) after 1 attempts in 3 seconds, due to a IOError (closed).`;
+  const rails = (text: string) => `I, [2026-11-03T04:00:01.000000 #7]  INFO -- : [ActiveJob] [SyncJob] ${text}`;
+  const other = sidekiqRun(5, 9, 'done').map((line) => line.replace('SyncJob', 'PlainJob'));
+
+  test('is one system, even if every job is ActiveJob’s', () => {
+    const [start, end] = sidekiqRun(0, 1, 'fail');
+    const own = (text: string) => sidekiq(0, `class=SyncJob jid=${jid(1)} ${text}`);
+    const report = read(
+      start!,
+      own(`INFO: ${performing}`),
+      own(
+        `ERROR: Error performing SyncJob (Job ID: ${uuid(1)}) from Sidekiq(default) in 3000ms: IOError (closed):`,
+      ).replace(iso(0), iso(3)),
+      end!,
+      sidekiq(3, `WARN: {"context":"Job raised exception","job":{"retry":true,"jid":"${jid(1)}"}}`),
+      sidekiq(3, 'WARN: IOError: closed'),
+    );
+    expect(listFates(report)).toEqual({ waitingForRetry: 1 });
+    expect(report).toMatchObject({ errors: [{ count: 1 }], caveats: [], waits: { longestMs: 20_000 } });
+  });
+
+  test('Rails’ own logger speaks of the only running job of its class', () => {
+    const [start, end] = sidekiqRun(0, 1, 'done');
+    const report = read(start!, rails(performing), rails(retrying), end!, ...other);
+    expect([listFates(report), report.errors.length]).toEqual([{ done: 1, waitingForRetry: 1 }, 1]);
+  });
+
+  test('with two such jobs, the error belongs to neither', () => {
+    const [first, second] = [sidekiqRun(0, 1, 'done'), sidekiqRun(0, 2, 'done', 'a2')];
+    const report = read(first[0]!, second[0]!, rails(retrying), first[1]!, second[1]!);
+    expect(report.errors).toMatchObject([{ jobCount: 0 }]);
+  });
+});
+
+test('the opening counts every job that returned an error', () => {
+  const lines = ['timeout', 'quota', 'no card'].flatMap((error, job) =>
+    succeeded(job * 5, job).map((line) => line.replace('None', `{'error': '${error}'}`)),
+  );
+  expect(describeLogReport(read(...lines)).opening[1]).toMatch(/^3 /);
+});
+
+test.each([
+  ['Checking failed payments', 0],
+  ['Upload failed with status 500', 1],
+  ['Upload failed', 1],
+])('the warning “%s” is %i errors', (text, count) => {
+  const [start, end] = succeeded(0, 1);
+  expect(read(start!, celery(0, 'WARNING', text), end!).errors).toHaveLength(count);
+});
+
+test('a traceback among two workers’ lines belongs to no job', () => {
+  const report = read(
+    ...[1, 2].map((job) => `09:00:0${job} default: app.sync() (${uuid(job)})`),
+    'Traceback (most recent call last):',
+    '  File "a.py", line 1, in a',
+    'ValueError: handled',
+    ...[2, 1].map((job) => `09:00:05 default: Job OK (${uuid(job)})`),
+  );
+  expect(report.errors).toMatchObject([{ jobCount: 0 }]);
+});

@@ -1,9 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { startRun } from '../../src/analysis/run.ts';
 import { type ImportedLog, importLog } from '../../src/log-parser/importLog.ts';
 import { describeLogReport } from '../../src/log-parser/report/describeReport.ts';
 import { PAGE_IDS } from '../../src/log-parser/report/knownErrors.ts';
-import { expectReplayMatchesReport } from '../support/logReplay.ts';
+import { getWorld } from '../../src/worlds/registry/worlds.ts';
+import { noJobLost } from '../../src/worlds/work-queue/model/invariants/noJobLost.ts';
+import { expectReplayMatchesReport, toCheckedScenario } from '../support/logReplay.ts';
 
 /*
  * `celery-real.log` and `sidekiq-real.log` come from our own workers on Celery 5.6.3 and Sidekiq 6.4.1. The other logs
@@ -62,6 +65,17 @@ test.each([
 
 test.each(readdirSync(FOLDER))('the replay of %s has the report’s fates', (name) => {
   expectReplayMatchesReport(read(readText(name)));
+});
+
+test.each([
+  ['rq-failed.log', 'failed'],
+  ['celery-ignored.log', 'discarded'],
+  ['celery-real.log', 'failed or discarded'],
+])('the replay of %s counts its unfinished jobs as “%s”', (name, lossWord) => {
+  const scenario = toCheckedScenario(read(readText(name)));
+  const run = startRun(scenario, getWorld('work-queue')!);
+  run.runUntil(scenario.untilMs * 1_000);
+  expect(run.foldState(noJobLost.id)).toMatchObject({ lossWord });
 });
 
 describe('a real Celery log', () => {

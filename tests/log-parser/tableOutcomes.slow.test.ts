@@ -85,5 +85,8 @@ test('accounts for every row, and claims no success while a failure is unused', 
     'We left out 1 row that repeats an earlier one (line 3).',
     '1 unused row looks like a failure (line 4).',
   ]);
-  expect(logReport.caveats).toEqual([{ kind: 'unreadFailures', count: 1 }]);
+  expect(logReport.caveats).toEqual([
+    { kind: 'unreadRows', count: 1, firstLine: 5 },
+    { kind: 'unreadFailures', count: 1 },
+  ]);
 });

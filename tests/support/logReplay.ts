@@ -49,11 +49,16 @@ export function expectReplayMatchesLog(log: QueueLog, options: LogScenarioOption
   expect(collectAttempts(checked.value)).toEqual(recorded.sort(byStart));
 }
 
-/** Asserts that a log's replay ends with the report's fates, except for the jobs that it says it leaves out. */
-export function expectReplayMatchesReport({ report, played, settings }: ImportedLog): void {
+export function toCheckedScenario({ played, settings }: ImportedLog) {
   const checked = checkScenario(createScenarioFromLog(played, settings) as never, catalogue);
   if (!checked.ok) throw new Error(checked.problem.sentence);
-  const { measures } = runScenario(checked.value, getWorld('work-queue')!);
+  return checked.value;
+}
+
+/** Asserts that a log's replay ends with the report's fates, except for the jobs that it says it leaves out. */
+export function expectReplayMatchesReport(log: ImportedLog): void {
+  const { report, played } = log;
+  const { measures } = runScenario(toCheckedScenario(log), getWorld('work-queue')!);
   const { done, doneAfterRetry, waitingForRetry, failed, kept, discarded, noEnd } = report.fates;
   const keptInReplay = played.jobs.filter(({ fate }) => fate === 'kept').length;
   const leftOut = report.jobCount - played.jobs.length;

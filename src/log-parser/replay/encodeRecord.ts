@@ -1,7 +1,7 @@
 import type { NextRetry } from '../values/nextRetry.ts';
 import { EVIDENCE_SYMBOLS } from './errorGroups/errorGroup.ts';
 import { hasKeptJobs } from './history/failedJobs.ts';
-import type { AttemptOutcome, QueueLog, RecordedJob } from './history/log.ts';
+import type { AttemptOutcome, QueueLog } from './history/log.ts';
 
 /**
  * A log as a scenario stores it: one string per column, with space-separated numbers and times in milliseconds.
@@ -25,7 +25,7 @@ export type EncodedRecord = {
   readonly evidence?: string;
   /** For each job, `!` if its class never succeeds, or else a dot. Left out if all are dots. */
   readonly failingClass?: string;
-  /** For each job, `!` if it must not end in the dead-letter queue, or else a dot. Left out if all are dots. */
+  /** For each job, `x` if it was discarded, `!` if it failed and wasn't kept like others, or else a dot. Left out if all are dots. */
   readonly unkept?: string;
   /** The file's job ids, one per line. */
   readonly names?: string;
@@ -48,7 +48,7 @@ const MAX_ENCODED_MS = 999_999_999;
 export function encodeRecord(log: QueueLog, keepsFailedJobs = false): EncodedRecord {
   const { jobs } = log;
   const keepsOnlySome = hasKeptJobs(log) && !keepsFailedJobs;
-  const isUnkept = ({ fate }: RecordedJob) => fate === 'discarded' || (fate === 'failed' && keepsOnlySome);
+  const unkept = jobs.map(({ fate }) => (fate === 'discarded' ? 'x' : fate === 'failed' && keepsOnlySome ? '!' : '.'));
   const attempts = jobs.flatMap((job) =>
     job.attempts.map((attempt, index) => {
       const previous = job.attempts[index - 1];
@@ -72,7 +72,7 @@ export function encodeRecord(log: QueueLog, keepsFailedJobs = false): EncodedRec
     ...(jobs.some(({ hasFailingClass }) => hasFailingClass) && {
       failingClass: jobs.map(({ hasFailingClass }) => (hasFailingClass ? '!' : '.')).join(''),
     }),
-    ...(jobs.some(isUnkept) && { unkept: jobs.map((job) => (isUnkept(job) ? '!' : '.')).join('') }),
+    ...(unkept.some((symbol) => symbol !== '.') && { unkept: unkept.join('') }),
     names: jobs.map(({ name }) => name.replace(/\s+/g, ' ')).join('\n'),
   };
 }

@@ -154,6 +154,8 @@ export function attachErrors(errorLines: ErrorLines | undefined, index: JobIndex
     if (failure === undefined && addRejection(entry, named, index)) continue;
     const job = failure ? undefined : (named ?? index.findById(entry.enclosingJobId, entry.atMs));
     failure ??= findExplained(entry, job);
+    // The worker's own notice at this level is an error only as the end of a failed attempt.
+    if (failure === undefined && entry.isKnown && entry.level === 'info') continue;
     if (failure === undefined) others.push({ message: describeEntry(entry), line, atMs, job });
     else if (getFailureMessage(failure, explanations.get(failure)) === failure.error) explanations.set(failure, entry);
   }

@@ -1,5 +1,6 @@
 import { formatMs } from '../../format/duration.ts';
 import { formatCount, formatCounted } from '../../format/format.ts';
+import { sumBy } from '../../utils/math.ts';
 import { capitalize, formatList } from '../../utils/text.ts';
 import { describeOmission, isOmission } from '../formats/omission.ts';
 import { describeFinding } from '../jobs/findings/describeFinding.ts';
@@ -255,9 +256,11 @@ export function describeLogReport(report: LogReport, showsAll = false): ReportTe
   // If the worst has no text, another error's is the best clue.
   const frequent = errors.find((error) => error.message !== null || worst === undefined);
   const returned = errors.find(isReturned);
+  const returnedCount = sumBy(errors.filter(isReturned), ({ jobCount }) => jobCount);
   const leads = [
     worst && `Worst error (${formatCounted(countUnfinished(worst), 'job')} not done): ${quoteError(worst)}`,
-    returned && `${formatCounted(returned.jobCount, 'done job')} returned an error: ${quoteError(returned)}`,
+    returned &&
+      `${formatCounted(returnedCount, 'done job')} returned an error${returnedCount > returned.jobCount ? ', such as' : ':'} ${quoteError(returned)}`,
     findings[0] && summarizeFinding(findings[0]),
     frequent &&
       frequent !== worst &&
@@ -269,7 +272,7 @@ export function describeLogReport(report: LogReport, showsAll = false): ReportTe
   );
   const shownErrors = errors.filter((error) => shown.has(error));
   const table = toTable(report, showsAll);
-  const hiddenCompanions = shownErrors.reduce((sum, { companions }) => sum + Math.max(0, companions.length - 1), 0);
+  const hiddenCompanions = sumBy(shownErrors, ({ companions }) => Math.max(0, companions.length - 1));
   const omitted = [
     [errors.length - shownErrors.length + hiddenCompanions, 'more error', 'more errors'],
     [report.classes.length > MAX_CLASSES + 1 ? report.classes.length - MAX_CLASSES : 0, 'more class', 'more classes'],

@@ -15,8 +15,10 @@ export function parseDisposalStatus(status: string): Disposal | undefined {
 
 /** MassTransit's `MOVE` and `SKIP` put a message in another queue. An error about a dead-letter queue moves nothing there. */
 const KEPT_PHRASE =
-  /\b(?:mov(?:ed|ing)|sen(?:t|ding)|add(?:ed|ing)) [^:]{0,120}?\b(?:dead[ _-]?(?:letter|set)|DLQ)|\bdead[ -]?lettered\b|\bMOVE \S+ \S+ \S+_error\b|\bSKIP \w+:\/\/|Moving message to queue '\S+-poison'/i;
-const DISCARDED_PHRASE = /\bDiscard(?:ing|ed)\b|\bignored and discarded\b/;
+  /(?<!\b(?:fail\w*|error|not|n['’]t|never)(?: \w{1,5})? )\b(?:(?:mov(?:ed|ing)|sen(?:t|ding)|add(?:ed|ing)) [^:]{0,120}?\b(?:dead[ _-]?(?:letter|set)|DLQ)|dead[ -]?lettered\b)|\bMOVE \S+ \S+ \S+_error\b|\bSKIP \w+:\/\/|Moving message to queue '\S+-poison'/i;
+/** It must be the job that is discarded, and not something that the job works on. */
+export const DISCARDED_PHRASE =
+  /\bDiscard(?:ing|ed) (?:(?:[a-z]+ )?(?:job|task|message)\b|[A-Z][\w:]{0,200} (?:\(Job ID|due to a))|\bignored and discarded\b/;
 
 /** What a worker's line says about the job that it names. */
 export function parseDisposalLine(text: string): Disposal | undefined {

@@ -108,7 +108,7 @@ test('shows the remaining errors on request', async () => {
 
 test('says that the replay lacks the jobs that never started', async () => {
   await openDialog(readLines('../cli/logs/unknown-task.log')).worker.finish();
-  screen.getByText(/except for 4 jobs that ended without starting/);
+  screen.getByText(/except for 4 jobs that ended without a finished attempt/);
   screen.getByRole('button', { name: 'Replay 8 of 12 jobs' });
   const link = within(screen.getByRole('table', { name: 'Errors' })).getByRole<HTMLAnchorElement>('link');
   expect([link.hash, link.target]).toEqual(['#/failures/work-queue/unknown-job-type', '_blank']);

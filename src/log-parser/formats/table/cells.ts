@@ -125,6 +125,8 @@ export function createCellReader(
   const toEventType = memoize((value) => toKnownType(value) ?? parseRetryEvent(value));
   const parseOutcome = createOutcomeParser(getHeader('outcome'));
   const toOutcome = (value: string) => parseOutcome?.(value) ?? toKnownType(value) ?? parseRetryOutcome(value);
+  let hasSuccess: boolean | undefined;
+  const namesSuccess = () => (hasSuccess ??= table.rows.some((row) => toOutcome(text('outcome', row)) === 'done'));
   const hasErrorOutcome = isErrorColumn(getHeader('outcome'));
   const failedAtColumn = table.headers.findIndex((header) =>
     /^(?:failed|discarded|errored)[ _]?(?:at|on)$/i.test(header),
@@ -235,7 +237,8 @@ export function createCellReader(
       if (columns.outcome === undefined) return undefined;
       const value = text('outcome', row);
       const eventType = toOutcome(value);
-      if (isDeletion(value) && hasTime) return 'failed';
+      // Unless the table has another word for a success, a deletion may be the job's acknowledgement.
+      if (isDeletion(value) && hasTime && namesSuccess()) return 'failed';
       if (hasErrorOutcome && eventType === 'done' && !hasTime) return undefined;
       if (eventType === 'nothing' && hasTime && isErrorColumn(getHeader('error')) && hasError(text('error', row)))
         return 'failed';

@@ -93,6 +93,7 @@ export function parseEventRows(
   const events = parseEvents(table, cells, report, warnings);
   const hasDuration = columns.lasted !== undefined;
   const startEvent = hasDuration || events.some(({ eventType }) => eventType === 'started') ? 'started' : 'received';
+  const logsSuccesses = events.some(({ eventType }) => eventType === 'done');
   const jobs = new Map<string, LoggedJob>();
   const attempts: ParsedAttempt[] = [];
   const overlapping = findOverlappingStarts(events, ({ job, atMs, worker, eventType }) => {
@@ -105,8 +106,11 @@ export function parseEventRows(
     const end = eventType === 'done' || eventType === 'failed' ? eventType : undefined;
     const isArrival = end === undefined && eventType !== startEvent && eventType !== 'delayed';
     let logged = jobs.get(job);
-    // The deletion of a job that is running or done may be its acknowledgement.
-    if (isDeletion(cells.text('event', row)) && (logged === undefined || logged.isRunning || logged.isDone)) continue;
+    // A deletion ends no attempt. If a success follows, it was the job's acknowledgement.
+    if (isDeletion(cells.text('event', row))) {
+      if (logged?.isRunning !== true || logsSuccesses) logged?.discard(atMs);
+      continue;
+    }
     // An id may be reused for a new job once the old one is done.
     if (logged === undefined || (isArrival && logged.isDone)) {
       logged?.finish();

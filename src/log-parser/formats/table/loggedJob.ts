@@ -70,6 +70,13 @@ export class LoggedJob {
     this.disposal = undefined;
   }
 
+  discard(atMs: number): void {
+    if (this.isDone) return;
+    if (!this.hasAttempts && !this.isRunning) this.arrivedMs ??= atMs;
+    this.setNextRetry('ruledOut');
+    this.disposal = 'discarded';
+  }
+
   markSeen(atMs: number): void {
     this.seenMs = atMs;
   }

@@ -2,7 +2,12 @@ import type { LogEntry } from '../logEntry.ts';
 import type { JobEvent } from './types.ts';
 
 /** What a thread has logged since its latest start or end. */
-type Stretch = { readonly start?: JobEvent; readonly entries: LogEntry[] };
+type Stretch = {
+  readonly start?: JobEvent;
+  /** Another job had started and not ended, so several workers may write to this source. */
+  readonly isShared?: boolean;
+  readonly entries: LogEntry[];
+};
 
 const isSameJob = (start: JobEvent, end: JobEvent): boolean =>
   start.jobId === undefined ? start.jobType === end.jobType : start.jobId === end.jobId;
@@ -33,9 +38,10 @@ export class EnclosedEntries {
     if (type !== 'started') this.fetched.delete(jobId);
     const key = this.getKey(source, event.thread ?? event.worker);
     if (key === undefined) return undefined;
-    const { start, entries } = this.byThread.get(key) ?? { entries: [] };
-    this.byThread.set(key, { entries: [], ...(type === 'started' && { start: event }) });
-    if (type === 'started' || entries.length === 0) return undefined;
+    const { start, isShared, entries } = this.byThread.get(key) ?? { entries: [] };
+    const overlaps = this.isSingleThreaded && start !== undefined && !isSameJob(start, event);
+    this.byThread.set(key, { entries: [], ...(type === 'started' && { start: event, isShared: overlaps }) });
+    if (type === 'started' || entries.length === 0 || isShared) return undefined;
     if (start !== undefined) return isSameJob(start, event) ? entries : undefined;
     // Without a start line, the job began after it was fetched, and no earlier than its duration allows.
     const isInTime = (entry: LogEntry) => atMs! - entry.atMs! <= durationMs + 1_000;

@@ -1,4 +1,4 @@
-import { parseDisposalLine } from '../../values/disposal.ts';
+import { DISCARDED_PHRASE, parseDisposalLine } from '../../values/disposal.ts';
 import { MAX_MESSAGE_LENGTH } from '../../values/errorMessages.ts';
 import type { DisposalNotice, ErrorLines, Level, LogEntry } from '../logEntry.ts';
 import { EnclosedEntries } from './enclosedEntries.ts';
@@ -17,11 +17,12 @@ const EXCEPTION = /^(?:[A-Z]\w*|\w+(?:\.\w+)+)(?:: |:?$)/;
 const PRINTED_ERROR =
   /^ {0,4}[\w.:\\]{0,150}(?:Error|Exception)\b(?![.=])|^(?=\S).{0,80}?\b(?:error|fatal|exception): |^(?:Killed|Segmentation fault)\b|\bjob:exception\b/i;
 /** A message that opens like this is an error at any level. Rails puts its tags first. */
-const FAILURE_OPENING =
-  /^ {0,6}(?:\[[^\]]{1,80}\] ){0,5}(?:(?:Could ?n[o']t|Cannot|Unable to|Failed|Error) [a-z]|Discard(?:ing|ed)\b|SKIP \w+:\/\/)/;
-/** A warning is an error if it reports one. A count, as in “0 failed” or “failed: 2”, may be any line that a job prints. */
+const FAILURE_OPENING = new RegExp(
+  String.raw`^ {0,6}(?:\[[^\]]{1,80}\] ){0,5}(?:(?:Could ?n[o']t|Cannot|Unable to|Failed|Error) [a-z]|${DISCARDED_PHRASE.source}|Retrying .{1,300} due to a |SKIP \w+:\/\/)`,
+);
+/** A warning is an error if it reports one. A job may print “0 failed”, “failed: 2” or “Checking failed payments”. */
 const REPORTED_FAILURE =
-  /(?:error|exception)(?:: |\()(?![\d[]|None|False)|(?<!\d )\b(?:failed|could ?n[o']t|cannot|unable to|timed out)\b(?!['"]?[:=]? ?[\d[])/i;
+  /(?:error|exception)(?:: |\()(?![\d[]|None|False)|(?<!\d )\b(?:failed(?! (?!(?:to|with|for|after|because|due|in|on|at|as|and|while|when|during|again)\b)[a-z])|could ?n[o']t|cannot|unable to|timed out)\b(?!['"]?[:=]? ?[\d[])/i;
 /** A job may catch its error, and return it: as a field, as a text or as the exception itself. */
 const ERROR_RESULT =
   /^\{.{0,200}?['"](?:(?:status|state|result)['"]: ?u?['"](?:error|fail)|(?:success|ok)['"]: ?false|(?:errors?|error_message|exception)['"]: ?(?:true|u?['"][^'"]|[[{][^\]}]))|^u?['"](?:error|failed|failure)\b(?!:? \d)|^[\w.]{0,150}(?:Error|Exception)\(/i;

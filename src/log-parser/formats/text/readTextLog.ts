@@ -45,6 +45,7 @@ function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | u
     system,
     parse: system.createParser(),
     count: 0,
+    arrivals: 0,
     starts: 0,
     failures: 0,
   }));
@@ -71,6 +72,7 @@ function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | u
       owner = candidate.system;
       if (samples < MAX_DIRECTION_SAMPLES) direction.addEvent(event);
       candidate.count++;
+      if (event.type === 'arrived') candidate.arrivals++;
       if (event.type === 'started') candidate.starts++;
       if (event.type === 'failed') candidate.failures++;
     }
@@ -90,14 +92,17 @@ function surveyLog(records: Iterable<LogRecord>, calendar: Calendar): Survey | u
     sample ??= timestamp;
   }
   const best = candidates.reduce((a, b) => ((b.count - a.count || b.failures - a.failures) > 0 ? b : a));
-  // Sidekiq logs the jobs that ActiveJob does, and may run others too.
+  // Sidekiq logs the jobs that ActiveJob does, and may run others too. But only ActiveJob logs their arrival.
   const runner = candidates.find((candidate) => candidate.system === sidekiq)!;
-  const { system, count } = best.system === activeJob && runner.starts > best.starts ? runner : best;
+  const knowsMore =
+    runner.starts > best.starts || (runner.starts > 0 && runner.starts === best.starts && !best.arrivals);
+  const { system, count } = best.system === activeJob && knowsMore ? runner : best;
   // A few of a system's lines between an application's own JSON rows don't make the file that system's log.
   const tableRowCount = (rows.count * rows.ofTable) / Math.max(1, rows.sampled);
   if (count === 0 || tableRowCount > count * MAX_ROWS_PER_EVENT) return undefined;
   present.delete(system);
   if (system === sidekiq) present.delete(activeJob);
+  if (system === activeJob && runner.starts === best.starts) present.delete(sidekiq);
   const leftOut = Array.from(present, ({ name }) => name);
   const omissions = leftOut.length > 0 ? [{ kind: 'otherSystems', read: system.name, leftOut } as const] : [];
   return { system, omissions, sample, isNewestFirst: direction.isNewestFirst, dates: [...dates.values()] };

@@ -87,7 +87,10 @@ export function buildLog(started: StartedJobs, warnings: string[], clockFormat?:
   const { names, arrivalsMs, unseenCounts, attempts: jobs, zeroMs, precisionMs, findings, failingClassJobs } = started;
   const { fates } = started;
   if (jobs.length === 0)
-    throw new LogParseError('file', 'Every job in this log ended without starting, so there’s nothing to replay.');
+    throw new LogParseError(
+      'file',
+      'Every job in this log ended without a finished attempt, so there’s nothing to replay.',
+    );
   const inOrder = sortByStart(jobs);
   markRunningAttempts(jobs, inOrder, precisionMs);
   const threads = assignThreads(keepWhere(inOrder, isKept), jobs.length, precisionMs, warnings);

@@ -40,6 +40,7 @@ export type RecordedJob = {
   readonly hasFailingClass?: true;
   /** The log has kept other jobs but not this one, or has discarded it. */
   readonly isUnkept?: true;
+  readonly isDiscarded?: true;
   readonly name?: string;
 };
 
@@ -65,7 +66,7 @@ export type RecordText = {
   readonly permanent?: string;
   /** One symbol per job: `!` if its class never succeeds, or else a dot. */
   readonly failingClass?: string;
-  /** One symbol per job: `!` for `isUnkept`, or else a dot. */
+  /** One symbol per job: `!` for `isUnkept`, `x` if also `isDiscarded`, or else a dot. */
   readonly unkept?: string;
   readonly names?: string;
 };
@@ -126,6 +127,7 @@ export function parseRecordedJobs(record: RecordText): readonly RecordedJob[] {
       ...(record.permanent?.[index] === '!' && { hasPermanentError: true }),
       ...(record.failingClass?.[index] === '!' && { hasFailingClass: true }),
       ...(record.unkept?.[index] === '!' && { isUnkept: true }),
+      ...(record.unkept?.[index] === 'x' && { isUnkept: true, isDiscarded: true }),
       ...(name !== undefined && { name }),
     };
   });

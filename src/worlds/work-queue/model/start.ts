@@ -72,7 +72,9 @@ function checkColumns(record: RecordText): string | undefined {
     return `start.record.retries is ${describeValue(retries)}: expected only . + ? and !`;
   if (evidence !== undefined && !/^[.hbf?]*$/.test(evidence))
     return `start.record.evidence is ${describeValue(evidence)}: expected only . h b f and ?`;
-  for (const [name, flags = ''] of Object.entries({ permanent, failingClass, unkept }))
+  if (unkept !== undefined && !/^[.!x]*$/.test(unkept))
+    return `start.record.unkept is ${describeValue(unkept)}: expected only . ! and x`;
+  for (const [name, flags = ''] of Object.entries({ permanent, failingClass }))
     if (!/^[.!]*$/.test(flags)) return `start.record.${name} is ${describeValue(flags)}: expected only . and !`;
   const jobs = countEntries(record.arrivals);
   if (jobs === 0 || jobs > MAX_JOBS) return `start.record has ${jobs} jobs: expected 1 to ${MAX_JOBS}`;

@@ -26,6 +26,9 @@ export function parseCause(text: string): string | undefined {
   return cause?.trimEnd().replace(/\.$/, '');
 }
 
+/** `rest` follows the adapter's opening parenthesis. */
+export const parseEnqueuedMs = (rest: string): number | undefined => parseUtcMs(ENQUEUED_AT.exec(rest)?.[1]);
+
 function createParser(): LineParser {
   const states = new Map<string, State>();
   const doneAtMs = new Map<string, number>();
@@ -56,7 +59,7 @@ function createParser(): LineParser {
 
     if (verb === 'Enqueued') {
       if (state || jobId === undefined) return 'ignored';
-      const dueMs = parseUtcMs(ENQUEUED_AT.exec(rest)?.[1]);
+      const dueMs = parseEnqueuedMs(rest);
       if (dueMs === undefined) return { type: 'arrived', jobId, jobType };
       scheduledMs.set(jobId, dueMs);
       return 'ignored';
@@ -65,7 +68,7 @@ function createParser(): LineParser {
       setState('running');
       if (jobId !== undefined) started.add(jobId);
       // On a retry, "enqueued at" is when the retry was enqueued.
-      const arrivedMs = state ? undefined : (scheduledMs.get(jobId ?? '') ?? parseUtcMs(ENQUEUED_AT.exec(rest)?.[1]));
+      const arrivedMs = state ? undefined : (scheduledMs.get(jobId ?? '') ?? parseEnqueuedMs(rest));
       return { type: 'started', jobId, jobType, worker, arrivedMs };
     }
     if (isNotice) {

@@ -1,4 +1,5 @@
 import { formatCounted } from '../../../../format/format.ts';
+import type { ParsedAttempt } from '../../parsedAttempt.ts';
 import { deferIdleWaits } from '../deferredJobs.ts';
 import { getText } from '../jsonFields.ts';
 import type { JobEvent, LineParser, LogLine, LogSystem } from '../types.ts';
@@ -105,11 +106,20 @@ function createParser(): LineParser {
   };
 }
 
+/** `Task.replace` hands the task's id to another task, and then raises `Ignore` (celery/app/task.py). */
+function removeReplaced(attempts: readonly ParsedAttempt[]): readonly ParsedAttempt[] {
+  const ignoredIds = new Set(attempts.filter(({ error }) => error === IGNORED).map(({ job }) => job));
+  const lastTypes = new Map(
+    attempts.filter(({ job }) => ignoredIds.has(job)).map(({ job, jobType }) => [job, jobType]),
+  );
+  return attempts.filter(({ job, jobType, error }) => error !== IGNORED || jobType === lastTypes.get(job));
+}
+
 export const celery: LogSystem = {
   name: 'Celery',
   createParser,
   adjust(parsed, warnings) {
-    const { attempts, deferredCount } = deferIdleWaits(parsed);
+    const { attempts, deferredCount } = deferIdleWaits(removeReplaced(parsed));
     warnings.push(
       deferredCount === 0
         ? 'Celery’s “received” means that a worker has fetched the job. It arrived earlier, and may have waited longer.'

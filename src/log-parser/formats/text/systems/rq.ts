@@ -21,7 +21,8 @@ const RETRY = /\b[Jj]ob (?<id>[\w.-]{1,200}):? (?:scheduled|enqueued) for retry\
 /** Of a job that returns `Retry`, and so raises no exception. */
 const OUT_OF_RETRIES = /\bjob (?<id>[\w.-]{1,200}) has (?<error>exceeded maximum retry attempts.*)/;
 /** A later cleanup finds the job of a worker that died. */
-const ABANDONED = /\bcleanup: (?<id>[\w.-]{1,200}) Moved to FailedJobRegistry, due to (?<error>AbandonedJobError)/;
+const ABANDONED =
+  /\bcleanup: (?:Moving job )?(?<id>[\w.-]{1,200}) (?:Moved )?to FailedJobRegistry,? \(?due to (?<error>AbandonedJobError)/;
 const TRACEBACK = /Traceback \(most recent call last\):$/m;
 const EXCEPTION = /^(?:[A-Z]\w*|\w+(?:\.\w+)+)(?:: |$)/;
 const ROUTINE = /Result is kept for|Result will never expire|Result discarded|Successfully completed |Killed horse pid/;
@@ -41,6 +42,8 @@ const MAX_LENGTH = 500;
 type Worker = {
   /** The job that it runs, and the queue that its start names. */
   running?: { readonly id: string; readonly queue: string | undefined; readonly isTentative: boolean };
+  /** That job started before the previous one ended, so several workers may write here. */
+  isShared?: boolean;
   /** The job whose traceback may follow. */
   failedId?: string;
   /** The exception's own line is still to come. */
@@ -53,7 +56,7 @@ const findException = (message: string): string | undefined =>
     ? message.split('\n').findLast((line) => EXCEPTION.test(line.slice(0, MAX_LENGTH)))
     : undefined;
 
-function parseFailure(head: string, message: string, { running, failedId }: Worker): JobEvent | undefined {
+function parseFailure(head: string, message: string, { running, failedId, isShared }: Worker): JobEvent | undefined {
   const raisedId = RAISED.exec(head)?.groups?.id;
   if (raisedId !== undefined) return { type: 'failed', jobId: raisedId, error: findException(message) };
   const final = (OUT_OF_RETRIES.exec(head) ?? ABANDONED.exec(head))?.groups;
@@ -69,7 +72,7 @@ function parseFailure(head: string, message: string, { running, failedId }: Work
     return jobId === undefined ? undefined : { type: 'failed', jobId, error, mayRepeat: true };
   }
   // Early 1.x logs only the traceback. So may a job that handles an exception, and then ends well.
-  if (running === undefined || failedId !== undefined || !TRACEBACK.test(head)) return undefined;
+  if (running === undefined || isShared || failedId !== undefined || !TRACEBACK.test(head)) return undefined;
   return { type: 'failed', jobId: running.id, error: findException(message), isTentative: true };
 }
 
@@ -94,6 +97,7 @@ function createParser(): LineParser {
     if (isCertain && queue !== undefined) queues.add(queue);
     if (isCertain || isIdle) {
       worker.running = { id, queue, isTentative: !isCertain };
+      worker.isShared = !isIdle && running.id !== id;
       worker.failedId = undefined;
     }
     return {

@@ -1,6 +1,6 @@
 import { getText } from '../jsonFields.ts';
 import { INTERRUPTED, type JobEvent, type LineParser, type LogLine, type LogSystem } from '../types.ts';
-import { parseCause } from './activeJob.ts';
+import { parseCause, parseEnqueuedMs } from './activeJob.ts';
 import { findDeadJobId, parseRetryState } from './sidekiqRetries.ts';
 
 /*
@@ -38,7 +38,7 @@ const PUSHED_BACK = /^(?:Terminating \d+ busy|Pushed \d+ (?:jobs|messages) back 
 const QUIET = /^Terminating quiet threads for /;
 /** ActiveJob's `retry_on` and `discard_on` handle the error, so Sidekiq logs “done”. A retry gets a new `jid`. */
 const ACTIVE_JOB =
-  /\b(?<verb>Performing|Retrying|Stopped retrying|Discarded) [A-Z][\w:]{0,200} (?:\(Job ID: (?<id>[^\s)]{1,100})\) )?(?:from \w+\(|in \d|after \d|due to a )/;
+  /\b(?<verb>Performing|Retrying|Stopped retrying|Discarded) (?<jobType>[A-Z][\w:]{0,200}) (?:\(Job ID: (?<id>[^\s)]{1,100})\) )?(?:from \w+\(|in \d|after \d|due to a )/;
 const MAX_LENGTH = 4_000;
 const MAX_OWN_START_DELAY_MS = 1_000;
 
@@ -157,22 +157,25 @@ function createAttemptParser(): LineParser {
   };
 }
 
-function createActiveJobParser(): (entry: Entry) => JobEvent | undefined {
+function createActiveJobParser(): (entry: Pick<Entry, 'text' | 'pid' | 'tid' | 'jid'>) => JobEvent | undefined {
   /** Both ids of the job that each thread runs. */
   const running = new Map<string, { readonly jid: string; readonly id: string | undefined }>();
   /** By ActiveJob's id, the first `jid` of each job that was retried. */
   const originalIds = new Map<string | undefined, string>();
 
   return ({ text, pid: worker, tid: thread, jid }) => {
-    const { verb, id } = ACTIVE_JOB.exec(text)?.groups ?? {};
-    if (verb === undefined || jid === undefined) return undefined;
+    const found = ACTIVE_JOB.exec(text);
+    if (found === null || jid === undefined) return undefined;
+    const { verb, id } = found.groups ?? {};
     const details = { type: 'details', jobId: jid, worker, thread } as const;
     const key = `${worker} ${thread}`;
     const outer = running.get(key)?.jid === jid ? running.get(key) : undefined;
     if (verb === 'Performing') {
       // A job that is performed inside another has the same `jid`.
       running.set(key, outer ?? { jid, id });
-      return originalIds.has(id) ? { ...details, originalId: originalIds.get(id) } : undefined;
+      if (originalIds.has(id)) return { ...details, originalId: originalIds.get(id) };
+      const arrivedMs = outer ? undefined : parseEnqueuedMs(text.slice(found.index + found[0].length));
+      return arrivedMs === undefined ? undefined : { ...details, arrivedMs };
     }
     const ownId = outer?.id ?? id;
     if (id !== undefined && id !== ownId) return undefined;
@@ -191,6 +194,19 @@ function createParser(): LineParser {
   const failed = new Map<string, string | undefined>();
   /** A job may be moved to the dead set before its failure is logged. */
   const deadIds = new Set<string | undefined>();
+  /** Each thread's running job, with what Rails' own logger has said about it. */
+  const running = new Map<string, { readonly start: JobEvent; details?: JobEvent }>();
+
+  /** Rails' logger names no `jid`, and may use another time zone. Only one running job of the class can be meant. */
+  function addRailsLine({ message }: LogLine): 'echo' | undefined {
+    const jobType = ACTIVE_JOB.exec(message.slice(0, MAX_LENGTH))?.groups?.jobType;
+    const [job, ...others] = jobType ? [...running.values()].filter(({ start }) => start.jobType === jobType) : [];
+    if (job === undefined || others.length > 0) return undefined;
+    const { jobId: jid, worker: pid, thread: tid } = job.start;
+    const details = parseActiveJob({ text: message, pid, tid, jid });
+    job.details = details ? { ...job.details, ...details } : job.details;
+    return details?.isFailure ? 'echo' : undefined;
+  }
 
   return (line) => {
     const parsed = parseAttempt(line);
@@ -199,11 +215,17 @@ function createParser(): LineParser {
       const key = `${line.source} ${event.worker} ${event.thread}`;
       if (event.type === 'failed') failed.set(key, event.jobId);
       else failed.delete(key);
-      if (event.type === 'started') deadIds.delete(event.jobId);
-      return event;
+      if (event.type === 'started') {
+        deadIds.delete(event.jobId);
+        running.set(key, { start: event });
+      }
+      if (event.type === 'started' || event.isTentative) return event;
+      const { details } = running.get(key) ?? {};
+      running.delete(key);
+      return details ? { ...details, ...event, ...(details.isFailure && { type: 'failed' }) } : event;
     }
     const entry = parseText(line.message) ?? parseJson(line);
-    if (entry === undefined) return parsed;
+    if (entry === undefined) return addRailsLine(line);
     const activeJobEvent = parseActiveJob(entry);
     if (activeJobEvent !== undefined) return activeJobEvent;
     const { text, pid: worker, tid: thread } = entry;

@@ -115,7 +115,11 @@ function explainGivenUp(deleted: Entry<'itemDeleted'>, run: WorkQueueHistory): S
   if (logged !== undefined)
     return [
       cite(`${attempts}, ${describeFailureSource(run, itemId)}.`, ...failures),
-      cite('The log has no further attempt, and doesn’t say that your queue kept the job. It may still have it.'),
+      cite(
+        logged.isDiscarded
+          ? 'Your log says that the job was discarded, so your queue no longer has it.'
+          : 'The log has no further attempt, and doesn’t say that your queue kept the job. It may still have it.',
+      ),
     ];
   return [...explainFailureCause(last, run), cite(`${attempts}, and there is no dead-letter queue.`, ...failures)];
 }

@@ -1,6 +1,6 @@
 import type { Checker } from '../../../../simulation/invariants/checker.ts';
 import { capitalize } from '../../../../utils/text.ts';
-import { getLossWord, type TrackedKind, type WorkTracker, workTrackerFold } from '../protocol/index.ts';
+import { type TrackedKind, type WorkTracker, workTrackerFold } from '../protocol/index.ts';
 import type { WorkQueue } from '../types.ts';
 
 /** Every submitted job is completed, dead-lettered, or still on its way. */
@@ -15,7 +15,7 @@ export const noJobLost: Checker<WorkTracker, WorkQueue, TrackedKind> = {
     const { first } = tracker.losses;
     if (first === undefined) return { kind: 'kept' };
     const others =
-      tracker.lostCount === 1 ? '' : ` (the first of ${tracker.lostCount} ${getLossWord(tracker)} jobs so far)`;
+      tracker.lostCount === 1 ? '' : ` (the first of ${tracker.lostCount} ${tracker.lossWord} jobs so far)`;
     return {
       kind: 'broken',
       atMicros: first.atMicros,

@@ -7,7 +7,6 @@ import { findWindowStart } from '../../../../simulation/metrics/slidingWindow.ts
 import { count, duration, durationStats, metricValue, WINDOWS } from '../../../../simulation/metrics/values.ts';
 import { sumBy } from '../../../../utils/math.ts';
 import { capitalize } from '../../../../utils/text.ts';
-import { getLossWord } from '../protocol/index.ts';
 import { MAX_SHOWN_LOSSES } from '../protocol/workTracker.ts';
 import type { WorkQueue } from '../types.ts';
 import { getWorkQueueJobPlaces } from './jobPlaces.ts';
@@ -31,7 +30,11 @@ export const workQueueMetric: Metric<WorkQueueTotals, WorkQueue> = {
   series: ({ buckets }) => getCharts(buckets),
   jobPlaces: getWorkQueueJobPlaces,
   bands: ({ tracker }) =>
-    tracker.losses.slice(0, MAX_SHOWN_LOSSES).map((loss) => toLossBand(loss, 'job', loss.isLogged && 'has failed')),
+    tracker.losses
+      .slice(0, MAX_SHOWN_LOSSES)
+      .map((loss) =>
+        toLossBand(loss, 'job', loss.loggedAs && (loss.loggedAs === 'failed' ? 'has failed' : 'was discarded')),
+      ),
 };
 
 const STATISTICS = {
@@ -50,7 +53,7 @@ function getValues(totals: WorkQueueTotals, nowMicros: Micros) {
   return [
     ...counters
       .getValuesWithRates(counts, before?.counts, nowMicros - startMicros)
-      .map((value) => (value.id === 'lost' ? { ...value, label: capitalize(getLossWord(tracker)) } : value)),
+      .map((value) => (value.id === 'lost' ? { ...value, label: capitalize(tracker.lossWord) } : value)),
     metricValue('retryAmplification', 'Attempts per job', 'ratio', getAttemptsPerJob(counts)),
     metricValue('retryAmplificationSliding', 'Recent attempts per job', 'ratio', recentAttempts, 'sliding'),
     duration('wastedWorkMs', 'Work lost to interruptions', totals.wastedMicros),

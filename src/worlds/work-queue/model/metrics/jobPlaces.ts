@@ -13,13 +13,7 @@ import { capitalize } from '../../../../utils/text.ts';
 import { BROKER } from '../../../shared/model/addresses.ts';
 import { doneJobs, hasResult } from '../../../shared/model/doneJobs.ts';
 import { formatReason } from '../protocol/formatReason.ts';
-import {
-  type BrokerDisk,
-  DEAD_LETTER_QUEUE,
-  getDeadLetters,
-  getLossWord,
-  type QueueMessage,
-} from '../protocol/index.ts';
+import { type BrokerDisk, DEAD_LETTER_QUEUE, getDeadLetters, type QueueMessage } from '../protocol/index.ts';
 import type { RedriveCommand } from '../protocol/messages.ts';
 import { MAX_SHOWN_LOSSES } from '../protocol/workTracker.ts';
 import type { WorkQueue } from '../types.ts';
@@ -54,7 +48,7 @@ export function getWorkQueueJobPlaces(
     delayed,
     { title: 'On the way to the dead-letter queue', rank: 1, jobs: outgoing, isRare: true },
     ...deadLetterPlaces,
-    { ...lostJobs(tracker.lostCount, lost), title: capitalize(getLossWord(tracker)) },
+    { ...lostJobs(tracker.lostCount, lost), title: capitalize(tracker.lossWord) },
     {
       title: 'Done, and wiped from the disk',
       rank: 0,

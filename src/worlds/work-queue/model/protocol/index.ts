@@ -32,7 +32,6 @@ export { type Waits, waitsBetweenAttempts } from './waits.ts';
 export { worker, workerMachine } from './worker.machine.ts';
 export { type ImageWorker, NEW_WORKER } from './worker.ts';
 export {
-  getLossWord,
   isJobHeld,
   isTracked,
   type Loss,

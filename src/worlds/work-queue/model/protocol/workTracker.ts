@@ -37,12 +37,9 @@ export type Loss = {
   readonly because: string;
   /** The process that lost it. */
   readonly by: Address;
-  /** It failed in a replayed log. The real queue may still have it. */
-  readonly isLogged?: true;
+  /** What a replayed log says about it. The real queue may still have a job that failed. */
+  readonly loggedAs?: 'failed' | 'discarded';
 };
-
-/** What to call a run's lost jobs. A replay comes before any simulation, so the latest loss speaks for all. */
-export const getLossWord = ({ recentLosses }: WorkTracker) => (recentLosses.at(-1)?.isLogged ? 'failed' : 'lost');
 
 /**
  * Tracks every job: submitted, started, completed, failed, lost or dead-lettered. It is a fold over the trace, and no
@@ -58,6 +55,8 @@ export type WorkTracker = {
   /** Every loss, the oldest first, so that *Why?* can explain any of them. */
   readonly losses: ChunkedVector<Loss>;
   readonly lostCount: number;
+  /** What to call the lost jobs. */
+  readonly lossWord: 'lost' | 'failed' | 'discarded' | 'failed or discarded';
   /** The latest losses, the newest last. The stage shows them falling, and on a paged floor. */
   readonly recentLosses: readonly Loss[];
   /** Expired dead letters whose arrival the broker has not yet seen acknowledged. */
@@ -110,13 +109,14 @@ const EMPTY_TRACKER: WorkTracker = {
   counts: { submitted: 0, started: 0, failed: 0, completed: 0, deadLettered: 0, lost: 0 },
   losses: emptyVector(),
   lostCount: 0,
+  lossWord: 'lost',
   recentLosses: [],
   thrownAway: [],
 };
 
 function copyTracker(tracker: WorkTracker): MutableCopy<WorkTracker> {
-  const { acknowledged, open, counts, losses, lostCount, recentLosses, thrownAway } = tracker;
-  return { acknowledged, open, counts, losses, lostCount, recentLosses, thrownAway };
+  const { acknowledged, open, counts, losses, lostCount, lossWord, recentLosses, thrownAway } = tracker;
+  return { acknowledged, open, counts, losses, lostCount, lossWord, recentLosses, thrownAway };
 }
 
 function copyItem(item: TrackedItem): MutableCopy<TrackedItem> {
@@ -284,17 +284,20 @@ function findLost(
     } else {
       // The queue deleted it because a worker gave up, so that worker lost it.
       const by = entry.kind === 'itemDeleted' ? entry.data.by : entry.address;
-      const because = describeLoss(itemId, entry, view);
+      const loggedAs = findLoggedFate(itemId, entry, view);
+      const because = loggedAs ? `job ${itemId} ${LOGGED_LOSSES[loggedAs]}` : describeLoss(itemId, entry);
       const loss: Loss = {
         itemId,
         atMicros: entry.atMicros,
         entryId: entry.id,
         because,
         by,
-        ...(isLoggedFailure(entry, view) && { isLogged: true }),
+        ...(loggedAs && { loggedAs }),
       };
       next.counts = updateCounts(next, item.status, 'lost');
       next.losses = next.losses.append(loss);
+      const isMixed = loggedAs !== undefined && next.lostCount > 0 && next.lossWord !== loggedAs;
+      next.lossWord = isMixed ? 'failed or discarded' : (loggedAs ?? 'lost');
       next.lostCount += 1;
       next.recentLosses = [...next.recentLosses, loss].slice(-MAX_RECENT_LOSSES);
     }
@@ -387,10 +390,19 @@ const DROP_REASONS: { readonly [Reason in DropReason]?: string } = {
   byHand: 'someone removed it',
 };
 
-const isLoggedFailure = (entry: LossCause, { parameters }: WorldView<WorkQueue>): boolean =>
-  parameters.asRecorded && entry.kind === 'itemDeleted' && entry.data.why === 'givenUp';
+const LOGGED_LOSSES = {
+  failed: 'failed, and your log doesn’t say that your queue kept it',
+  discarded: 'was discarded, as your log says',
+};
 
-function describeLoss(itemId: number, entry: LossCause, view: WorldView<WorkQueue>): string {
+function findLoggedFate(itemId: number, entry: LossCause, view: WorldView<WorkQueue>): Loss['loggedAs'] {
+  if (!view.parameters.asRecorded || entry.kind !== 'itemDeleted' || entry.data.why !== 'givenUp') return undefined;
+  return getProcess(view, 'producer', 'producer-1')?.disk?.record?.jobs[itemId - 1]?.isDiscarded
+    ? 'discarded'
+    : 'failed';
+}
+
+function describeLoss(itemId: number, entry: LossCause): string {
   const { address } = entry;
   switch (entry.kind) {
     case 'crashed': {
@@ -406,7 +418,6 @@ function describeLoss(itemId: number, entry: LossCause, view: WorldView<WorkQueu
       return `${address} deleted job ${itemId} from the queue and then couldn’t finish it (${formatReason(entry.data.reason)})`;
     case 'itemDeleted':
       if (entry.data.why === 'done') return `the album ignored the only result of job ${itemId}`;
-      if (isLoggedFailure(entry, view)) return `job ${itemId} failed, and your log doesn’t say that your queue kept it`;
       return entry.data.why === 'beforeWork'
         ? `the queue deleted job ${itemId} for ${entry.data.by}, which no longer has it`
         : `${entry.data.by} deleted job ${itemId} after its last attempt, and no dead-letter queue is set up`;

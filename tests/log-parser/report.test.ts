@@ -566,3 +566,7 @@ test('a traceback among two workers’ lines belongs to no job', () => {
   );
   expect(report.errors).toMatchObject([{ jobCount: 0 }]);
 });
+
+test('a worker that receives jobs and ends none has a report, even without an error', () => {
+  expect(listFates(read(received(0, 1), received(60, 2), received(120, 3)))).toEqual({ noEnd: 3 });
+});

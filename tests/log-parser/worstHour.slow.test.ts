@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createScenarioFromLog, inferSettings, type QueueLog } from '../../src/log-parser/index.ts';
-import { countFailedAttempts, findExcerpt } from '../../src/log-parser/replay/worstHour.ts';
+import { countLoggedFailures, findExcerpt } from '../../src/log-parser/replay/worstHour.ts';
 import { checkScenario } from '../../src/simulation/scenarios/schema.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 
@@ -73,7 +73,7 @@ test.each([
       : job,
   );
   const hour = findExcerpt({ ...log, jobs })!.log;
-  expect(countFailedAttempts(hour)).toBe(2);
+  expect(countLoggedFailures(hour)).toBe(2);
   expect(checkScenario(createScenarioFromLog(hour, inferSettings(hour)) as never, catalogue)).toMatchObject({
     ok: true,
   });
@@ -86,7 +86,7 @@ test('plays a failure that is the last thing in the log', () => {
     ...log,
     jobs: [...log.jobs, { name: 'last', arrivedMs: log.lengthMs, fate: 'failed', attempts }],
   })!.log;
-  expect(countFailedAttempts(hour)).toBe(1);
+  expect(countLoggedFailures(hour)).toBe(1);
   expect(checkScenario(createScenarioFromLog(hour, inferSettings(hour)) as never, catalogue)).toMatchObject({
     ok: true,
   });

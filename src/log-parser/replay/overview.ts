@@ -11,7 +11,7 @@ import { describeOutageEvidence } from './history/burstEvidence.ts';
 import type { QueueLog } from './history/log.ts';
 import type { FailureBurst } from './history/outages.ts';
 import { getFirstWaits, getZeroWaitShare } from './settings/firstWaits.ts';
-import { countFailedAttempts, type Excerpt, MAX_JOBS } from './worstHour.ts';
+import { countLoggedFailures, type Excerpt, MAX_JOBS } from './worstHour.ts';
 
 /** What the user is told about a log, alike on the page and in the terminal. It may quote the file. */
 export type LogOverview = {
@@ -61,7 +61,7 @@ function describeCut(whole: QueueLog, { log, fromMs }: Excerpt): string {
   const reason = whole.jobs.length > MAX_JOBS ? `has more than ${formatCount(MAX_JOBS)} jobs` : 'is longer than a day';
   const limit = log.jobs.length === MAX_JOBS ? `${formatCount(MAX_JOBS)} jobs` : 'one hour at most';
   const jobs = formatCounted(whole.jobs.length - log.jobs.length, 'job');
-  const failures = formatCounted(countFailedAttempts(whole) - countFailedAttempts(log), 'failed attempt');
+  const failures = formatCounted(countLoggedFailures(whole) - countLoggedFailures(log), 'failed attempt');
   return `The log ${reason}, so it is cut to ${limit}. Only the part ${formatPeriod(whole, fromMs, fromMs + log.lengthMs)} plays, with ${formatCounted(log.jobs.length, 'job')}. ${jobs} and ${failures} are outside it.`;
 }
 

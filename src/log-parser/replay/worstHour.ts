@@ -30,14 +30,18 @@ function findWorstHourStart(jobs: readonly RecordedJob[]): number {
 }
 
 /** When each failed attempt starts, if that is within the log's length. */
-function getFailureTimes({ jobs, lengthMs }: QueueLog): number[] {
+function getFailureTimes({ jobs, lengthMs }: QueueLog, includesAssumed = true): number[] {
   const times: number[] = [];
   for (const { attempts } of jobs)
-    for (const { end, startMs } of attempts) if (end.startsWith('failed') && startMs <= lengthMs) times.push(startMs);
+    for (const { end, startMs, isAssumed } of attempts)
+      if (end.startsWith('failed') && startMs <= lengthMs && (includesAssumed || !isAssumed)) times.push(startMs);
   return times;
 }
 
-export const countFailedAttempts = (log: QueueLog): number => getFailureTimes(log).length;
+const countFailedAttempts = (log: QueueLog): number => getFailureTimes(log).length;
+
+/** Without the failures that the replay only assumes. */
+export const countLoggedFailures = (log: QueueLog): number => getFailureTimes(log, false).length;
 
 /** The first failure of the hour with the most failures. Undefined if nothing failed. */
 function findFailingHourMs(log: QueueLog): number | undefined {

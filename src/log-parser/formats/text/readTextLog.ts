@@ -162,7 +162,7 @@ export function readTextLog(
 
 const NO_SYSTEM: LogSystem = { name: 'a text log', createParser: () => () => undefined };
 
-/** Reads a log in which no job starts or ends, for its errors and its arrivals. Undefined if it has no timed error. */
+/** Reads a log in which no job starts or ends, for its errors and its arrivals. Undefined if it has neither. */
 export function readJoblessLog(text: string): ParsedAttempts | undefined {
   const records = splitRecords(text);
   if (records === undefined) return undefined;
@@ -170,6 +170,7 @@ export function readJoblessLog(text: string): ParsedAttempts | undefined {
   const { system = NO_SYSTEM, isNewestFirst = false, sample } = surveyLog(records.read(false), calendar) ?? {};
   const counter = new LineCounter();
   const { events, ...read } = readEvents(records.read(isNewestFirst), { system, sample }, calendar, counter);
-  if (!read.errorLines.entries.some(({ atMs, level }) => atMs !== undefined && level !== undefined)) return undefined;
+  const hasTimedError = read.errorLines.entries.some(({ atMs, level }) => atMs !== undefined && level !== undefined);
+  if (!hasTimedError && !events.some(({ event }) => event.type === 'arrived')) return undefined;
   return { ...read, attempts: pairEvents(events, counter), report: counter.toReport(system.name, records.unit) };
 }

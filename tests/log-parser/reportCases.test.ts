@@ -67,12 +67,15 @@ test.each(readdirSync(FOLDER))('the replay of %s has the report’s fates', (nam
   expectReplayMatchesReport(read(readText(name)));
 });
 
+const ignored = readText('celery-ignored.log');
+const raised = ignored.replaceAll('11111111-', '22222222-').replace(/ignored$/m, "raised unexpected: OSError('x')");
+
 test.each([
-  ['rq-failed.log', 'failed'],
-  ['celery-ignored.log', 'discarded'],
-  ['celery-real.log', 'failed or discarded'],
-])('the replay of %s counts its unfinished jobs as “%s”', (name, lossWord) => {
-  const scenario = toCheckedScenario(read(readText(name)));
+  ['failed', raised],
+  ['discarded', ignored],
+  ['failed or discarded', ignored + raised],
+])('a replay calls its unfinished jobs “%s”, as the report does', (lossWord, text) => {
+  const scenario = toCheckedScenario(read(text));
   const run = startRun(scenario, getWorld('work-queue')!);
   run.runUntil(scenario.untilMs * 1_000);
   expect(run.foldState(noJobLost.id)).toMatchObject({ lossWord });

@@ -93,7 +93,7 @@ test('the replay leads to why jobs failed', async ({ open }) => {
   await button(page, 'Replay').click();
   await pause(page);
   await scrubTo(page, 19_000);
-  await page.getByText('32 of 40 done · 8 lost').waitFor();
+  await page.getByText('32 of 40 done · 8 failed').waitFor();
   await panel(page).getByRole('button', { name: 'Why?' }).click();
   const why = page.locator('[data-why]');
   await why

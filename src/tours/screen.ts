@@ -28,7 +28,7 @@ type PlacedBet = { readonly beat: number; readonly answer: string; readonly isWo
 export type Screen = {
   /** The index of its beat. */
   readonly beat: number;
-  readonly kind: 'tap' | 'press' | 'bet' | 'result';
+  readonly kind: 'tap' | 'press' | 'bet' | 'turn' | 'result';
   /** The choice that has led here. */
   readonly choice: Choice;
   readonly clip: Clip | undefined;
@@ -62,7 +62,8 @@ export function getNextScreen(tour: Tour, screen: Screen, wanted: Choice): Scree
   const { tap, press, bet } = getBeat(tour, screen.beat);
   const { beat, moment, story, targets, answers, bets } = screen;
   const choice = [...targets, ...answers].find((option) => option === wanted) ?? null;
-  if (screen.kind === 'result') return enterBeat(tour, beat + 1, { choice, clip: undefined, moment, bets });
+  if (screen.kind === 'result' || screen.kind === 'turn')
+    return enterBeat(tour, beat + 1, { choice, clip: undefined, moment, bets });
   const now = tour.read(moment.instant);
   if (tap !== undefined) {
     const target = choice ?? targets[0]!;
@@ -78,7 +79,7 @@ function enterBeat(
   index: number,
   arrival: Pick<Progress, 'choice' | 'clip' | 'bets'> & { readonly moment?: Moment },
 ): Screen {
-  const { id, start, prepare = [], ask } = getBeat(tour, index);
+  const { id, start, prepare = [], ask, turn } = getBeat(tour, index);
   let moment = start === undefined ? arrival.moment : openMoment(start);
   invariant(moment !== undefined, 'the first beat starts no run');
   for (const { commands, until, lingerMs } of prepare) {
@@ -90,9 +91,9 @@ function enterBeat(
     });
   }
   const progress = { ...arrival, beat: index, moment, story: { before: tour.read(moment.instant), tapped: [] } };
-  if (ask !== undefined) return showQuestion(tour, progress, ask);
-  invariant(arrival.clip === undefined, `the beat ${id} asks nothing, so the beat before it needs a result`);
-  return play(tour, progress, []);
+  if (ask !== undefined && turn === undefined) return showQuestion(tour, progress, ask);
+  invariant(arrival.clip === undefined, `the beat ${id} plays by itself, so the beat before it needs a result`);
+  return ask === undefined ? play(tour, progress, []) : showQuestion(tour, progress, ask);
 }
 
 function play(tour: Tour, progress: Progress, commands: readonly Command[]): Screen {
@@ -132,7 +133,7 @@ const getAnsweredParts = (tour: Tour, index: number): readonly string[] => [
 ];
 
 function showQuestion(tour: Tour, progress: Progress, text: Text<unknown>): Screen {
-  const { id, tap, bet, tags } = getBeat(tour, progress.beat);
+  const { id, tap, bet, turn, tags } = getBeat(tour, progress.beat);
   const { story } = progress;
   const now = tour.read(progress.moment.instant);
   const options = tap?.targets ?? bet?.options;
@@ -140,13 +141,13 @@ function showQuestion(tour: Tour, progress: Progress, text: Text<unknown>): Scre
   invariant(typeof options !== 'function' || targets.length > 0, `the beat ${id} has nothing to tap`);
   return {
     ...progress,
-    kind: tap ? 'tap' : bet ? 'bet' : 'press',
+    kind: turn ? 'turn' : tap ? 'tap' : bet ? 'bet' : 'press',
     text: write(text, now, story),
     parts: getParts(tour, progress.beat),
     targets,
     answers: typeof options === 'object' ? options : [],
     highlighted: [],
-    tags: tags?.(now, story) ?? [],
+    tags: turn ? [] : (tags?.(now, story) ?? []),
     patches: [],
   };
 }

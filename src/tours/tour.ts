@@ -54,6 +54,33 @@ type Bet<Run> = {
   readonly outcome: FromRun<Run, string>;
 };
 
+/** What a turn measures. A playground's `Outcome` fits. Without `read`, it's the metric with this id. */
+export type Figure = {
+  readonly id: string;
+  readonly label: string;
+  readonly unit?: 'ms';
+  format?(amount: number): string;
+  // biome-ignore lint/suspicious/noExplicitAny: each world reads its own view.
+  read?(instant: Instant<any>): number;
+};
+
+export type Verdict = { readonly isMet: boolean; readonly text: string; readonly highlight?: readonly string[] };
+
+/** The reader moves a slider until a run meets the goal. Each move starts the run again, which stops as the beat says. */
+export type Turn<Run> = {
+  readonly label: string;
+  /** The slider's stops, from left to right. Both ends miss the goal. */
+  readonly values: readonly number[];
+  format(value: number): string;
+  /** It misses the goal, whereas `good`, which the main button shows, meets it. */
+  readonly initial: number;
+  readonly good: number;
+  /** The run for a value. Its script has the faults. */
+  start(value: number): Start;
+  readonly figure: Figure;
+  judge(now: Run, trial: { readonly value: number; readonly amount: number }): Verdict;
+};
+
 /** A few words pinned above a process. */
 export type Tag = {
   readonly address: Address;
@@ -95,6 +122,7 @@ type BeatBase<Run, Part extends string> = {
 type Question<Run> = {
   /** Says what to do, or asks the bet's question. */
   readonly ask: Text<Run>;
+  readonly turn?: never;
 } & (
   | { readonly tap: Tap<Run>; readonly press?: never; readonly bet?: never }
   | { readonly press: Press<Run>; readonly tap?: never; readonly bet?: never }
@@ -111,9 +139,18 @@ type Statement<Run> = {
   readonly tap?: never;
   readonly press?: never;
   readonly bet?: never;
+  readonly turn?: never;
 };
 
-export type Beat<Run, Part extends string = never> = BeatBase<Run, Part> & (Question<Run> | Statement<Run>);
+/** One screen with runs of its own. The beat after it continues the run of the beat before it. */
+type Interlude<Run> = {
+  /** The situation and the goal. */
+  readonly ask: string;
+  readonly turn: Turn<Run>;
+} & { readonly [field in 'start' | 'prepare' | 'tap' | 'press' | 'bet' | 'result']?: never };
+
+export type Beat<Run, Part extends string = never> = BeatBase<Run, Part> &
+  (Question<Run> | Statement<Run> | Interlude<Run>);
 
 /** How a sentence draws words that stand for something in the picture. */
 export type Ink = { readonly colour: string; readonly chip?: 'solid' | 'dashed' };

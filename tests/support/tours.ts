@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createTourStore } from '../../src/features/tour/tourStore.ts';
+import { createTourStore, getShownScreen } from '../../src/features/tour/tourStore.ts';
 import { buildScene, layoutScene } from '../../src/scene/buildScene.ts';
 import { findMentions } from '../../src/scene/mentions.ts';
 import { createSimulation } from '../../src/simulation/kernel/simulation.ts';
@@ -12,6 +12,7 @@ import { getPicture } from '../../src/tours/picture.ts';
 import { type Choice, getFirstScreen, getNextScreen, isLastScreen, type Screen } from '../../src/tours/screen.ts';
 import { parseSentence } from '../../src/tours/sentence.ts';
 import type { Tour } from '../../src/tours/tour.ts';
+import { runTrial, showVerdict } from '../../src/tours/trial.ts';
 import { findLayoutProblems } from '../scene/layoutProblems.ts';
 
 const MAX_SCREENS = 40;
@@ -43,6 +44,8 @@ export type Claims<W extends WorldTypes> = {
     readonly ask?: (evidence: Evidence<W>) => void;
     readonly result?: (evidence: Evidence<W>) => void;
     readonly outcome?: (evidence: Evidence<W>) => string;
+    /** For a turn: checks a trial's verdict, and returns whether its run meets the goal. */
+    readonly trial?: (evidence: Evidence<W>, value: number) => boolean;
   };
 };
 
@@ -61,6 +64,9 @@ const VIEWPORTS = {
   laptop: toViewport(1200, 471, 1.2, 14),
   projector: toViewport(1200, 504, 1.2, 14),
 };
+
+/** A turn's slider takes this much of the picture's height, except on a sideways phone. */
+const SLIDER_PX = 70;
 
 const toPlainText = (tour: Tour, text: string): string =>
   parseSentence(text, tour)
@@ -207,8 +213,47 @@ export function testTour<W extends WorldTypes>(tour: Tour, claims: Claims<W>): v
     });
   });
 
-  test.each(Object.entries(VIEWPORTS))('the picture is legible and has its targets, on a %s screen', (_, viewport) => {
-    const problems = byDefault.flatMap((screen) => {
+  const turnIndex = byDefault.findIndex(({ kind }) => kind === 'turn');
+  const turnScreen = byDefault[turnIndex]!;
+  const turnBeat = beats[turnScreen.beat]!;
+  const trials = turnBeat.turn!.values.map((value) => runTrial(tour, turnScreen, value));
+
+  describe('the reader’s turn', () => {
+    const { initial, good } = turnBeat.turn!;
+    const isMet = (value: number) => trials.find((trial) => trial.value === value)!.verdict.isMet;
+
+    test('comes once, and only one stretch in the middle of its slider meets the goal', () => {
+      expect(beats.filter(({ turn }) => turn)).toHaveLength(1);
+      expect(trials.map(({ verdict }) => (verdict.isMet ? '+' : '-')).join('')).toMatch(/^-+\++-+$/);
+      expect(trials[0]!.verdict.text).not.toBe(trials.at(-1)!.verdict.text);
+      expect([isMet(initial), isMet(good)]).toEqual([false, true]);
+    });
+
+    test.each(trials)('has a true verdict at $value', (trial) => {
+      const evidence = gatherEvidence<W>(tour, [...byDefault.slice(0, turnIndex), showVerdict(turnScreen, trial)]);
+      expect(evidence.text).not.toMatch(/undefined|NaN|\[object|[{}*]/);
+      expect(evidence.text.length).toBeLessThanOrEqual(MAX_CHARACTERS);
+      expect(claims[turnBeat.id]!.trial!(evidence, trial.value)).toBe(trial.verdict.isMet);
+    });
+
+    test('plays by itself, and a clicker shows a good value before it goes on', () => {
+      const store = createTourStore(tour, byDefault.slice(0, turnIndex + 1));
+      expect(store.getState()).toMatchObject({ clip: expect.anything(), turn: { trial: { value: initial } } });
+      store.next();
+      expect(store.getState().turn).toMatchObject({ trial: { value: good }, isDecided: false });
+      store.next();
+      expect(store.getState().turn).toMatchObject({ trial: { value: good }, isDecided: true });
+      store.next();
+      expect(getLook(store.getState().path.at(-1)!)).toEqual(getLook(byDefault[turnIndex + 1]!));
+    });
+  });
+
+  test.each(Object.entries(VIEWPORTS))('the picture is legible and has its targets, on a %s screen', (name, full) => {
+    const { width, height } = full.size;
+    const screens = byDefault.toSpliced(turnIndex, 1, ...trials.map((trial) => showVerdict(turnScreen, trial)));
+    const problems = screens.flatMap((screen) => {
+      const hasSliderBelow = screen.kind === 'turn' && name !== 'sideways';
+      const viewport = hasSliderBelow ? { ...full, size: { width, height: height - SLIDER_PX } } : full;
       const { scene, layout } = drawScreen(tour, screen, viewport);
       const keys = [...scene.nodes, ...scene.staticObjects].map(({ key }) => key);
       const wanted = [...screen.targets, ...screen.tags.map(({ address }) => address)];
@@ -237,7 +282,7 @@ export function testTour<W extends WorldTypes>(tour: Tour, claims: Claims<W>): v
         if (store.getState().clip) store.playable.getState().pause();
 
         const { path, session } = store.getState();
-        const screen = path.at(-1)!;
+        const screen = getShownScreen(store.getState());
         const { viewMicros, playing, frame } = session.getState();
         expect({ viewMicros, playing, eventCount: frame.eventCount, inFlight: frame.view.inFlight() }).toEqual({
           viewMicros: screen.moment.micros,

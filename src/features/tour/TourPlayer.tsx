@@ -5,7 +5,7 @@ import { saveFinishedTour } from '../../state/finishedTours.ts';
 import { getTargetName } from '../../tours/picture.ts';
 import { isLastScreen, type Screen } from '../../tours/screen.ts';
 import type { Tour } from '../../tours/tour.ts';
-import { Button, cx, type HelpSection, useHelpSection, VisuallyHidden } from '../../ui/index.ts';
+import { Button, cx, type HelpSection, useHelpSection, useMediaQuery, VisuallyHidden } from '../../ui/index.ts';
 import { formatList } from '../../utils/text.ts';
 import type { TourListing } from '../../worlds/registry/tours.ts';
 import { useFocusRecovery } from '../screens/screenParts.ts';
@@ -15,8 +15,16 @@ import { NextSteps } from './NextSteps.tsx';
 import { Sentence } from './Sentence.tsx';
 import styles from './TourPlayer.module.css';
 import { TourStage } from './TourStage.tsx';
+import { TurnControls } from './TurnControls.tsx';
 import { readPath, syncWithHistory } from './tourHistory.ts';
-import { createTourStore, isWatching, type TourState, type TourStore } from './tourStore.ts';
+import {
+  createTourStore,
+  getShownScreen,
+  getTurnStep,
+  isWatching,
+  type TourState,
+  type TourStore,
+} from './tourStore.ts';
 
 const HELP: HelpSection = {
   title: 'Tour',
@@ -24,17 +32,23 @@ const HELP: HelpSection = {
     { keys: ['→', 'Page Down'], description: 'Go on, or have the step done for you' },
     { keys: ['←', 'Page Up'], description: 'Go back one screen' },
     { keys: ['1', '2', '3'], description: 'Answer a bet' },
+    { keys: ['−', '+'], description: 'Move the slider' },
   ],
 };
+
+const SLIDER_KEYS: { readonly [key: string]: number } = { '-': -1, '+': 1, '=': 1 };
+const TURN_LABELS = { show: 'Show me', skip: 'Skip', next: 'Next' };
 
 type Props = { readonly tour: Tour; readonly listing: TourListing; readonly siteMenu: ReactNode };
 
 /** The picture, one or two sentences, and one thing to do. */
 export function TourPlayer({ tour, listing, siteMenu }: Props) {
-  const [store] = useState(() => createTourStore(tour, readPath(tour)));
+  const repeats = !useMediaQuery('(prefers-reduced-motion: reduce)');
+  const [store] = useState(() => createTourStore(tour, readPath(tour), repeats));
   const state = useStore(store);
   const { path, clip } = state;
-  const screen = path.at(-1)!;
+  const screen = getShownScreen(state);
+  const { turn } = tour.beats[screen.beat]!;
   const isEnd = isLastScreen(tour, screen);
   const answers = clip === undefined ? screen.answers : [];
   const label = getMainLabel(tour, state);
@@ -47,6 +61,8 @@ export function TourPlayer({ tour, listing, siteMenu }: Props) {
     next: store.next,
     back: store.back,
     findOtherAction(key) {
+      const value = turn?.values[turn.values.indexOf(state.turn!.trial.value) + SLIDER_KEYS[key]!];
+      if (value !== undefined) return () => store.slide(value);
       const answer = store.getState().path.at(-1)!.answers[Number(key) - 1];
       return answer === undefined ? undefined : () => store.choose(answer);
     },
@@ -72,7 +88,8 @@ export function TourPlayer({ tour, listing, siteMenu }: Props) {
       />
       <div className={styles.screen} onClickCapture={guardClick}>
         <p className={styles.text} aria-live="polite" aria-atomic="true">
-          <BetLabel tour={tour} state={state} /> <Sentence text={(clip ?? screen).text} tour={tour} />
+          <BetLabel tour={tour} state={state} />{' '}
+          <Sentence text={turn ? screen.text : (clip ?? screen).text} tour={tour} />
           {answers.length > 0 && (
             <VisuallyHidden>{` Choose ${formatList(
               answers.map((answer) => `“${answer}”`),
@@ -83,9 +100,12 @@ export function TourPlayer({ tour, listing, siteMenu }: Props) {
         <TourStage
           tour={tour}
           state={state}
-          elsewhere={answers.length > 0 || isEnd ? 'Choose one of the buttons' : `Press “${label}”`}
+          elsewhere={
+            turn ? 'Move the slider' : answers.length > 0 || isEnd ? 'Choose one of the buttons' : `Press “${label}”`
+          }
           onChoose={store.choose}
         />
+        {turn && state.turn && <TurnControls turn={turn} state={state.turn} session={state.session} store={store} />}
         {/* biome-ignore lint/a11y/useSemanticElements: these buttons are no form. */}
         <div ref={controls} className={styles.controls} role="group" aria-label="Your move" tabIndex={-1}>
           {answers.map((answer) => (
@@ -95,7 +115,7 @@ export function TourPlayer({ tour, listing, siteMenu }: Props) {
           ))}
           {isEnd && <NextSteps listing={listing} />}
           {answers.length === 0 && !isEnd && (
-            <Button kind={!isWatching(state) && screen.targets.length === 0 ? 'primary' : 'quiet'} onClick={store.next}>
+            <Button kind={isReadersMove(state) ? 'quiet' : 'primary'} onClick={store.next}>
               {label}
             </Button>
           )}
@@ -110,7 +130,12 @@ export function TourPlayer({ tour, listing, siteMenu }: Props) {
   );
 }
 
+/** Whether the main button only takes the reader's part, or cuts a run short. */
+const isReadersMove = (state: TourState): boolean =>
+  state.turn ? getTurnStep(state.turn) !== 'next' : isWatching(state) || state.path.at(-1)!.targets.length > 0;
+
 function getMainLabel(tour: Tour, state: TourState): string {
+  if (state.turn !== undefined) return TURN_LABELS[getTurnStep(state.turn)];
   if (isWatching(state)) return 'Skip';
   const { kind, beat } = state.path.at(-1)!;
   if (kind === 'result') return 'Next';
@@ -128,10 +153,19 @@ function useSaveWhenFinished(tour: Tour, name: string, store: TourStore): void {
   );
 }
 
-/** The reader's bet in this beat, and at the end their score. */
-function BetLabel({ tour, state: { path, clip } }: { readonly tour: Tour; readonly state: TourState }) {
+/** The reader's bet or verdict in this beat, and at the end their score. */
+function BetLabel({ tour, state: { path, clip, turn } }: { readonly tour: Tour; readonly state: TourState }) {
   const screen = path.at(-1)!;
   const { bets } = screen;
+  if (turn !== undefined) {
+    const { isMet } = turn.trial.verdict;
+    if (!turn.isDecided) return <b className={styles.bet}>Your turn</b>;
+    return (
+      <b className={cx(styles.bet, isMet ? styles.won : styles.lost)}>
+        {isMet ? 'Goal reached' : 'Not yet. Move the slider'}
+      </b>
+    );
+  }
   if (isLastScreen(tour, screen) && bets.length > 0)
     return <b className={styles.bet}>{`Bets won: ${bets.filter(({ isWon }) => isWon).length} of ${bets.length}`}</b>;
   const bet = bets.find(({ beat }) => beat === screen.beat);

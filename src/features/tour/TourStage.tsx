@@ -16,7 +16,7 @@ import { CanInjectFaultsContext } from '../stage/tools/toolStore.ts';
 import { WorldStage } from '../stage/WorldStage.tsx';
 import { usePointerWording } from './Sentence.tsx';
 import styles from './TourStage.module.css';
-import type { TourState } from './tourStore.ts';
+import { getShownScreen, type TourState } from './tourStore.ts';
 
 type Props = {
   readonly tour: Tour;
@@ -30,8 +30,9 @@ type Props = {
 type Miss = { readonly screen: Screen; readonly x: number; readonly y: number; readonly atMs: number };
 
 /** A world's stage without its tools, and with a button on each target. */
-export function TourStage({ tour, state: { path, clip, session }, elsewhere, onChoose }: Props) {
-  const screen = path.at(-1)!;
+export function TourStage({ tour, state, elsewhere, onChoose }: Props) {
+  const { clip, session } = state;
+  const screen = useMemo(() => getShownScreen(state), [state]);
   const isStill = clip === undefined;
   const { parts } = clip ?? screen;
   const picture = useMemo(() => getPicture(tour, parts, isStill), [tour, parts, isStill]);

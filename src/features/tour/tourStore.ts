@@ -6,8 +6,9 @@ import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
 import type { Micros } from '../../simulation/kernel/types.ts';
 import type { Moment } from '../../tours/moment.ts';
 import { extendPath, type Path } from '../../tours/path.ts';
-import type { Choice, Clip } from '../../tours/screen.ts';
+import type { Choice, Clip, Screen } from '../../tours/screen.ts';
 import type { Start, Tour } from '../../tours/tour.ts';
+import { runTrial, showVerdict, type Trial } from '../../tours/trial.ts';
 
 export type TourState = {
   readonly path: Path;
@@ -15,18 +16,43 @@ export type TourState = {
   readonly clip: Clip | undefined;
   /** What the stage draws. */
   readonly session: Session;
+  /** Set on the screen of a turn. */
+  readonly turn: TurnState | undefined;
 };
+
+export type TurnState = {
+  readonly trial: Trial;
+  /** The trial has played to its end at least once, so its verdict is up. */
+  readonly isDecided: boolean;
+  /** The main button has shown the good value. */
+  readonly isShown: boolean;
+};
+
+/** The screen as the reader sees it, with a turn's verdict. */
+export function getShownScreen({ path, turn }: TourState): Screen {
+  const screen = path.at(-1)!;
+  return turn?.isDecided ? showVerdict(screen, turn.trial) : screen;
+}
+
+/** What the main button does on a turn's screen. */
+export function getTurnStep({ trial, isDecided, isShown }: TurnState): 'show' | 'skip' | 'next' {
+  if (isDecided && (isShown || trial.verdict.isMet)) return 'next';
+  return isShown ? 'skip' : 'show';
+}
 
 /** Whether the screen's text and action still wait for the clip's end. */
 export const isWatching = ({ clip }: TourState): boolean => clip !== undefined && !clip.isBackground;
 
 /** A clip that would take longer, as after a split vote, plays faster. */
 const MAX_CLIP_MS = 7_000;
+/** How long a trial's last frame stays before the trial plays again. */
+const TRIAL_REST_MS = 4_000;
 
-/** Moves along a tour's screens, and keeps a session at the moment in view. */
-export function createTourStore(tour: Tour, firstPath: Path) {
-  const sessions = new Map<Start, Session>();
-  const store = createStore<TourState>(() => ({ path: firstPath, clip: undefined, session: showStill(firstPath) }));
+/** Moves along a tour's screens, and keeps a session at the moment in view. Without `repeats`, a trial plays once. */
+export function createTourStore(tour: Tour, firstPath: Path, repeats = true) {
+  const sessions = new WeakMap<Start, Session>();
+  const store = createStore<TourState>(() => arriveAt(firstPath));
+  let restedMs = 0;
 
   function moveSession({ start, scenario }: Moment, viewMicros: Micros, playing: boolean, wallMs = 0): Session {
     const session = sessions.get(start) ?? createSession({ ...start, scenario, viewMicros, isPlayground: false });
@@ -39,17 +65,42 @@ export function createTourStore(tour: Tour, firstPath: Path) {
     return session;
   }
 
-  function showStill(path: Path): Session {
-    const { moment } = path.at(-1)!;
-    return moveSession(moment, moment.micros, false);
+  function startClip(clip: Clip) {
+    return { clip, session: moveSession(clip.end, clip.fromMicros, true) };
   }
 
-  /** Shows a path's last screen without playing anything. */
-  function open(path: Path): void {
-    store.setState({ path, clip: undefined, session: showStill(path) });
+  function startTrial(path: Path, value: number, isShown: boolean): TourState {
+    const trial = runTrial(tour, path.at(-1)!, value);
+    return { path, ...startClip(trial.clip), turn: { trial, isDecided: false, isShown } };
   }
 
-  const skip = (): void => open(store.getState().path);
+  function arriveAt(path: Path): TourState {
+    const { beat, moment } = path.at(-1)!;
+    const { turn } = tour.beats[beat]!;
+    if (turn !== undefined) return startTrial(path, turn.initial, false);
+    return { path, clip: undefined, session: moveSession(moment, moment.micros, false), turn: undefined };
+  }
+
+  /** Shows a path's last screen without playing the way there. */
+  const open = (path: Path): void => store.setState(arriveAt(path));
+
+  function skip(): void {
+    const { path, turn } = store.getState();
+    if (turn === undefined) return open(path);
+    const { end } = turn.trial.clip;
+    restedMs = 0;
+    store.setState({
+      clip: undefined,
+      session: moveSession(end, end.micros, false),
+      turn: { ...turn, isDecided: true },
+    });
+  }
+
+  /** Moves a turn's slider to one of its values. */
+  function slide(value: number): void {
+    const { path, turn } = store.getState();
+    if (turn !== undefined && value !== turn.trial.value) store.setState(startTrial(path, value, turn.isShown));
+  }
 
   function choose(choice: Choice): void {
     const before = store.getState();
@@ -57,11 +108,18 @@ export function createTourStore(tour: Tour, firstPath: Path) {
     if (path === before.path) return;
     const { clip } = path.at(-1)!;
     if (clip === undefined) return open(path);
-    store.setState({ path, clip, session: moveSession(clip.end, clip.fromMicros, true) });
+    store.setState({ path, ...startClip(clip), turn: undefined });
   }
 
   /** Does the reader's part, skips to the end of a clip, or goes on to the next screen. */
-  const next = (): void => (isWatching(store.getState()) ? skip() : choose(null));
+  function next(): void {
+    const state = store.getState();
+    const { path, turn } = state;
+    const turnStep = turn && getTurnStep(turn);
+    if (turnStep === 'show') store.setState(startTrial(path, tour.beats[path.at(-1)!.beat]!.turn!.good, true));
+    else if (turnStep === 'skip' || isWatching(state)) skip();
+    else choose(null);
+  }
 
   function back(): void {
     const { path } = store.getState();
@@ -74,8 +132,12 @@ export function createTourStore(tour: Tour, firstPath: Path) {
   }
 
   function advance(wallMs: number): void {
-    const { clip, session } = store.getState();
-    if (clip === undefined) return;
+    const { clip, session, turn } = store.getState();
+    if (clip === undefined) {
+      restedMs += wallMs;
+      if (turn !== undefined && restedMs >= TRIAL_REST_MS) store.setState(startClip(turn.trial.clip));
+      return;
+    }
     const { viewMicros, speed: currentSpeed, setSpeed } = session.getState();
     const speed = getSpeed(clip, viewMicros);
     // The stage needs the speed to decide which messages are too fast to follow.
@@ -85,7 +147,10 @@ export function createTourStore(tour: Tour, firstPath: Path) {
     else moveSession(clip.end, toMicros, true, wallMs);
   }
 
-  const toMotion = ({ clip }: TourState) => ({ playing: clip !== undefined, pendingSeekMicros: undefined });
+  const toMotion = ({ clip, turn }: TourState) => ({
+    playing: clip !== undefined || (repeats && turn !== undefined),
+    pendingSeekMicros: undefined,
+  });
 
   /** For the frame loop. Like a playground, a clip goes on where it was after the tab has been hidden. */
   const playable: Playable = {
@@ -101,7 +166,7 @@ export function createTourStore(tour: Tour, firstPath: Path) {
       if (state.path !== before.path || isWatching(before)) onChange();
     });
 
-  return { ...store, open, choose, next, back, playable, subscribeToControls };
+  return { ...store, open, choose, slide, next, back, playable, subscribeToControls };
 }
 
 export type TourStore = ReturnType<typeof createTourStore>;

@@ -37,6 +37,15 @@ const expectReplaced = (id: number) => (run: Run) => {
 };
 
 testTour<LeaderElection>(tour, {
+  'choose-lease': {
+    trial(run) {
+      const [crash] = run.all('crashed');
+      const began = run.all('leadershipBegan').at(-1)!;
+      expect(began.address).toBe(C2);
+      expect(run.text.startsWith('Too short')).toBe(crash === undefined);
+      return crash !== undefined && began.atMicros - crash.atMicros <= 10_000_000;
+    },
+  },
   leader: { ask: (run) => expect(getActing(run)).toEqual([C1]) },
   crash: {
     ask: (run) => expect(getAssigners(run, 1)).toEqual([C1]),

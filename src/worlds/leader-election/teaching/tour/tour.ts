@@ -1,5 +1,8 @@
+import { formatMs } from '../../../../format/duration.ts';
+import { microsToMs } from '../../../../simulation/kernel/time.ts';
 import type { Command, ParamOverrides } from '../../../../simulation/kernel/types.ts';
 import { HOUR_MS } from '../../../../simulation/scenarios/commands.ts';
+import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
 import { setAll, startFrom } from '../../../../tours/start.ts';
 import type { Beat, Preparation, Start, Tap, Tour } from '../../../../tours/tour.ts';
 import { BROKER } from '../../../shared/model/addresses.ts';
@@ -44,8 +47,16 @@ const PARAMETERS: Overrides = {
   retryJitterFactor: 0,
 };
 
-const start = (parameters: Overrides, opensAtMs = 1_000): Start =>
-  startFrom<LeaderElection>(catalogue, 'paused-zombie', { opensAtMs, parameters: { ...PARAMETERS, ...parameters } });
+const start = (
+  parameters: Overrides,
+  opensAtMs = 1_000,
+  script: readonly ScenarioEntry<LeaderElection>[] = [],
+): Start =>
+  startFrom<LeaderElection>(catalogue, 'paused-zombie', {
+    opensAtMs,
+    script,
+    parameters: { ...PARAMETERS, ...parameters },
+  });
 
 /** This preset's storage checks tokens, and its picture shows them. */
 const startFenced = (): Start =>
@@ -188,6 +199,53 @@ const leases: readonly ElectionBeat[] = [
     highlight: () => [C2],
   },
 ];
+
+const FREEZE_MS = 3_000;
+const MAX_FAILOVER_MS = 10_000;
+const KILL_AT_MS = 8_500;
+
+const chooseLease: ElectionBeat = {
+  id: 'choose-lease',
+  show: ['renewals'],
+  ask: `The leader will freeze for ${formatMs(FREEZE_MS)}, and later crash. Choose a lease that survives the freeze, but fails over within ${formatMs(MAX_FAILOVER_MS)}.`,
+  until: isC2Leading,
+  speed: 2,
+  turn: {
+    label: 'Lease',
+    values: [2_000, 3_000, 5_000, 8_000, 12_000, 15_000, 20_000],
+    format: formatMs,
+    initial: 20_000,
+    good: 5_000,
+    start: (leaseDurationMs) =>
+      start({ leaseDurationMs, renewDeadlineMs: leaseDurationMs - 200 }, 1_000, [
+        { atMs: 2_500, do: 'pause', target: C1 },
+        { atMs: 2_500 + FREEZE_MS, do: 'resume', target: C1 },
+        { atMs: KILL_AT_MS, do: 'crash', target: C1 },
+      ]),
+    figure: {
+      id: 'failoverMs',
+      label: 'Since the crash',
+      unit: 'ms',
+      read: ({ view }) => Math.max(0, microsToMs(view.nowMicros) - KILL_AT_MS),
+    },
+    judge(_, { amount }) {
+      if (amount === 0)
+        return {
+          isMet: false,
+          text: 'Too short. The lease ran out during the freeze, so a healthy leader was replaced.',
+        };
+      if (amount > MAX_FAILOVER_MS)
+        return {
+          isMet: false,
+          text: `Too long. The standby had to wait out the dead leader’s lease, for more than ${formatMs(MAX_FAILOVER_MS)}.`,
+        };
+      return {
+        isMet: true,
+        text: 'The lease outlasted the freeze, and the standby soon took over. But no lease is longer than every freeze.',
+      };
+    },
+  },
+};
 
 const freezeUntilReplaced = {
   tap: tapC1('freeze', FREEZE),
@@ -340,5 +398,5 @@ export const tour: Tour<Election, Part> = {
   read: readElection,
   draw: drawElection,
   getName: (address) => NAMES[address]!,
-  beats: [...oneLeader, ...heartbeats, ...leases, ...freezes, ...fencing, ...ending],
+  beats: [...oneLeader, ...heartbeats, ...leases, chooseLease, ...freezes, ...fencing, ...ending],
 };

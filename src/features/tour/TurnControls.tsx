@@ -1,0 +1,50 @@
+import type { KeyboardEvent } from 'react';
+import { useStore } from 'zustand';
+import { formatOutcome } from '../../playback/scoreboard.ts';
+import type { Session } from '../../playback/session.ts';
+import type { Turn } from '../../tours/tour.ts';
+import { readFigure } from '../../tours/trial.ts';
+import { Slider } from '../../ui/index.ts';
+import styles from './TourPlayer.module.css';
+import type { TourStore, TurnState } from './tourStore.ts';
+
+type Props = {
+  readonly turn: Turn<unknown>;
+  readonly state: TurnState;
+  readonly session: Session;
+  readonly store: TourStore;
+};
+
+/** A turn's slider, and its figure, which follows the run until the verdict is up. */
+export function TurnControls({ turn: { label, values, format, figure }, state, session, store }: Props) {
+  const { trial, isDecided } = state;
+  const amount = useStore(session, ({ world, frame }) =>
+    formatOutcome(figure, isDecided ? trial.amount : readFigure(figure, world, frame)),
+  );
+
+  /** A clicker must still work after the presenter has dragged the slider. */
+  function onKeyDown(event: KeyboardEvent): void {
+    const action = { PageDown: store.next, PageUp: store.back }[event.key];
+    if (action === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (!event.repeat) action();
+  }
+
+  return (
+    <div className={styles.turn} onKeyDownCapture={onKeyDown}>
+      <Slider
+        label={label}
+        min={0}
+        max={values.length - 1}
+        step={1}
+        value={values.indexOf(trial.value)}
+        format={(index) => format(values[index]!)}
+        onChange={(index) => store.slide(values[index]!)}
+      />
+      <p className={styles.figure}>
+        {figure.label} <b>{amount}</b>
+      </p>
+    </div>
+  );
+}

@@ -43,10 +43,12 @@ function replayByDefault(tour: Tour, path: Path, choice: Choice, error: unknown)
 export const replayChoices = (tour: Tour, choices: readonly Choice[]): Path =>
   choices.reduce<Path>((path, choice) => extendPath(tour, path, choice), [getFirstScreen(tour)]);
 
-/** The way to a beat's first screen, as the main button would take it. An unknown beat opens the first. */
-export function openBeat(tour: Tour, id: string | null): Path {
-  const index = tour.beats.findIndex((beat) => beat.id === id);
+/** The way to a beat's first screen or to its result, as the main button would take it. An unknown beat opens the first. */
+export function openBeat(tour: Tour, id: string | null, showsResult = false): Path {
+  const index = tour.beats.findIndex((beat) => beat.id === id || beat.formerIds?.some((former) => former === id));
+  const needsResult = showsResult && tour.beats[index]?.result !== undefined;
+  const isThere = ({ beat, kind }: Screen) => beat > index || (beat === index && (!needsResult || kind === 'result'));
   let path: Path = [getFirstScreen(tour)];
-  while (path.at(-1)!.beat < index) path = extendPath(tour, path, null);
+  while (!isThere(path.at(-1)!)) path = extendPath(tour, path, null);
   return path;
 }

@@ -11,5 +11,5 @@ export function getPicture(tour: Tour, parts: readonly string[], isStill: boolea
 }
 
 /** What sentences call a target: "worker 2", "the queue". */
-export const getTargetName = (tour: Tour, { moment }: Screen, target: string): string =>
-  tour.getName?.(target) ?? withDisplayNames(moment.start.world, target);
+export const getTargetName = (tour: Tour, { moment, parts }: Screen, target: string): string =>
+  tour.getName?.(target, new Set(parts), tour.read(moment.instant)) ?? withDisplayNames(moment.start.world, target);

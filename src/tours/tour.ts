@@ -94,6 +94,8 @@ export type Patch = { readonly members: readonly Address[]; readonly colour: str
 type BeatBase<Run, Part extends string> = {
   /** Its name in the URL, so a released one stays. */
   readonly id: string;
+  /** The ids of removed beats, whose links open this one. */
+  readonly formerIds?: readonly string[];
   /** Without it, the beat continues the run of the beat before. */
   readonly start?: Start;
   readonly prepare?: readonly Preparation<Run>[];
@@ -166,8 +168,8 @@ export type Tour<Run = any, Part extends string = any> = {
   draw(parts: ReadonlySet<Part>): SceneDescription;
   /** Further inks, besides those of `sentence.ts`. */
   findInk?(name: string, words: string): Ink | undefined;
-  /** What the picture calls a target, if that isn't the world's name for it. */
-  getName?(address: Address): string;
+  /** What the picture with these parts calls a target, if that isn't the world's name for it. */
+  getName?(address: Address, parts: ReadonlySet<Part>, now: Run): string;
   /** The first one starts a run. The last one is a statement, which the links to the next steps accompany. */
   readonly beats: readonly Beat<Run, Part>[];
 };

@@ -65,6 +65,17 @@ test('nothing follows the last screen', () => {
   expect(extendPath(tour, path, null)).toBe(path);
 });
 
+test('a removed beat opens the one that lists it', () => {
+  expect(openBeat(createTour(kill, { ...bet, formerIds: ['gone'] }), 'gone').at(-1)).toMatchObject({
+    beat: 2,
+    kind: 'bet',
+  });
+});
+
+test('a link to a result opens it, without a bet', () => {
+  expect(openBeat(createTour(kill, bet), 'bet', true).at(-1)).toMatchObject({ beat: 2, kind: 'result', bets: [] });
+});
+
 test('an unknown beat opens the first screen', () => {
   expect(openBeat(createTour(kill), 'constructor')).toHaveLength(1);
 });

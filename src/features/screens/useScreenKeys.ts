@@ -43,7 +43,16 @@ export function useScreenKeys({ next, back, findOtherAction, isInDialog = false 
     if (!event.repeat) action?.();
   });
   useEffect(() => {
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
+    // A menu's button has the focus again after a choice, and a clicker's arrow would reopen the menu.
+    function onMenuButtonKey(event: KeyboardEvent): void {
+      const isOnMenuButton = event.target instanceof Element && event.target.matches('[aria-haspopup="menu"]');
+      if (!isOnMenuButton || !event.key.startsWith('Arrow')) return;
+      event.stopPropagation();
+      onKeyDown(event);
+    }
+    const listening = new AbortController();
+    window.addEventListener('keydown', onMenuButtonKey, { capture: true, signal: listening.signal });
+    window.addEventListener('keydown', onKeyDown, { signal: listening.signal });
+    return () => listening.abort();
   }, []);
 }

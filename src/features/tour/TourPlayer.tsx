@@ -1,7 +1,6 @@
 import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { startFrameLoop } from '../../playback/frameLoop.ts';
-import { saveFinishedTour } from '../../state/finishedTours.ts';
 import { getTargetName } from '../../tours/picture.ts';
 import { isLastScreen, type Screen } from '../../tours/screen.ts';
 import type { Tour } from '../../tours/tour.ts';
@@ -17,14 +16,7 @@ import styles from './TourPlayer.module.css';
 import { TourStage } from './TourStage.tsx';
 import { TurnControls } from './TurnControls.tsx';
 import { readPath, syncWithHistory } from './tourHistory.ts';
-import {
-  createTourStore,
-  getShownScreen,
-  getTurnStep,
-  isWatching,
-  type TourState,
-  type TourStore,
-} from './tourStore.ts';
+import { createTourStore, getShownScreen, getTurnStep, isWatching, type TourState } from './tourStore.ts';
 
 const HELP: HelpSection = {
   title: 'Tour',
@@ -44,7 +36,7 @@ type Props = { readonly tour: Tour; readonly listing: TourListing; readonly site
 /** The picture, one or two sentences, and one thing to do. */
 export function TourPlayer({ tour, listing, siteMenu }: Props) {
   const repeats = !useMediaQuery('(prefers-reduced-motion: reduce)');
-  const [store] = useState(() => createTourStore(tour, readPath(tour), repeats));
+  const [store] = useState(() => createTourStore(tour, readPath(tour, listing.name), repeats));
   const state = useStore(store);
   const { path, clip } = state;
   const screen = getShownScreen(state);
@@ -55,7 +47,6 @@ export function TourPlayer({ tour, listing, siteMenu }: Props) {
 
   useEffect(() => startFrameLoop(store.playable).destroy, [store]);
   useLayoutEffect(() => syncWithHistory(tour, listing.name, store), [tour, listing, store]);
-  useSaveWhenFinished(tour, listing.name, store);
   useHelpSection(HELP);
   useScreenKeys({
     next: store.next,
@@ -140,17 +131,6 @@ function getMainLabel(tour: Tour, state: TourState): string {
   const { kind, beat } = state.path.at(-1)!;
   if (kind === 'result') return 'Next';
   return tour.beats[beat]!.press?.label ?? (kind === 'bet' ? 'Just show me' : 'Do it for me');
-}
-
-/** Only arriving counts, so a link to the last beat finishes nothing. */
-function useSaveWhenFinished(tour: Tour, name: string, store: TourStore): void {
-  useEffect(
-    () =>
-      store.subscribe(({ path }, before) => {
-        if (isLastScreen(tour, path.at(-1)!) && path.at(-2) === before.path.at(-1)) saveFinishedTour(name);
-      }),
-    [tour, name, store],
-  );
 }
 
 /** The reader's bet or verdict in this beat, and at the end their score. */

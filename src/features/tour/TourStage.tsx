@@ -43,7 +43,7 @@ export function TourStage({ tour, state, elsewhere, onChoose }: Props) {
   useHighlight(isStill ? withDisplayNames(screen.moment.start.world, screen.highlighted.join(', ')) : '');
 
   function onClick({ target, currentTarget, clientX, clientY, timeStamp }: MouseEvent): void {
-    if (!isStill || (target as Element).closest('button')) return;
+    if (!isStill || (target as Element).closest('button, [data-is-target]')) return;
     const { left, top } = currentTarget.getBoundingClientRect();
     setMiss({ screen, x: clientX - left, y: clientY - top, atMs: timeStamp });
   }
@@ -116,6 +116,16 @@ function Overlay({ tour, screen, controller, onChoose }: OverlayProps) {
   const verb = tour.beats[screen.beat]!.tap?.verb ?? 'bet';
   const isHinted = screen.story.tapped.length === 0 && !screen.tags.some(({ address }) => address === targets[0]?.key);
   const hint = reword(`Tap ${targets.length > 1 ? 'one ' : ''}to ${verb}`);
+  const renderLabel = ({ key, box }: Place, words: string, className: string | undefined) => (
+    <Label
+      key={key}
+      box={box}
+      unit={unit}
+      className={className}
+      words={words}
+      onClick={screen.targets.includes(key) ? () => onChoose(key) : undefined}
+    />
+  );
   return (
     <>
       {targets.map(({ key, body, isRound }) => (
@@ -129,10 +139,10 @@ function Overlay({ tour, screen, controller, onChoose }: OverlayProps) {
           onClick={() => onChoose(key)}
         />
       ))}
-      {isHinted && targets[0] && <Label box={targets[0].box} unit={unit} className={styles.hint} words={hint} />}
+      {isHinted && targets[0] && renderLabel(targets[0], hint, styles.hint)}
       {screen.tags.map(({ address, words, tone }) => {
         const place = findPlace(address);
-        return place && <Label key={address} box={place.box} unit={unit} className={styles[tone]} words={words} />;
+        return place && renderLabel(place, words, styles[tone]);
       })}
       <AccessibleNodeTable
         nodes={nodes}
@@ -150,17 +160,25 @@ type LabelProps = {
   readonly unit: number;
   readonly className: string | undefined;
   readonly words: string;
+  /** A target's label is a part of it. The keyboard has the target's own button. */
+  readonly onClick: (() => void) | undefined;
 };
 
 /** Stands above a box, or below one at the picture's top. */
-function Label({ box, unit, className, words }: LabelProps) {
+function Label({ box, unit, className, words, onClick }: LabelProps) {
   const isBelow = box.y < LABEL_HEIGHT * unit;
   const position = {
     '--x': `${getCentre(box).x}px`,
     '--y': `${isBelow ? box.y + box.height : box.y}px`,
   } as CSSProperties;
   return (
-    <span className={cx(styles.label, isBelow && styles.below, className)} style={position} aria-hidden="true">
+    <span
+      className={cx(styles.label, isBelow && styles.below, className)}
+      style={position}
+      aria-hidden="true"
+      data-is-target={onClick && ''}
+      onClick={onClick}
+    >
       {words}
     </span>
   );

@@ -1,32 +1,58 @@
+import { saveFinishedTour } from '../../state/finishedTours.ts';
 import { parseRoute, to } from '../../state/route.ts';
+import { isChoiceList, readTourProgress, saveTourProgress } from '../../state/tourProgress.ts';
 import { getChoices, openBeat, type Path, replayChoices } from '../../tours/path.ts';
-import type { Choice } from '../../tours/screen.ts';
+import { isLastScreen } from '../../tours/screen.ts';
 import type { Tour } from '../../tours/tour.ts';
 import { createScreenHistory, readScreenState } from '../screens/screenHistory.ts';
 import type { TourStore } from './tourStore.ts';
 
-/* The URL names only the beat, so that a shared link carries nobody's bets. The reader's choices are in the entry's state. */
+/* The URL names only the screen, so that a shared link carries nobody's bets. The reader's choices are in the entry's state. */
 
 const STATE_KEY = 'tour';
 
-const isChoice = (value: unknown): value is Choice => value === null || typeof value === 'string';
+/** A reader who has seen fewer of the beats has only followed a link to the end. */
+const MIN_SEEN_SHARE = 0.5;
 
-function readChoices(): readonly Choice[] | undefined {
-  const choices = readScreenState(STATE_KEY)?.choices;
-  return Array.isArray(choices) && choices.every(isChoice) ? choices : undefined;
+type Place = { readonly beat: string | null; readonly isResult: boolean };
+
+function getPlace({ beats }: Tour, path: Path): Place & { readonly beat: string } {
+  const { beat, kind } = path.at(-1)!;
+  const { id, ask } = beats[beat]!;
+  return { beat: id, isResult: kind === 'result' && ask !== undefined };
 }
 
-const getBeatId = (tour: Tour, path: Path): string => tour.beats[path.at(-1)!.beat]!.id;
-
-/** The path of the current history entry. Its address wins over choices that an earlier release has stored. */
-export function readPath(tour: Tour): Path {
-  const linkedBeat = parseRoute(location.hash).query.get('beat');
-  const choices = readChoices();
-  const restored = choices && replayChoices(tour, choices);
-  return restored && getBeatId(tour, restored) === linkedBeat ? restored : openBeat(tour, linkedBeat);
+function readPlace(): Place {
+  const { query } = parseRoute(location.hash);
+  return { beat: query.get('beat'), isResult: query.get('screen') === 'result' };
 }
 
-/** Keeps the history and the store in step. Returns a function that stops it. */
+/** The path to the screen in the address, with the choices of this history entry or of the last visit, if they lead there. */
+export function readPath(tour: Tour, name: string): Path {
+  const linked = readPlace();
+  for (const choices of [readScreenState(STATE_KEY)?.choices, readTourProgress(name)?.choices]) {
+    if (linked.beat === null || !isChoiceList(choices)) continue;
+    const path = replayChoices(tour, choices);
+    const { beat, isResult } = getPlace(tour, path);
+    if (beat === linked.beat && isResult === linked.isResult) return path;
+  }
+  return openBeat(tour, linked.beat, linked.isResult);
+}
+
+function toUrl(name: string, { beat, isResult }: Place & { readonly beat: string }): string {
+  const { query } = parseRoute(location.hash);
+  query.set('beat', beat);
+  if (isResult) query.set('screen', 'result');
+  else query.delete('screen');
+  return `${to.tour(name)}?${query}`;
+}
+
+function saveProgress(tour: Tour, name: string, path: Path): void {
+  const { seen } = saveTourProgress(name, getChoices(path), getPlace(tour, path).beat);
+  if (isLastScreen(tour, path.at(-1)!) && seen.length >= MIN_SEEN_SHARE * tour.beats.length) saveFinishedTour(name);
+}
+
+/** Keeps the history and the stored progress in step with the store. Returns a function that stops it. */
 export function syncWithHistory(tour: Tour, name: string, store: TourStore): () => void {
   let isRestoring = false;
   const screens = createScreenHistory({
@@ -37,17 +63,17 @@ export function syncWithHistory(tour: Tour, name: string, store: TourStore): () 
     },
     onRestore() {
       isRestoring = true;
-      store.open(readPath(tour));
+      store.open(readPath(tour, name));
       isRestoring = false;
     },
   });
   const unsubscribe = store.subscribe(({ path }, before) => {
     if (path === before.path || isRestoring) return;
-    screens.record(path.at(-1) === before.path.at(-2), () => {
-      const { query } = parseRoute(location.hash);
-      query.set('beat', getBeatId(tour, path));
-      return { state: { choices: getChoices(path) }, url: `${to.tour(name)}?${query}` };
-    });
+    saveProgress(tour, name, path);
+    screens.record(path.at(-1) === before.path.at(-2), () => ({
+      state: { choices: getChoices(path) },
+      url: toUrl(name, getPlace(tour, path)),
+    }));
   });
   return () => {
     unsubscribe();

@@ -1,4 +1,6 @@
-import type { Entry, Operation, RaftMessage, Result } from '../model/protocol/index.ts';
+import { parseAddress } from '../../../simulation/kernel/addresses.ts';
+import type { Address } from '../../../simulation/kernel/types.ts';
+import type { Configuration, Entry, Operation, RaftMessage, Result } from '../model/protocol/index.ts';
 
 /** Formats a client's or worker's operation: "write x = 2". */
 export function formatOperation(operation: Operation): string {
@@ -22,10 +24,23 @@ export function formatOperation(operation: Operation): string {
   }
 }
 
+/** "S1–3", "S1,2,5". */
+function formatMembers(members: readonly Address[]): string {
+  const numbers = members.map((member) => parseAddress(member).number!).sort((a, b) => a - b);
+  const isRange = numbers.length > 2 && numbers.at(-1)! - numbers[0]! === numbers.length - 1;
+  return `S${isRange ? `${numbers[0]}–${numbers.at(-1)}` : numbers.join()}`;
+}
+
+/** "S1–3 (S4)" with a learner, and "S1–3→S1–4" during a joint change. */
+function formatConfiguration({ voters, learners, outgoing }: Configuration): string {
+  const members = (outgoing ? [outgoing, voters] : [voters]).map(formatMembers).join('→');
+  return learners.length > 0 ? `${members} (${formatMembers(learners)})` : members;
+}
+
 /** A log entry, short enough for a cell: "job 3", "x=1". */
 export function formatEntryLabel(entry: Entry): string {
   if (entry.kind === 'noOp') return 'no-op';
-  if (entry.kind === 'configuration') return 'config';
+  if (entry.kind === 'configuration') return formatConfiguration(entry.configuration);
   return formatOperationLabel(entry.command.operation);
 }
 

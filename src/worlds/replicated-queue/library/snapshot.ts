@@ -20,7 +20,8 @@ export const snapshot = replicatedQueueScenario('snapshot', {
   opensAtMs: 1_500,
   untilMs: 2_500,
   stops: [{ when: { atMs: backAtMs - 10 }, why: 'Server 5 was isolated and is about to come back.' }],
-  shownWhen: { after: 'heal', figure: 'snapshotsInstalled', min: 1 },
+  // The first snapshot to arrive is the one that the leader began to send during the partition.
+  shownWhen: { after: 'heal', figure: 'snapshotsInstalled', min: 2 },
   question: 'A server has missed log entries that the leader has since deleted to save space. How does it catch up?',
   answers: [
     { text: 'It can’t, and must be replaced.' },
@@ -29,13 +30,13 @@ export const snapshot = replicatedQueueScenario('snapshot', {
       text: 'It gets a snapshot.',
       right: true,
       because:
-        'The leader sends its snapshot in four chunks. The entries after it are still in the log and follow as usual.',
+        'The leader finished sending an old snapshot, and then sent its latest one, each in four chunks. The entries after that are still in the log and follow as usual.',
     },
   ],
   expects: [
     { figure: 'snapshotsTaken', atMs: backAtMs, min: 4 },
     { figure: 'snapshotsInstalled', atMs: backAtMs, max: 0 },
-    { figure: 'snapshotsInstalled', atMs: 1_850, min: 1 },
+    { figure: 'snapshotsInstalled', atMs: 1_850, min: 2 },
     { promise: 'appliedInOrder', is: 'kept' },
     { promise: 'stateMachineSafety', is: 'kept' },
   ],

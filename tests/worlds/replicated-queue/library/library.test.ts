@@ -4,6 +4,7 @@ import {
   killTheLeader,
   killTheLeaderNoPreVote,
 } from '../../../../src/worlds/replicated-queue/library/killTheLeader.ts';
+import { snapshot } from '../../../../src/worlds/replicated-queue/library/snapshot.ts';
 import { CheckedRun } from '../../../support/checkedRun.ts';
 import { measureFailoverTimes } from '../../../support/failoverTimes.ts';
 import { testAnswer, testLibrary } from '../../../support/testLibrary.ts';
@@ -29,6 +30,13 @@ describe('outcomes quoted in the answers, each on its scenario’s seed', () => 
       return run.entries('electionStarted')[1]!.address === run.entries('leaderElected')[1]!.address;
     });
     expect(wins.length).toBeGreaterThanOrEqual(15);
+  });
+
+  test('snapshot: the verdict waits for the leader’s latest snapshot', () => {
+    const run = runOf('snapshot').runUntil(2_500);
+    const awaited = run.entries('snapshotInstalled')[snapshot.shownWhen!.min! - 1]!;
+    const taken = run.entries('snapshotTaken').filter(({ address, id }) => address === 'server-1' && id < awaited.id);
+    expect(awaited.data.lastIndex).toBe(taken.at(-1)!.data.lastIndex);
   });
 
   test('transfer: handing over is about five times as quick as a crash', () => {

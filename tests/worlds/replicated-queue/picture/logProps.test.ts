@@ -91,3 +91,12 @@ it('calls only an elected leader’s first entry a no-op', () => {
   const labels = start(getPreset('who-can-win'))(400, 4).entries.map(({ label }) => label);
   expect(labels).toEqual(['term 1', 'term 1', 'term 3', 'no-op']);
 });
+
+it.each([
+  ['single', ['S1–3 (S4)', 'S1–4']],
+  ['joint', ['S1–3 (S4)', 'S1–3→S1–4', 'S1–4']],
+])('a %s membership change names its members', (membershipMode, labels) => {
+  const joins = getPreset('server-joins');
+  const { entries } = start({ ...joins, parameters: { ...joins.parameters, membershipMode } })(890, 4);
+  expect(entries.slice(2).map(({ label }) => label)).toEqual(labels);
+});

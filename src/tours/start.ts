@@ -35,3 +35,7 @@ export function startFrom<W extends WorldTypes>(
 /** The commands that change these settings during a run. */
 export const setAll = <W extends WorldTypes>(parameters: ParamOverrides<W>): Command[] =>
   Object.entries(parameters as Parameters).map(([parameter, value]) => ({ do: 'set', parameter, value }));
+
+/** The entries of a script that issue these commands at one time. */
+export const at = <W extends WorldTypes>(atMs: number, commands: readonly Command[]): ScenarioEntry<W>[] =>
+  commands.map((command) => ({ ...command, atMs }) as ScenarioEntry<W>);

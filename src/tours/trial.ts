@@ -1,3 +1,4 @@
+import { microsToMs } from '../simulation/kernel/time.ts';
 import type { World } from '../simulation/scenarios/types.ts';
 import { continueFrom, openMoment } from './moment.ts';
 import type { Clip, Screen } from './screen.ts';
@@ -12,6 +13,14 @@ export type Trial = {
   readonly verdict: Verdict;
   readonly tags: readonly Tag[];
 };
+
+/** A figure for a goal with a deadline. */
+export const getStopwatch = (sinceMs: number): Figure => ({
+  id: 'elapsedMs',
+  label: 'Time',
+  unit: 'ms',
+  read: ({ view }) => microsToMs(view.nowMicros) - sinceMs,
+});
 
 export function readFigure({ id, read }: Figure, { metrics }: World, instant: Instant): number {
   if (read !== undefined) return read(instant);

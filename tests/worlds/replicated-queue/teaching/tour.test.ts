@@ -1,5 +1,7 @@
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
+import { openBeat } from '../../../../src/tours/path.ts';
+import { getTargetName } from '../../../../src/tours/picture.ts';
 import { entriesFrom } from '../../../../src/worlds/replicated-queue/model/protocol/log.ts';
 import type { Operation } from '../../../../src/worlds/replicated-queue/model/protocol/operations.ts';
 import type { ReplicatedQueue } from '../../../../src/worlds/replicated-queue/model/types.ts';
@@ -127,9 +129,13 @@ testTour<ReplicatedQueue>(tour, {
   election: { result: (run) => expect(expectNamedWinner(run).term).toBe(2) },
   terms: {
     result(run) {
-      expect(run.text.match(/S\d|(?<=term )\d/g)).toEqual(
-        run.all('leaderElected').flatMap(({ address, data }) => [short(address), String(data.term)]),
+      expect(run.text.match(/S\d|(?<=term | t)\d/g)).toEqual(
+        run
+          .all('leaderElected')
+          .toReversed()
+          .flatMap(({ address, data }) => [short(address), String(data.term)]),
       );
+      expect(run.drawn().filter((text) => text === 't1')).toHaveLength(10);
       expect(run.drawn().filter((text) => text.endsWith('term 2'))).toHaveLength(4);
     },
   },
@@ -138,15 +144,16 @@ testTour<ReplicatedQueue>(tour, {
       expect(listAddresses(run.inBeat('restarted'))).toEqual(['server-1']);
       expect(run.view.parameters.randomisesTimeout).toBe(false);
     },
-    result(run) {
-      expect(run.inBeat('electionStarted').map(({ data }) => data.term)).toEqual([3, 3, 3, 3]);
-      expect(run.inBeat('voteGranted').filter(({ address, data }) => address !== data.candidate)).toEqual([]);
-      expect(getLeaders(run)).toEqual([]);
-      expect(run.text).toContain('term 3');
-    },
   },
   random: {
-    ask: (run) => expect(run.view.parameters.randomisesTimeout).toBe(true),
+    ask(run) {
+      expect(run.view.parameters.randomisesTimeout).toBe(true);
+      expect(run.all('electionStarted').map(({ data }) => data.term)).toEqual([1, 2, 3, 3, 3, 3]);
+      expect(
+        run.all('voteGranted').filter(({ address, data }) => data.term === 3 && address !== data.candidate),
+      ).toEqual([]);
+      expect(getLeaders(run)).toEqual([]);
+    },
     result(run) {
       const { address, term } = expectNamedWinner(run);
       const [first, ...rivals] = run.inBeat('electionStarted');
@@ -156,11 +163,29 @@ testTour<ReplicatedQueue>(tour, {
     },
     outcome: (run) => getLeaders(run)[0]!,
   },
+  'choose-timeout': {
+    trial(run, timeoutMs) {
+      const [crash] = run.all('crashed');
+      const [, first, ...others] = run.all('electionStarted');
+      const successor = run.all('leaderElected').find(({ atMicros }) => atMicros > crash!.atMicros);
+      expect(run.view.parameters.electionTimeoutMinMs).toBe(timeoutMs);
+      const isRestless = first !== undefined && first.atMicros < crash!.atMicros;
+      expect(run.text.startsWith('Too short')).toBe(isRestless);
+      if (isRestless) {
+        expect(run.text).toContain(`${Math.max(...others.map(({ data }) => data.term)) - 1} terms`);
+        return false;
+      }
+      const downtimeMs = ((successor?.atMicros ?? run.view.nowMicros) - crash!.atMicros) / 1_000;
+      expect(run.text).toContain(`${Math.round(downtimeMs)} ms`);
+      return downtimeMs < 250;
+    },
+  },
   'stale-candidate': {
     ask(run) {
       expect(getFate(run, 6)).toEqual(COMMITTED);
       const lacking = listAddresses(getServers(run)).filter((address) => !getHolders(run, 6).includes(address));
       expect(run.text.match(/S\d/g)).toEqual(lacking.map(short));
+      expect(getDown(run)).toEqual(lacking);
     },
   },
   overlap: {
@@ -183,8 +208,8 @@ testTour<ReplicatedQueue>(tour, {
   'voting-rule': {
     result(run) {
       const writtenIn = run.all('leaderElected').at(-1)!.data.term;
-      for (const { address, words } of run.screen.tags)
-        expect(words).toBe(getHolders(run, 6).includes(address) ? `$6 is from term ${writtenIn}` : '$9 is from term 1');
+      expect(run.text).toContain(`t${writtenIn} beats t1`);
+      expect(run.drawn().filter((text) => text === `t${writtenIn}`)).toHaveLength(3);
     },
   },
   safety: {
@@ -212,6 +237,17 @@ testTour<ReplicatedQueue>(tour, {
     },
     outcome: (run) => (getFate(run, 2).isOk ? 'Both' : 'Client 2'),
   },
+  'stale-read': {
+    result(run) {
+      const stale = ['server-1', 'server-5'];
+      expect(run.screen.tags.map(({ address }) => address)).toEqual(stale);
+      for (const address of stale) {
+        const { commitIndex } = getProcess(run.view, 'server', address)!.data!;
+        expect(getLogs(run).get(address)![commitIndex - 1]).toBe(6);
+      }
+      expect(getFate(run, 4)).toEqual(COMMITTED);
+    },
+  },
   heal: {
     result(run) {
       const terms = getLeaders(run).map((leader) => getTerm(run, leader));
@@ -234,5 +270,24 @@ testTour<ReplicatedQueue>(tour, {
       expectOneLog(run, 4);
     },
   },
-  summary: { result: (run) => expectOneLog(run, 4) },
+});
+
+test('a link to any beat of 1.11.0 still opens a beat', () => {
+  // biome-ignore format: a list
+  const released = [
+    'one-server', 'crash', 'order', 'leader', 'two-down', 'majority', 'limit',
+    'catch-up', 'heartbeats', 'candidate', 'election', 'terms', 'tie', 'random',
+    'three-copies', 'stale-candidate', 'overlap', 'voting-rule', 'safety', 'partition', 'two-leaders',
+    'heal', 'overwrite', 'summary', 'at-work', 'checks', 'end',
+  ];
+  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
+});
+
+test.each([
+  ['one-server', 'client-1', 'the client'],
+  ['crash', 'server-1', 'the server'],
+  ['order', 'client-1', 'client 1'],
+  ['candidate', 'server-1', 'S1'],
+])('at %s, a hint calls %s what the picture does: %s', (beat, address, name) => {
+  expect(getTargetName(tour, openBeat(tour, beat).at(-1)!, address)).toBe(name);
 });

@@ -1,4 +1,6 @@
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
+import { openBeat } from '../../../../src/tours/path.ts';
+import { getTargetName } from '../../../../src/tours/picture.ts';
 import { getGroup, getLag, getTopics } from '../../../../src/worlds/streams/model/queries.ts';
 import type { Streams } from '../../../../src/worlds/streams/model/types.ts';
 import { tour } from '../../../../src/worlds/streams/teaching/tour/tour.ts';
@@ -31,8 +33,8 @@ testTour<Streams>(tour, {
       expect(run.drawn().join()).not.toMatch(/commit|lag|partition|key|consumer|group|Ada/);
     },
   },
-  consumer: { result: (run) => expect(getStarted(run)).toEqual([]) },
   read: {
+    ask: (run) => expect(getStarted(run)).toEqual([]),
     result(run) {
       expect(run.all('batchFetched')).toHaveLength(1);
       expect([getSaved(run), getCommits(run)]).toEqual([[1, 2, 3], []]);
@@ -51,6 +53,17 @@ testTour<Streams>(tour, {
     },
     outcome: (run) => ['None', 'One', 'Two'][getSaved(run).length - new Set(getSaved(run)).size]!,
   },
+  'choose-batch': {
+    trial(run, size) {
+      const saved = new Set(getSaved(run)).size;
+      const duplicates = getSaved(run).length - saved;
+      expect(run.view.parameters.maxPollRecords).toBe(size);
+      expect([run.all('crashed').length, duplicates]).toEqual([1, size - 1]);
+      expect(run.view.nowMicros).toBeLessThanOrEqual(11_000_000);
+      expect(run.text).toContain(saved < 20 ? `${saved} of 20` : `${duplicates} duplicate`);
+      return saved === 20 && duplicates <= 3;
+    },
+  },
   'commit-first': {
     ask(run) {
       expectOnThirdPhoto(run);
@@ -60,6 +73,17 @@ testTour<Streams>(tour, {
       expect(getResumed(run)).toMatchObject([{ offset: 3 }]);
       expect([getSaved(run), getLogs(run)]).toEqual([[1, 2], [[1, 2, 3]]]);
       expect(run.drawn().join()).toContain('lost');
+    },
+  },
+  rewind: {
+    ask(run) {
+      expect([getAssignment(run), getLogs(run)]).toEqual([{}, [[1, 2, 3]]]);
+      expect(run.drawn().join()).toContain('lost');
+    },
+    result(run) {
+      expect(getResumed(run)).toMatchObject([{ offset: 2 }]);
+      expect(getSaved(run)).toEqual([1, 2, 3]);
+      expect(run.drawn().join()).not.toContain('lost');
     },
   },
   idempotent: {
@@ -90,8 +114,8 @@ testTour<Streams>(tour, {
     outcome: (run) =>
       run.all('workStarted').some(({ address }) => address === 'consumer-2') ? 'Twice as fast' : 'No faster',
   },
-  partitions: { result: (run) => expect(getAssignment(run)).toEqual({ 'consumer-1': [0], 'consumer-2': [1] }) },
   keys: {
+    ask: (run) => expect(getAssignment(run)).toEqual({ 'consumer-1': [0], 'consumer-2': [1] }),
     result(run) {
       const appended = run.all('recordAppended').map(({ data }) => data);
       expect(new Set(appended.map(({ recordKey }) => recordKey)).size).toBe(6);
@@ -143,4 +167,21 @@ testTour<Streams>(tour, {
       expect(run.drawn()).toContain('gone');
     },
   },
+});
+
+test('a link to any beat of 1.11.0 still opens a beat', () => {
+  // biome-ignore format: a list
+  const released = [
+    'append', 'consumer', 'read', 'commit', 'batch', 'crash', 'at-least-once',
+    'commit-first', 'idempotent', 'lag', 'group', 'partitions', 'keys', 'order',
+    'session-timeout', 'rebalance', 'other-groups', 'retention', 'at-work', 'checks', 'end',
+  ];
+  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
+});
+
+test.each([
+  ['crash', 'the consumer'],
+  ['session-timeout', 'consumer 1'],
+])('at %s, a hint names what the picture shows: %s', (beat, name) => {
+  expect(getTargetName(tour, openBeat(tour, beat).at(-1)!, 'consumer-1')).toBe(name);
 });

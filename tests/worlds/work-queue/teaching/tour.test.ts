@@ -1,4 +1,4 @@
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
 import { BROKER, RESULT_STORE } from '../../../../src/worlds/shared/model/addresses.ts';
 import type { WorkQueue } from '../../../../src/worlds/work-queue/model/types.ts';
@@ -81,10 +81,21 @@ testTour<WorkQueue>(tour, {
     },
     outcome: (run) => (run.inBeat('visibilityExpired').length === 1 ? 'Later' : 'Immediately'),
   },
-  rescued: { result: (run) => expect(getSaved(run)).toEqual([1, 2]) },
   freeze: { ask: expectNamedHolder(1) },
   twice: { result: (run) => expect(getHolders(run, 1)).toHaveLength(2), outcome: countRuns },
   'at-least-once': { result: (run) => expect(getSaved(run)).toEqual([1, 1]) },
+  'choose-timeout': {
+    trial(run, timeoutMs) {
+      const done = new Set(getSaved(run));
+      const duplicates = getSaved(run).length - done.size;
+      expect(run.view.parameters.visibilityTimeoutMs).toBe(timeoutMs);
+      expect(run.all('crashed')).toHaveLength(1);
+      expect(run.view.nowMicros).toBeLessThanOrEqual(9_000_000);
+      expect(Number(/(\d+) duplicate/.exec(run.text)?.[1] ?? 0)).toBe(duplicates);
+      if (run.text.startsWith('Too long')) expect([done.has(1), getStates(run)]).toEqual([false, ['inFlight']]);
+      return done.size === 6 && duplicates === 0;
+    },
+  },
   'check-ids': {
     ask(run) {
       expectNamedHolder(1)(run);
@@ -107,19 +118,35 @@ testTour<WorkQueue>(tour, {
     },
   },
   recovery: {
-    result: (run) => expect([run.all('workFinished')[0]!.data.attempt, getSaved(run)]).toEqual([3, [1]]),
+    result: (run) =>
+      expect(run.all('workFinished').map(({ data }) => data)).toMatchObject([
+        { itemId: 2, attempt: 1 },
+        { itemId: 1, attempt: 3 },
+      ]),
+    outcome: (run) => `Job ${run.all('effectApplied')[0]!.data.itemId}`,
   },
   poison: {
-    ask: (run) => expect(toIds(run.all('workFailed'))).toEqual([1, 1, 2]),
+    ask: (run) => expect(toIds(run.all('workFailed'))).toEqual([1, 1, 3]),
     result: (run) => expect(run.view.parameters).toMatchObject({ maxAttempts: 0, maxReceiveCount: 0, retentionMs: 0 }),
     outcome: (run) => (getStates(run).length === 1 ? 'Keep retrying' : 'Give up'),
   },
   'dead-letter': {
-    ask: (run) => expect(toIds(run.all('workFailed'))).toEqual([1, 1, 2, 2, 2, 2]),
+    ask: (run) => expect(toIds(run.all('workFailed'))).toEqual([1, 1, 3, 3, 3, 3]),
     result(run) {
-      expect(run.all('letterArrived')).toMatchObject([{ data: { itemId: 2, receives: 5 } }]);
+      expect(run.all('letterArrived')).toMatchObject([{ data: { itemId: 3, receives: 5 } }]);
       expect(getStates(run)).toEqual([]);
     },
   },
-  redrive: { result: (run) => expect([toIds(run.all('letterRedriven')), getSaved(run)]).toEqual([[2], [1, 2]]) },
+  redrive: { result: (run) => expect([toIds(run.all('letterRedriven')), getSaved(run)]).toEqual([[3], [1, 2, 3]]) },
+});
+
+test('a link to any beat of 1.11.0 still opens a beat', () => {
+  // biome-ignore format: a list
+  const released = [
+    'job', 'spike', 'workers', 'crash', 'hidden', 'ack', 'crash-again',
+    'timeout', 'rescued', 'freeze', 'twice', 'at-least-once', 'check-ids', 'idempotent',
+    'outage', 'recovery', 'broken-job', 'poison', 'dead-letter', 'redrive', 'summary',
+    'at-work', 'checks', 'end',
+  ];
+  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
 });

@@ -15,8 +15,8 @@ export type Server = {
   readonly role: 'leader' | 'candidate' | 'follower' | 'copy' | 'down';
   readonly term: number;
   readonly log: Prices;
-  /** The term in which its last entry was written. */
-  readonly lastLogTerm?: number | undefined;
+  /** The term in which each entry was written. */
+  readonly terms: readonly number[];
   /** How many of its entries are committed, as far as it knows. */
   readonly commitCount: number;
   /** That of its last committed entry. */
@@ -62,7 +62,15 @@ export const getServer = ({ servers }: Cluster, address: Address): Server =>
 
 function readCopy({ address, status, data, disk }: ServerProcess): Server {
   const log = (data ?? disk ?? []) as unknown as Prices;
-  return { address, role: status === 'up' ? 'copy' : 'down', term: 0, log, commitCount: log.length, price: log.at(-1) };
+  return {
+    address,
+    role: status === 'up' ? 'copy' : 'down',
+    term: 0,
+    log,
+    terms: [],
+    commitCount: log.length,
+    price: log.at(-1),
+  };
 }
 
 function readServer(process: ServerProcess, all: readonly ServerProcess[]): Server {
@@ -83,7 +91,7 @@ function readServer(process: ServerProcess, all: readonly ServerProcess[]): Serv
     role: status === 'up' ? runningRole : 'down',
     term: currentTerm,
     log: prices,
-    lastLogTerm: entries.at(-1)?.term,
+    terms: entries.map(({ term }) => term),
     commitCount,
     price: prices[commitCount - 1],
     copies: leadership && 1 + followerCopies,

@@ -22,7 +22,7 @@ import { DROPPED_PRICE, type Parts } from './parts.ts';
 import { type ClientProps, client, type EntryProps, type ServerProps, server, split } from './shapes.ts';
 
 /** A phone has no room for more entries below each server. */
-const MAX_SHOWN_ENTRIES = 3;
+const getMaxShownEntries = (parts: Parts): number => (parts.has('terms') ? 2 : 3);
 
 export const MAJORITY = 3;
 
@@ -30,6 +30,13 @@ export const MAJORITY = 3;
 export function getName(address: Address): string {
   if (address === SPLIT) return 'the split';
   return parseAddress(address).kind === 'server' ? getShortName(address) : address.replace('-', ' ');
+}
+
+/** The only server and the only client have no number. */
+export function getShownName(address: Address, { servers, clients }: Cluster): string {
+  const { kind } = parseAddress(address);
+  const isOnly = (kind === 'server' && servers.length === 1) || (kind === 'client' && clients.length === 1);
+  return isOnly ? `the ${kind}` : getName(address);
 }
 
 export const drawCluster = (parts: Parts): SceneDescription => ({
@@ -112,7 +119,8 @@ function getServerProps(address: Address, cluster: Cluster, parts: Parts): Serve
     note: isCounting ? `counts ${copies} of ${count}` : undefined,
     entries: getEntries(own, cluster, parts),
     logName: count === 1 && log.length > 0 ? 'disk' : '',
-    hasEarlierEntries: getLongestLength(cluster) > MAX_SHOWN_ENTRIES,
+    hasEarlierEntries: getLongestLength(cluster) > getMaxShownEntries(parts),
+    hasTerms: parts.has('terms'),
   };
 }
 
@@ -126,29 +134,42 @@ function getCaption({ role, term }: Server, serverCount: number, parts: Parts): 
 
 const getLongestLength = ({ servers }: Cluster): number => Math.max(...servers.map(({ log }) => log.length));
 
-function getEntries({ address, log, commitCount }: Server, cluster: Cluster, parts: Parts): ServerProps['entries'] {
+function getEntries(
+  { address, log, terms, commitCount }: Server,
+  cluster: Cluster,
+  parts: Parts,
+): ServerProps['entries'] {
   const longest = getLongestLength(cluster);
-  const first = Math.max(0, longest - MAX_SHOWN_ENTRIES);
+  const first = Math.max(0, longest - getMaxShownEntries(parts));
   const entries = Array.from({ length: longest - first }, (_, i): EntryProps | undefined => {
     const price = log[first + i];
     const look = first + i < commitCount ? 'committed' : 'uncommitted';
     if (price === undefined) return undefined;
-    return { price, look: parts.has('commits') ? look : 'plain', isSubject: parts.has(`$${price}`) };
+    return {
+      price,
+      term: terms[first + i],
+      look: parts.has('commits') ? look : 'plain',
+      isSubject: parts.has(`$${price}`),
+    };
   });
   const hasDropped = parts.has('dropped write') && MINORITY.includes(address) && !log.includes(DROPPED_PRICE);
-  return hasDropped ? entries.toSpliced(-1, 0, { price: DROPPED_PRICE, look: 'dropped', isSubject: true }) : entries;
+  return hasDropped ? entries.with(0, { price: DROPPED_PRICE, look: 'dropped', isSubject: true }) : entries;
 }
 
 function describeNode(address: Address, cluster: Cluster, parts: Parts): NodeDescription {
   if (parseAddress(address).kind === 'client') {
     const { request } = getClientProps(address, cluster, parts);
     const status = request && { waiting: 'waits for an OK', ok: 'has its OK', unknown: 'got no OK' }[request.status];
-    return { name: capitalize(getName(address)), state: status ?? 'idle', holds: request ? `$${request.price}` : '' };
+    return {
+      name: capitalize(getShownName(address, cluster)),
+      state: status ?? 'idle',
+      holds: request ? `$${request.price}` : '',
+    };
   }
   const own = getServer(cluster, address);
   const { words } = getCaption(own, cluster.servers.length, parts);
   return {
-    name: getName(address),
+    name: capitalize(getShownName(address, cluster)),
     state:
       own.role === 'down' ? '' : [words, own.price && `price $${own.price}`].filter(Boolean).join(', ') || 'running',
     role: own.role,

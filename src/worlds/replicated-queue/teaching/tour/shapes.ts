@@ -1,5 +1,6 @@
 import { getSoftColour, getStrokeColour, type Painter } from '../../../../scene/painter.ts';
 import { type Box, centredBox, distance, getCentre, lerp, type Point } from '../../../../scene/parts/box.ts';
+import { getTermHue } from '../../../../scene/parts/hue.ts';
 import type { Style, Tone } from '../../../../scene/scene.ts';
 import type { Shape } from '../../../../scene/sceneDescription.ts';
 import { drawChevron } from '../../../../scene/shapes/chevron.ts';
@@ -12,14 +13,17 @@ import { getPriceHue } from './parts.ts';
 /** An entry is `plain` until the tour has explained commits. From then on, it's solid if committed, and otherwise dashed. */
 export type EntryProps = {
   readonly price: number;
+  readonly term?: number | undefined;
   readonly look: 'plain' | 'committed' | 'uncommitted' | 'dropped';
   /** It's the beat's subject, so it has its colour. */
   readonly isSubject: boolean;
 };
 
 const ENTRY = { width: 27, height: 20, pitch: 29, px: 13.5 } as const;
-/** Three dots before the first entry. */
-const ELLIPSIS_PLACES = [-0.6, -0.72, -0.84];
+/** The room for an entry's term, to the right of its price. */
+const TERM_WIDTH = 23;
+/** How far each of three dots lies before the first entry. */
+const ELLIPSIS_OFFSETS = [17.5, 21, 24.5];
 const LABEL_PX = 13;
 
 function drawEntry({ price, look, isSubject }: EntryProps, centre: Point, scale: number, painter: Painter): void {
@@ -40,6 +44,13 @@ function drawEntry({ price, look, isSubject }: EntryProps, centre: Point, scale:
   if (look === 'dropped') strikeOut(box, scale, painter);
 }
 
+/** A tab on an entry, in the colour that the captions give its term. */
+function drawTerm(term: number, centre: Point, scale: number, painter: Painter): void {
+  const hue = getTermHue(term);
+  painter.box(centredBox(centre, TERM_WIDTH * scale, ENTRY.height * scale), { fill: getSoftColour(hue) }, 3);
+  painter.text(centre, `t${term}`, { px: LABEL_PX * scale, anchor: 'middle', isStrong: true, hue });
+}
+
 function strikeOut({ x, y, width, height }: Box, scale: number, painter: Painter): void {
   const style = { stroke: 'var(--state-failed)', strokeWidth: round1(2.2 * scale), strokeLinecap: 'round' };
   painter.path(`M${round1(x)} ${round1(y + height)}L${round1(x + width)} ${round1(y)}`, style);
@@ -55,6 +66,7 @@ export type ServerProps = {
   /** The same places of the log for all servers. A place is undefined if this log ends before it. */
   readonly entries: readonly (EntryProps | undefined)[];
   readonly hasEarlierEntries: boolean;
+  readonly hasTerms: boolean;
   readonly logName: string;
 };
 
@@ -63,7 +75,7 @@ export const server: Shape<ServerProps> = {
   sizes: [],
   isRound: true,
   hasBorderGauge: true,
-  draw({ name, price, caption, note, entries, hasEarlierEntries, logName, ...props }, placement, painter) {
+  draw({ name, price, caption, note, entries, hasEarlierEntries, hasTerms, logName, ...props }, placement, painter) {
     const { body } = placement;
     const scale = getScale(placement);
     const { x, y } = getCentre(body);
@@ -80,18 +92,21 @@ export const server: Shape<ServerProps> = {
     painter.text(nameAt, name, { ...label, anchor: isNameRight ? 'start' : 'end' });
     painter.text({ x, y: body.y - 14 * scale }, caption.words, { ...label, hue: caption.hue, tone: caption.tone });
     if (note !== undefined) painter.text({ x, y: body.y - 30 * scale }, note, label);
-    const getPlace = (index: number): Point => ({
-      x: x + (index - (entries.length - 1) / 2) * ENTRY.pitch * scale,
+    const termWidth = hasTerms ? TERM_WIDTH : 0;
+    const getPlace = (index: number, shift = 0): Point => ({
+      x: x + ((index - (entries.length - 1) / 2) * (ENTRY.pitch + termWidth) - termWidth / 2 + shift) * scale,
       y: body.y + body.height + 18 * scale,
     });
     painter.text(getPlace(-0.6), logName, { px: label.px, anchor: 'end', tone: 'soft' });
     if (hasEarlierEntries)
-      for (const index of ELLIPSIS_PLACES) painter.circle(getPlace(index), scale, { fill: 'var(--text-muted)' });
+      for (const offset of ELLIPSIS_OFFSETS) painter.circle(getPlace(0, -offset), scale, { fill: 'var(--text-muted)' });
     for (const [i, entry] of entries.entries()) {
       const at = getPlace(i);
-      const emptyBox = centredBox(at, ENTRY.width * scale, ENTRY.height * scale);
+      const emptyBox = centredBox(getPlace(i, termWidth / 2), (ENTRY.width + termWidth) * scale, ENTRY.height * scale);
       if (entry === undefined) painter.box(emptyBox, { fill: 'none', stroke: 'var(--line)', strokeWidth: 1 }, 3);
       else drawEntry(entry, at, scale, painter);
+      if (hasTerms && entry?.term !== undefined)
+        drawTerm(entry.term, getPlace(i, (ENTRY.width + TERM_WIDTH) / 2), scale, painter);
     }
   },
 };

@@ -1,17 +1,21 @@
+import { formatMs } from '../../../../format/duration.ts';
 import { getStrokeColour } from '../../../../scene/painter.ts';
 import { microsToMs } from '../../../../simulation/kernel/time.ts';
 import type { Address, Command, ParamOverrides } from '../../../../simulation/kernel/types.ts';
-import { setAll, startFrom } from '../../../../tours/start.ts';
+import { at, setAll, startFrom } from '../../../../tours/start.ts';
 import type { Beat, Ink, Start, Tag, Tap, Tour } from '../../../../tours/tour.ts';
 import { formatList } from '../../../../utils/text.ts';
+import { getLeaderlessMs } from '../../../shared/picture/outcome.ts';
+import { type ReplicatedQueueTotals, replicatedQueueTotals } from '../../model/metrics/totals.ts';
 import type { ReplicatedQueue } from '../../model/types.ts';
+import { downtime } from '../../picture/setups/outcomes.ts';
 import { catalogue } from '../../play.ts';
 import { type Cluster, getServer, readCluster, type Server } from './cluster.ts';
 import { withoutRaft } from './copies.ts';
 import { MINORITY, SPLIT } from './floorPlan.ts';
 import { bringsHigherTerm } from './messages.ts';
 import { DROPPED_PRICE, getPriceHue, type Part } from './parts.ts';
-import { drawCluster, getName, MAJORITY } from './picture.ts';
+import { drawCluster, getName, getShownName, MAJORITY } from './picture.ts';
 import {
   agree,
   countAppends,
@@ -83,11 +87,10 @@ const killLeader: Tap<Cluster> = {
   commands: (leader) => [crash(leader)],
 };
 
-const killFollowerAndWrite = (price: number): Tap<Cluster> => ({
-  verb: 'kill',
-  targets: listFollowers,
-  commands: (follower, now) => [crash(follower), write(price, 'client-1', getLeader(now))],
-});
+const crashAndWrite = (follower: Address, price: number, now: Cluster): Command[] => [
+  crash(follower),
+  write(price, 'client-1', getLeader(now)),
+];
 
 const problem: readonly RaftBeat[] = [
   {
@@ -162,10 +165,10 @@ const replication: readonly RaftBeat[] = [
     id: 'limit',
     show: ['count', '$9'],
     ask: 'Now kill a third follower, and client 1 will try {price:$9}.',
-    tap: killFollowerAndWrite(9),
+    tap: { verb: 'kill', targets: listFollowers, commands: (follower, now) => crashAndWrite(follower, 9, now) },
     watch: 'The leader waits for a third copy.',
     until: (now) => hasEnded(now, 9),
-    speed: 0.022,
+    speed: 0.028,
   },
   {
     id: 'catch-up',
@@ -178,7 +181,7 @@ const replication: readonly RaftBeat[] = [
     },
     watch: 'The leader keeps offering {dashed:$9}.',
     until: agree,
-    speed: 0.022,
+    speed: 0.028,
     result: (_, { before }) =>
       `S1 is still the leader, so ${name(withRole(before, 'down')[0]!)}’s third copy commits {solid:$9} after all. Getting no OK doesn’t mean that a write has failed.`,
     highlight: () => ['client-1'],
@@ -188,25 +191,79 @@ const replication: readonly RaftBeat[] = [
 /** With this head start, a candidate has its votes before the next timer runs out. */
 const CLEAR_LEAD_MS = 35;
 
-/** A few rounds of them in a healthy cluster. It stops while the last round is on its way. */
-const HEARTBEATS = {
-  show: ['named heartbeats', 'timers'],
-  until: (now, { before }) => now.view.nowMicros > before.view.nowMicros + 110_000 && countAppends(now) === 4,
-  lingerMs: 8,
-  speed: 0.025,
-} satisfies Partial<RaftBeat>;
-
 const toTimerTag = ({ view }: Cluster, { address, timeoutMicros }: Server): Tag => ({
   address,
   words: `${Math.round(microsToMs(timeoutMicros! - view.nowMicros))} ms left`,
   tone: 'suspect',
 });
 
+const TURN = { opensAtMs: 200, crashAtMs: 330, lastsMs: 700, maxDowntimeMs: 250 } as const;
+
+const chooseTimeout: RaftBeat = {
+  id: 'choose-timeout',
+  show: ['heartbeats', 'timers', 'candidates’ timers', 'votes'],
+  ask: `S1 will crash. Choose the timers’ length, the **election timeout**, so that the cluster lacks a leader for less than ${formatMs(TURN.maxDowntimeMs)}.`,
+  lingerMs: TURN.lastsMs,
+  speed: 0.1,
+  turn: {
+    label: 'Election timeout',
+    values: [10, 15, 20, 50, 100, 150, 300, 600, 1_000],
+    format: (ms) => `${ms}–${formatMs(2 * ms)}`,
+    initial: 600,
+    good: 100,
+    start: (ms) =>
+      startFrom<ReplicatedQueue>(catalogue, 'sandbox-raft', {
+        seed: 21,
+        parameters: { ...QUIET, clients: 1 },
+        opensAtMs: TURN.opensAtMs,
+        script: [
+          { atMs: 20, do: 'elect', target: FIRST_LEADER },
+          ...at<ReplicatedQueue>(60, [write(9, 'client-1')]),
+          ...at<ReplicatedQueue>(
+            TURN.opensAtMs - 10,
+            setAll<ReplicatedQueue>({ electionTimeoutMinMs: ms, electionTimeoutMaxMs: 2 * ms }),
+          ),
+          { atMs: TURN.crashAtMs, do: 'crash', target: FIRST_LEADER },
+        ],
+      }),
+    figure: {
+      ...downtime,
+      read(instant) {
+        const { leaderless } = instant.fold<ReplicatedQueueTotals>(replicatedQueueTotals.id).stats.elections;
+        return getLeaderlessMs(leaderless, instant.view.nowMicros, TURN.opensAtMs);
+      },
+    },
+    judge(now, { amount }) {
+      const goal = `${formatMs(amount)} without a leader, and the goal is under ${formatMs(TURN.maxDowntimeMs)}`;
+      const elections = Math.max(...now.servers.map(({ term }) => term)) - 1;
+      if (amount < TURN.maxDowntimeMs)
+        return {
+          isMet: true,
+          text: `${name(getLeader(now))} took over after ${formatMs(amount)}. The timers are long enough for heartbeats and votes to arrive, but short enough to notice a crash.`,
+          highlight: [getLeader(now).address],
+        };
+      if (elections > 1)
+        return {
+          isMet: false,
+          text: `Too short: ${goal}. Timers ran out before messages arrived, which cost ${elections} terms. Try longer ones.`,
+        };
+      return {
+        isMet: false,
+        text: `Too long: ${goal}. The followers kept waiting for a dead leader, so try shorter timers.`,
+      };
+    },
+  },
+};
+
 const elections: readonly RaftBeat[] = [
   {
     id: 'heartbeats',
     prepare: [{ commands: restartAll, until: isCalm }],
-    ...HEARTBEATS,
+    show: ['named heartbeats', 'timers'],
+    // It stops while the last of a few rounds is on its way.
+    until: (now, { before }) => now.view.nowMicros > before.view.nowMicros + 110_000 && countAppends(now) === 4,
+    lingerMs: 8,
+    speed: 0.03,
     result:
       'With all five running again, the leader keeps saying that it’s alive. Each of these **heartbeats** restarts a follower’s {suspect:timer}, the ring around it.',
   },
@@ -219,7 +276,7 @@ const elections: readonly RaftBeat[] = [
     watch: 'The heartbeats have stopped.',
     until: (now) => withRole(now, 'candidate').length > 0,
     lingerMs: 9,
-    speed: 0.05,
+    speed: 0.065,
     result: (now) =>
       `${name(withRole(now, 'candidate')[0]!)}’s timer ran out first, so it became a **candidate**. It votes for itself, and asks the others for their votes.`,
     highlight: (now) => toAddresses(withRole(now, 'candidate')),
@@ -238,7 +295,7 @@ const elections: readonly RaftBeat[] = [
     id: 'terms',
     reveal: ['terms'],
     result: (now) =>
-      `Each election starts a new **term**, in which every server has a fresh vote. S1 led term 1, and ${name(getLeader(now))} leads term ${getLeader(now).term}.`,
+      `Each election starts a new **term**, with fresh votes. ${name(getLeader(now))} leads term ${getLeader(now).term}. Every write keeps its term, so those from S1’s time are marked t1.`,
   },
   {
     id: 'tie',
@@ -254,19 +311,15 @@ const elections: readonly RaftBeat[] = [
     tap: { ...killLeader, commands: (leader) => [crash(leader), ...setRandomTimers(true)] },
     watch: 'The timers run down together.',
     until: (now) => getRunning(now).every(({ votes }) => votes?.refused.length === 3),
-    speed: 0.05,
-    tags: (now) =>
-      withRole(now, 'candidate').map(({ address }) => ({ address, words: 'voted for itself', tone: 'suspect' })),
-    result: (now) =>
-      `All four timed out together and voted for themselves, so nobody leads term ${getRunning(now)[0]!.term}. With equal timers, that could repeat forever.`,
+    speed: 0.065,
   },
   {
     id: 'random',
     show: ['timers', 'candidates’ timers', 'votes'],
-    ask: 'That’s why Raft gives each timer a **random** length, as it does again now. Tap the server that you think will be the next leader.',
+    ask: 'All four voted for themselves, so nobody won. That’s why Raft’s timers have **random** lengths, as they do again now. Tap the one that will win.',
     bet: { options: (now) => toAddresses(getRunning(now)), outcome: (now) => getLeader(now).address },
     until: agree,
-    speed: 0.05,
+    speed: 0.065,
     tags: (now) => (now.leaders.length > 0 ? [] : getRunning(now).map((server) => toTimerTag(now, server))),
     result(now, { before }) {
       const leader = getLeader(now);
@@ -294,20 +347,18 @@ const toVoteTag = (now: Cluster, address: Address): Tag =>
 
 const safety: readonly RaftBeat[] = [
   {
-    id: 'three-copies',
-    prepare: [{ until: isCalm }],
-    show: ['count', '$6'],
-    ask: 'Now try to make Raft lose a write. Kill a follower, so that only three servers get the next price, {price:$6}.',
-    tap: killFollowerAndWrite(6),
-    watch: 'Client 1 now writes to the new leader.',
-    until: (now) => findStatus(now, 6) === 'ok' && isCalm(now),
-    speed: 0.022,
-  },
-  {
     id: 'stale-candidate',
+    formerIds: ['three-copies'],
+    prepare: [
+      { until: isCalm },
+      {
+        commands: (now) => crashAndWrite(listFollowers(now)[0]!, 6, now),
+        until: (now) => findStatus(now, 6) === 'ok' && isCalm(now),
+      },
+    ],
     show: ['$6'],
     ask: (now) =>
-      `{solid:$6} is committed, but ${formatList(getLacking(now, 6).map(name))} missed it. Could one of them take over and erase {solid:$6}? Kill the leader to find out.`,
+      `Now try to lose a write. ${formatList(getLacking(now, 6).map(name))} are down, so they’ve missed {solid:$6}, from term ${getLeader(now).term}. Could one of them take over and erase it? Kill the leader.`,
     tap: killLeader,
   },
   {
@@ -353,21 +404,16 @@ const safety: readonly RaftBeat[] = [
   {
     id: 'voting-rule',
     show: ['$6'],
-    tags: (now) =>
-      getRunning(now).map(({ address, log, lastLogTerm }) => ({
-        address,
-        words: `$${log.at(-1)} is from term ${lastLogTerm}`,
-        tone: log.includes(6) ? 'working' : 'failed',
-      })),
-    result:
-      'So a server never votes for a log that’s behind its own. It compares the last writes: the later term wins, and within one term, the longer log.',
+    result: (now) =>
+      `A server never votes for a log that’s behind its own. It compares the last writes’ terms: t${getHolders(now, 6)[0]!.terms.at(-1)} beats t${getCandidate(now).terms.at(-1)}. If they’re equal, the longer log wins.`,
+    highlight: (now) => [getCandidate(now).address],
   },
   {
     id: 'safety',
     show: ['timers', 'candidates’ timers', 'votes', '$6'],
     watch: 'There’s still no leader, so the timers keep running.',
     until: isCalm,
-    speed: 0.055,
+    speed: 0.09,
     result(now, { before }) {
       const elections = getLeader(now).term - getCandidate(before).term;
       const delay = elections > 1 ? `, ${elections} terms later` : '';
@@ -395,14 +441,14 @@ const partition: readonly RaftBeat[] = [
       },
     ],
     show: ['split', 'heartbeats', 'timers', 'votes'],
-    ask: 'We’ve staged one last test, with all five running and S1 as the leader. What if the network splits? Tap the scissors to cut it.',
+    ask: 'For one last test, we’ve made S1 the leader of all five again. Tap the scissors to split the network.',
     tap: { verb: 'split', targets: () => [SPLIT], commands: () => [{ do: 'partition', sides: [MINORITY, ['rest']] }] },
     watch: 'Three servers can’t hear the leader.',
     until: (now) =>
       now.leaders.length === 2 &&
       getRunning(now).filter(({ term }) => term === getLeader(now).term).length === MAJORITY &&
       withRole(now, 'candidate').length === 0,
-    speed: 0.05,
+    speed: 0.065,
   },
   {
     id: 'two-leaders',
@@ -422,14 +468,21 @@ const partition: readonly RaftBeat[] = [
       hasEnded(now, DROPPED_PRICE) &&
       hasEnded(now, 4) &&
       now.servers.filter(({ price }) => price === 4).length === MAJORITY,
-    speed: 0.02,
+    speed: 0.026,
     result:
       'Only client 2’s side has a majority, so only {solid:$4} is committed. S1 still thinks that it leads, but it can’t commit {dashed:$2}.',
   },
   {
+    id: 'stale-read',
+    show: ['$2', '$4', '$6'],
+    tags: (now) => toAddresses(getLacking(now, 4)).map((address) => ({ address, words: 'old price', tone: 'failed' })),
+    result:
+      'S1 and S5 still say {price:$6}, so a read from just any server can be **stale**. For the current price, a leader must first check with a majority.',
+  },
+  {
     id: 'heal',
     show: ['higher term', '$2', '$4'],
-    ask: 'Now there are two leaders and two different logs. Tap the split to heal the network.',
+    ask: 'Tap the split to heal the network.',
     tap: { verb: 'heal', targets: () => [SPLIT], commands: () => [{ do: 'heal' }] },
     watch: 'Every message carries its sender’s term.',
     until: ({ view }) => view.inFlight().some(({ message, to }) => bringsHigherTerm(message, to, view)),
@@ -450,12 +503,6 @@ const partition: readonly RaftBeat[] = [
 
 const ending: readonly RaftBeat[] = [
   {
-    id: 'summary',
-    ...HEARTBEATS,
-    result:
-      'That’s Raft: a **leader** orders the writes, and a **majority** commits them. A server whose log is behind the majority’s can’t win a new **term**.',
-  },
-  {
     id: 'at-work',
     result:
       'You’ll meet Raft in Consul, and in etcd, the database behind Kubernetes. If etcd loses its majority, your apps may keep running, but you can’t deploy.',
@@ -467,8 +514,9 @@ const ending: readonly RaftBeat[] = [
   },
   {
     id: 'end',
+    formerIds: ['summary'],
     result:
-      'Now break it yourself. The playground’s client writes jobs instead of prices, and a job that gets its OK counts as **confirmed**.',
+      'That’s Raft: a **leader** orders the writes, and a **majority** commits them. Now break it yourself, in a playground that stores jobs instead of prices.',
   },
 ];
 
@@ -481,11 +529,11 @@ function findInk(ink: string, words: string): Ink | undefined {
 }
 
 export const tour: Tour<Cluster, Part> = {
-  speed: 0.015,
+  speed: 0.018,
   closeUpMs: 25,
   read: readCluster,
   draw: drawCluster,
   findInk,
-  getName,
-  beats: [...problem, ...replication, ...elections, ...safety, ...partition, ...ending],
+  getName: (address, _, now) => getShownName(address, now),
+  beats: [...problem, ...replication, ...elections, chooseTimeout, ...safety, ...partition, ...ending],
 };

@@ -2,12 +2,15 @@ import { getElbowRoute, place, placeOne } from '../../../../scene/arranging.ts';
 import { type Box, centredBox, getCentre } from '../../../../scene/parts/box.ts';
 import type { Arrangement, Placement } from '../../../../scene/sceneDescription.ts';
 import { inlineChevron } from '../../../../scene/shapes/chevron.ts';
+import { consumerGroup } from '../../../../scene/shapes/consumerGroup.ts';
 import { getRowBoxes } from '../../../../scene/shapes/topic.ts';
 import type { Address } from '../../../../simulation/kernel/types.ts';
 import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { getAddressesOfKind } from '../../../shared/picture/sceneHelpers.ts';
+import { COORDINATOR } from '../../model/protocol/constants.ts';
 import type { Streams } from '../../model/types.ts';
 import { arrange, LOW_PRODUCER, PRODUCER } from '../../picture/arrangement.ts';
-import type { Context } from '../../picture/consumerProps.ts';
+import { type Context, getGroupProps } from '../../picture/consumerProps.ts';
 import { getShelves } from '../../picture/shelves.ts';
 
 type Layout = Arrangement<Streams>;
@@ -16,6 +19,8 @@ type Layout = Arrangement<Streams>;
 const PHONE_WIDTH = 500;
 /** The room for the producer's name, in layout units. */
 const NAME_WIDTH = 66;
+/** Between the group's frame and its consumers on a phone, in layout units. */
+const FRAME_MARGIN = 4;
 
 const findPlacement = ({ groups }: Layout, wanted: Address): Placement | undefined =>
   groups.flatMap(({ placements }) => placements).find(({ address }) => address === wanted);
@@ -33,7 +38,22 @@ export function arrangeForTour(context: Context, area: Box, unit: number): Layou
 
   const phone = arrangeIn(centredBox(getCentre(area), Math.min(area.width, PHONE_WIDTH * unit), area.height));
   const producer = findPlacement(phone, PRODUCER);
-  return producer && context.view.parameters.partitions === 1 ? withLinkToLog(phone, producer, unit) : phone;
+  const framed = withGroupFrame(phone, context, unit);
+  return producer && context.view.parameters.partitions === 1 ? withLinkToLog(framed, producer, unit) : framed;
+}
+
+/** A phone's playground has no frame around the group, but without one, a beginner can't see what "group" names. */
+function withGroupFrame(layout: Layout, { view }: Context, unit: number): Layout {
+  const heading = findPlacement(layout, COORDINATOR)!;
+  const { x, y, width, height } = heading.box;
+  const { body } = findPlacement(layout, getAddressesOfKind(view, 'consumer').at(-1)!)!;
+  const margin = FRAME_MARGIN * unit;
+  const box = { x: x - margin, y, width: width + 2 * margin, height };
+  const framed = placeOne(consumerGroup, place(COORDINATOR, box, heading.size), (now: Context) => ({
+    ...getGroupProps(now.view),
+    framePx: body.y + body.height + margin - y - height,
+  }));
+  return { ...layout, groups: layout.groups.map((placed) => (placed.placements.includes(heading) ? framed : placed)) };
 }
 
 function withProducerName(layout: Layout, producer: Placement, unit: number): Layout {

@@ -4,6 +4,8 @@ import type { ConsumerGroupProps, ConsumerProps } from '../../../../scene/shapes
 import type { PartitionMark, PartitionRecord } from '../../../../scene/shapes/partition.ts';
 import type { ShelfProps } from '../../../../scene/shapes/shelf.ts';
 import type { TopicProps } from '../../../../scene/shapes/topic.ts';
+import { parseAddress } from '../../../../simulation/kernel/addresses.ts';
+import type { Address } from '../../../../simulation/kernel/types.ts';
 import { hideParts, type PartRule } from '../../../../tours/hideParts.ts';
 import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
 import { COORDINATOR } from '../../model/protocol/constants.ts';
@@ -107,6 +109,19 @@ const RULES: { readonly [P in Part]: PartRule<Streams> } = {
     },
   },
 };
+
+const NAMES: { readonly [address: Address]: string } = {
+  [PRODUCER]: 'the producer',
+  [RESULT_STORE]: 'the album',
+  [COORDINATOR]: 'the consumer group',
+};
+
+/** What the picture with these parts calls a process. */
+export function getName(address: Address, parts: ReadonlySet<Part>): string {
+  if (address === BROKER) return parts.has('partitions') ? 'the broker' : 'the log';
+  if (parseAddress(address).kind !== 'consumer') return NAMES[address]!;
+  return parts.has('group') ? address.replace('-', ' ') : 'the consumer';
+}
 
 export function drawStream(parts: ReadonlySet<Part>): SceneDescription {
   const picture: SceneDescription<Streams> = {

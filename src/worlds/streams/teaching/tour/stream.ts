@@ -30,6 +30,7 @@ export function readStream(instant: Instant) {
     expired: counts.expired,
     /** The photos in the order in which they reached the album. */
     album: getProcess(view, RESULT_STORE)!.data!.latestIds,
+    saved: counts.completions,
     duplicates: counts.duplicates,
     ignored: counts.duplicatesIgnored,
     working: consumers.filter(({ state }) => state === 'working').map(({ address }) => address),

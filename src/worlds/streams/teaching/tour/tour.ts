@@ -1,12 +1,18 @@
+import { formatMs } from '../../../../format/duration.ts';
+import { formatCounted } from '../../../../format/format.ts';
+import { microsToMs } from '../../../../simulation/kernel/time.ts';
 import type { Address, Command, ParamOverrides } from '../../../../simulation/kernel/types.ts';
-import { setAll, startFrom } from '../../../../tours/start.ts';
+import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
+import { continueFrom, openMoment } from '../../../../tours/moment.ts';
+import { at, setAll, startFrom } from '../../../../tours/start.ts';
 import type { Beat, Preparation, Start, Tap, Tour } from '../../../../tours/tour.ts';
+import { getStopwatch } from '../../../../tours/trial.ts';
 import { capitalize } from '../../../../utils/text.ts';
-import { RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
 import type { Streams } from '../../model/types.ts';
 import { PRODUCER } from '../../picture/arrangement.ts';
 import { catalogue } from '../../play.ts';
-import { drawStream, type Part } from './parts.ts';
+import { drawStream, getName, type Part } from './parts.ts';
 import { readStream, type Stream } from './stream.ts';
 
 type StreamBeat = Beat<Stream, Part>;
@@ -22,14 +28,16 @@ const BURST_RATE = 40;
 const BURST_SPEED = 0.2;
 /** Long enough to see that the consumer is down. */
 const DOWN_MS = 1_000;
+const OPENS_AT_MS = 1_000;
 
 /**
  * Records come only when the reader sends them. The preset's picture shows each photo in the album. A static member
  * resumes without waiting for the session timeout, which the story introduces last.
  */
-const start = (parameters: ParamOverrides<Streams>): Start =>
+const start = (parameters: ParamOverrides<Streams>, script: readonly ScenarioEntry<Streams>[] = []): Start =>
   startFrom<Streams>(catalogue, 'commit-after', {
-    opensAtMs: 1_000,
+    opensAtMs: OPENS_AT_MS,
+    script,
     parameters: {
       arrivalRatePerSecond: 0,
       partitions: 1,
@@ -85,28 +93,23 @@ const log: readonly StreamBeat[] = [
     id: 'append',
     start: start({}),
     prepare: [betweenFetches],
-    ask: 'Other services must hear about each photo upload. So your app, the **producer**, sends a **record** to a **broker** like **Kafka**. Tap the producer once to send three.',
+    ask: 'For each photo upload, your app, the **producer**, sends a **record** to a **broker** like **Kafka**. Tap the producer to send three.',
     tap: send(submitUpTo(3)),
     until: ({ appended }) => appended === 3,
     speed: BURST_SPEED,
-    result:
-      'The broker appends each record to a **log**, or **stream**. A record’s position in the log is its **offset**.',
-  },
-  {
-    id: 'consumer',
-    reveal: ['consumer'],
-    result: 'A service that reads the log is a **consumer**. This one will save each photo in an album.',
-    highlight: () => [CONSUMER],
+    result: 'The broker appends each record to a **log**, or **stream**. A record’s position is its **offset**.',
   },
   {
     id: 'read',
-    ask: 'When the consumer has processed all three records, how many will be left in the log?',
+    formerIds: ['consumer'],
+    reveal: ['consumer'],
+    ask: 'A service that reads the log is a **consumer**. When this one has saved all three photos, how many records will be left in the log?',
     bet: { options: ['All three', 'None'], outcome: ({ log }) => (log.kept === 3 ? 'All three' : 'None') },
     watch: 'It reads all three as one batch.',
     until: ({ album }) => album.length === 3,
     speed: 1,
     result:
-      'Reading deletes nothing, so other services can read the same records. The ticks are only for you: the broker doesn’t track what’s done.',
+      'A queue deletes finished jobs, but a stream keeps its records, so other services can read them too. The ticks are only for you: the broker tracks none.',
   },
   {
     id: 'commit',
@@ -119,22 +122,76 @@ const log: readonly StreamBeat[] = [
   },
 ];
 
+const TURN = { records: 20, crashesOn: 12, deadlineMs: 10_000, maxDuplicates: 3 } as const;
+
+/** The consumer crashes on the same record, whenever it gets there. */
+function startBacklog(maxPollRecords: number): Start {
+  const parameters = {
+    maxPollRecords,
+    processingMs: 50,
+    linkMs: 100,
+    itemCount: TURN.records,
+    arrivalRatePerSecond: 100,
+  };
+  const { micros } = continueFrom(openMoment(start(parameters)), {
+    commands: [],
+    until: (instant) => isWorkingAfter(TURN.crashesOn - 1)(readStream(instant)),
+    lingerMs: 20,
+  });
+  return start(parameters, [
+    { atMs: microsToMs(micros), do: 'crash', target: CONSUMER },
+    { atMs: microsToMs(micros) + DOWN_MS, do: 'restart', target: CONSUMER },
+    // The run must have an event at the deadline to stop on.
+    ...at(OPENS_AT_MS + TURN.deadlineMs, set({ arrivalRatePerSecond: 0 })),
+  ]);
+}
+
+const chooseBatch: StreamBeat = {
+  id: 'choose-batch',
+  ask: `The consumer will crash again. Choose a batch size that saves ${TURN.records} photos within ${formatMs(TURN.deadlineMs)}, with at most ${TURN.maxDuplicates} {duplicate:duplicates}.`,
+  until: (now) => now.saved === TURN.records || now.nowMs >= OPENS_AT_MS + TURN.deadlineMs,
+  speed: 1.2,
+  turn: {
+    label: 'Batch size',
+    values: [1, 2, 3, 4, 6, 12],
+    format: (size) => formatCounted(size, 'record'),
+    initial: 12,
+    good: 4,
+    start: startBacklog,
+    figure: getStopwatch(OPENS_AT_MS),
+    judge(now) {
+      const duplicates = `{duplicate:${formatCounted(now.duplicates, 'duplicate')}}`;
+      if (now.duplicates > TURN.maxDuplicates)
+        return {
+          isMet: false,
+          text: `Too big: ${duplicates}, and the goal is at most ${TURN.maxDuplicates}. A crash repeats everything since the last commit, so try a smaller batch.`,
+          highlight: [RESULT_STORE],
+        };
+      if (now.saved < TURN.records)
+        return {
+          isMet: false,
+          text: `Too small: only ${now.saved} of ${TURN.records} are saved after ${formatMs(TURN.deadlineMs)}. The consumer keeps stopping to commit and fetch, so try a bigger batch.`,
+          highlight: [CONSUMER],
+        };
+      return {
+        isMet: true,
+        text: `In time, with only ${duplicates}. Smaller batches repeat less, but they’re slower, and even a single record can repeat.`,
+      };
+    },
+  },
+};
+
 const crashes: readonly StreamBeat[] = [
   {
-    id: 'batch',
-    ask: 'Tap the producer to send three more records.',
-    tap: send(submitUpTo(6)),
-    until: isWorkingAfter(5),
-    lingerMs: 200,
-  },
-  {
     id: 'crash',
-    ask: 'The consumer has saved the two ticked photos, and is working on the third. Tap the consumer to kill it.',
+    formerIds: ['batch'],
+    prepare: [{ commands: () => submitUpTo(6), until: isWorkingAfter(5), lingerMs: 200 }],
+    ask: 'Of three new records, the consumer has saved two. Tap to kill it during the third.',
     tap: { ...killBriefly, commands: (target) => [{ do: 'crash', target }] },
   },
   {
     id: 'at-least-once',
-    ask: 'The consumer will restart and carry on. How many photos will the album get twice?',
+    ask: 'The consumer will restart. How many photos will the album get twice?',
     bet: {
       options: ['None', 'One', 'Two'],
       commands: () => [{ do: 'restart', target: CONSUMER }],
@@ -147,11 +204,12 @@ const crashes: readonly StreamBeat[] = [
       'It resumed at the committed offset, 3, so the album has two {duplicate:duplicates}. That’s **at-least-once delivery**: a crash can repeat records.',
     highlight: () => [RESULT_STORE],
   },
+  chooseBatch,
   {
     id: 'commit-first',
     start: start({ commit: 'before' }),
     prepare: toLastOfBatch,
-    ask: 'Start again, with a consumer that commits before it does the work. Tap to kill it during its third photo.',
+    ask: 'To avoid repeats, this consumer commits before it does the work. Tap to kill it during its third photo.',
     tap: killBriefly,
     watch: 'It restarts by itself.',
     until: ({ polling }) => polling.length === 1,
@@ -160,10 +218,25 @@ const crashes: readonly StreamBeat[] = [
       'It resumed at offset 3, so it skipped the unfinished photo. That’s **at-most-once delivery**: nothing repeats, but work can be {failed:lost}.',
   },
   {
+    id: 'rewind',
+    prepare: [{ commands: () => [{ do: 'stopAll' }], until: ({ log }) => log.owner === undefined }],
+    ask: 'But that record is still in the log. We’ve stopped the consumer, so tap the log to rewind its bookmark.',
+    tap: {
+      verb: 'rewind',
+      targets: () => [BROKER],
+      commands: () => [{ do: 'resetOffsets', offset: 2 }, { do: 'startAll' }],
+    },
+    watch: 'It restarts at offset 2.',
+    until: ({ album }) => album.length === 3,
+    speed: 1.2,
+    result: 'The photo is saved after all. Reading old records again is a **replay**, which a queue can’t do.',
+    highlight: () => [RESULT_STORE],
+  },
+  {
     id: 'idempotent',
     start: start({ idempotent: true }),
     prepare: toLastOfBatch,
-    ask: 'So start again: commit after the work, but let the album ignore photos that it already has. Kill the consumer once more.',
+    ask: 'It’s safer to commit after the work, and let the album ignore photos that it already has. Kill the consumer once more.',
     tap: killBriefly,
     watch: 'It restarts, and repeats the batch.',
     until: ({ log }) => log.committed === 3,
@@ -178,7 +251,7 @@ const scaling: readonly StreamBeat[] = [
   {
     id: 'lag',
     start: start({ maxPollRecords: 1, processingMs: 400 }),
-    ask: 'Start again, on a busy day. Tap the producer to send records faster than the consumer can process them.',
+    ask: 'Now it’s a busy day. Tap the producer to send more than the consumer can handle.',
     tap: send(submitUpTo(0, 2)),
     until: ({ appended, working }) => appended >= 7 && working.length === 1,
     speed: 1,
@@ -203,18 +276,13 @@ const scaling: readonly StreamBeat[] = [
     highlight: () => ['consumer-2'],
   },
   {
-    id: 'partitions',
+    id: 'keys',
+    formerIds: ['partitions'],
     start: start({ partitions: 2, consumers: 2, staticMembers: false }),
     prepare: [betweenFetches],
-    reveal: ['partitions'],
-    result:
-      'So start again with two logs, one for each consumer. They’re called **partitions**, and together they form a **topic**.',
-  },
-  {
-    id: 'keys',
-    reveal: ['numbers'],
+    reveal: ['partitions', 'numbers'],
     showAfterQuestion: ['keys'],
-    ask: 'Six customers upload a photo each. Tap the producer to send their records.',
+    ask: 'So give each consumer its own log. These **partitions** form a **topic**. Tap the producer to send six customers’ photos.',
     tap: send(submitUpTo(6)),
     until: ({ appended }) => appended === 6,
     speed: BURST_SPEED,
@@ -225,7 +293,7 @@ const scaling: readonly StreamBeat[] = [
   {
     id: 'order',
     reveal: ['keys'],
-    ask: `The numbers on the photos show the order of sending. Which will reach the album first, ${record(3)} or ${record(4)}?`,
+    ask: `The photos are numbered in the order of sending. Which will reach the album first, ${record(3)} or ${record(4)}?`,
     bet: {
       options: ['Record 3', 'Record 4'],
       outcome: ({ album }) => `Record ${album.find((id) => id === 3 || id === 4)}`,
@@ -248,7 +316,7 @@ const takeover: readonly StreamBeat[] = [
   {
     id: 'session-timeout',
     prepare: [{ until: ({ polling }) => polling.length === 2 }],
-    ask: 'Both consumers have finished, and six more records are coming. Tap either consumer to kill it for good.',
+    ask: 'Six more records are coming. Tap either consumer to kill it for good.',
     tap: {
       verb: 'kill',
       targets: () => CONSUMERS,
@@ -279,7 +347,7 @@ const ending: readonly StreamBeat[] = [
     until: ({ partitions }) => partitions.every(({ lag }) => lag === 0),
     speed: 1,
     result:
-      'The group catches up. Each group has its own offsets, so another service could read every record too. By default, though, a new group starts at the end.',
+      'The group catches up. Another service’s group would have its own offsets, though by default it starts at the log’s end.',
   },
   {
     id: 'retention',
@@ -295,7 +363,7 @@ const ending: readonly StreamBeat[] = [
   {
     id: 'at-work',
     result:
-      'Besides Kafka, you’ll meet streams in the cloud services Amazon Kinesis and Azure Event Hubs. There, a commit is called a **checkpoint**.',
+      'You’ll also meet streams in Amazon Kinesis and Azure Event Hubs. There, a commit is called a **checkpoint**.',
   },
   {
     id: 'checks',
@@ -314,5 +382,6 @@ export const tour: Tour<Stream, Part> = {
   closeUpMs: 500,
   read: readStream,
   draw: drawStream,
+  getName,
   beats: [...log, ...crashes, ...scaling, ...takeover, ...ending],
 };

@@ -25,6 +25,8 @@ export function readQueue(instant: Instant) {
     /** The workers that are in the middle of a job, even if they're frozen. */
     busy: alive.filter(({ state }) => state === 'working.processing').map(({ address }) => address),
     isAckInFlight,
+    /** The jobs in the order in which they reached the album. */
+    album: album.latestIds,
     done: album.ledger.size,
     duplicates: album.effects - album.ledger.size,
     ignored: album.recognised,

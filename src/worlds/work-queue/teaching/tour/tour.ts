@@ -1,6 +1,11 @@
+import { formatMs } from '../../../../format/duration.ts';
+import { formatCounted } from '../../../../format/format.ts';
+import { microsToMs } from '../../../../simulation/kernel/time.ts';
 import type { Address, Command, ParamOverrides } from '../../../../simulation/kernel/types.ts';
-import { setAll, startFrom } from '../../../../tours/start.ts';
+import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
+import { at, setAll, startFrom } from '../../../../tours/start.ts';
 import type { Beat, Preparation, Start, Tag, Tap, Tour } from '../../../../tours/tour.ts';
+import { getStopwatch } from '../../../../tours/trial.ts';
 import { capitalize } from '../../../../utils/text.ts';
 import { BROKER, DEPENDENCY, RESULT_STORE } from '../../../shared/model/addresses.ts';
 import { DEAD_LETTER_QUEUE } from '../../model/protocol/index.ts';
@@ -15,11 +20,13 @@ const VISIBILITY_TIMEOUT_MS = 4_000;
 /** A frozen worker wakes just after the other one has started on its job. */
 const FREEZE_MS = 4_500;
 const MAX_DELIVERIES = 5;
+const OPENS_AT_MS = 1_000;
 
 /** Jobs come only when the reader sends them. The preset's picture shows each result in the album. */
-const start = (parameters: ParamOverrides<WorkQueue>): Start =>
+const start = (parameters: ParamOverrides<WorkQueue>, script: readonly ScenarioEntry<WorkQueue>[] = []): Start =>
   startFrom<WorkQueue>(catalogue, 'idempotent', {
-    opensAtMs: 1_000,
+    opensAtMs: OPENS_AT_MS,
+    script,
     parameters: {
       arrivalRatePerSecond: 0,
       workers: 2,
@@ -77,20 +84,21 @@ const sharing: readonly QueueBeat[] = [
     result: `A **worker** took ${job(1)}, made the thumbnail and saved it in the album. The producer didn’t have to wait for that.`,
   },
   {
-    id: 'spike',
-    ask: 'Now someone uploads four photos at the same time. Tap the producer to send them.',
-    tap: sendUpTo(5),
-    until: ({ waiting, busy }) => waiting === 3 && busy.length === 1,
-    lingerMs: 200,
-  },
-  {
     id: 'workers',
-    ask: 'The worker does one job at a time, so the other three wait in the queue. To catch up sooner, add a worker.',
+    formerIds: ['spike'],
+    prepare: [
+      {
+        commands: () => submitUpTo(5),
+        until: ({ waiting, busy }) => waiting === 3 && busy.length === 1,
+        lingerMs: 200,
+      },
+    ],
+    ask: 'Four more photos have arrived. The worker does one job at a time, so three wait in the queue. To catch up, add a worker.',
     press: { label: 'Start worker 2', commands: () => set({ workers: 2 }) },
     watch: 'Whoever is free takes the next job.',
     until: ({ done, isIdle }) => done === 5 && isIdle,
-    speed: 1.2,
-    result: 'The two workers shared the jobs, and your app didn’t have to change. But so far, nothing has failed.',
+    speed: 1.6,
+    result: 'The workers shared the jobs, and your app didn’t have to change. But so far, nothing has failed.',
   },
 ];
 
@@ -135,6 +143,7 @@ const crashes: readonly QueueBeat[] = [
   },
   {
     id: 'timeout',
+    formerIds: ['rescued'],
     ask: `The queue still has ${job(2)}. When will the other worker get it?`,
     bet: {
       options: ['Immediately', 'Later', 'Never'],
@@ -143,26 +152,64 @@ const crashes: readonly QueueBeat[] = [
     showAfterQuestion: ['timeout'],
     watch: 'The queue waits for the ack, until its {delayed:ring} runs out.',
     until: ({ busy }) => busy.length > 0,
-    result: `This queue can’t see a crash, so it gives each delivery ${VISIBILITY_TIMEOUT_MS / 1_000} s for its ack. When that {delayed:visibility timeout} ran out, it delivered ${job(2)} again.`,
+    result: `The queue can’t see a crash, so it waits ${VISIBILITY_TIMEOUT_MS / 1_000} s for the ack. After that {delayed:visibility timeout}, it delivered ${job(2)} again, so nothing is lost.`,
     highlight: ({ busy }) => busy,
   },
-  {
-    id: 'rescued',
-    reveal: ['timeout'],
-    until: ({ done, isIdle }) => done === 2 && isIdle,
-    result: 'This time the job reaches the album. So a crash now costs some time, but no work.',
-  },
 ];
+
+const TURN = { jobs: 6, jobMs: 1_000, deadlineMs: 8_000 } as const;
+
+const chooseTimeout: QueueBeat = {
+  id: 'choose-timeout',
+  ask: `Six jobs take ${formatMs(TURN.jobMs)} each, and a worker will crash. Choose a {delayed:timeout} that gets them all done within ${formatMs(TURN.deadlineMs)}, without a {duplicate:duplicate}.`,
+  until: ({ nowMicros, done, isIdle }) =>
+    (done === TURN.jobs && isIdle) || microsToMs(nowMicros) >= OPENS_AT_MS + TURN.deadlineMs,
+  speed: 1.2,
+  turn: {
+    label: 'Visibility timeout',
+    values: [500, 1_000, 2_000, 3_000, 5_000, 10_000, 15_000, 30_000],
+    format: formatMs,
+    initial: 500,
+    good: 3_000,
+    start: (visibilityTimeoutMs) =>
+      start({ visibilityTimeoutMs, workers: 4, processingMs: TURN.jobMs, linkMs: 100, storeLinkMs: 100 }, [
+        ...at(OPENS_AT_MS, set({ itemCount: TURN.jobs, arrivalRatePerSecond: 1 })),
+        { atMs: OPENS_AT_MS + 1_700, do: 'crash', target: 'worker-1' },
+        // The run must have an event at the deadline to stop on.
+        ...at(OPENS_AT_MS + TURN.deadlineMs, set({ arrivalRatePerSecond: 0 })),
+      ]),
+    figure: getStopwatch(OPENS_AT_MS),
+    judge({ done, duplicates }, { value }) {
+      if (duplicates > 0)
+        return {
+          isMet: false,
+          text: `Too short: {duplicate:${formatCounted(duplicates, 'duplicate')}}, and the goal is none. The queue gave up on healthy workers before they could ack. Try a longer timeout.`,
+          highlight: [RESULT_STORE],
+        };
+      if (done < TURN.jobs)
+        return {
+          isMet: false,
+          text: `Too long: the ${formatMs(TURN.deadlineMs)} are up, and ${job(1)} isn’t done. The queue hides it for ${formatMs(value)}, though its worker is dead. Try a shorter timeout.`,
+          highlight: ['job 1'],
+        };
+      return {
+        isMet: true,
+        text: `All six are done, once each. ${formatMs(value)} outlasts a job, but soon frees a dead worker’s job. A longer freeze would still cause a duplicate, though.`,
+      };
+    },
+  },
+};
 
 const UNIQUE_KEY: Tag = { address: RESULT_STORE, words: 'unique job IDs', tone: 'working' };
 
 const duplicates: readonly QueueBeat[] = [
   {
     id: 'freeze',
+    reveal: ['timeout'],
     start: start({}),
     prepare: [workOn(1)],
     ask: ({ busy }) =>
-      `Start again. Workers can also stall, say in a long garbage collection: tap ${name(busy[0]!)} to freeze it until after the {delayed:timeout}.`,
+      `Workers can also stall, say in a long garbage collection. In this new run, tap ${name(busy[0]!)} to freeze it until after the {delayed:timeout}.`,
     tap: freeze,
   },
   {
@@ -170,6 +217,7 @@ const duplicates: readonly QueueBeat[] = [
     ask: `The worker isn’t dead, and will carry on when it wakes. How many times will ${job(1)} run?`,
     bet: { options: ['Once', 'Twice'], outcome: ({ busy }) => (busy.length === 2 ? 'Twice' : 'Once') },
     watch: 'Watch the timeout run down.',
+    speed: 1.2,
     until: ({ busy }) => busy.length === 2,
     lingerMs: 100,
     result: `The queue can’t tell a frozen worker from a dead one, so it delivered ${job(1)} again. Now both workers are in the middle of it.`,
@@ -183,13 +231,14 @@ const duplicates: readonly QueueBeat[] = [
       'The album now has a {duplicate:duplicate}. That’s **at-least-once delivery**: a job isn’t lost, but it’s sometimes repeated, even if it’s a payment.',
     highlight: () => [RESULT_STORE],
   },
+  chooseTimeout,
   {
     id: 'check-ids',
     start: start({ idempotent: true }),
     tags: () => [UNIQUE_KEY],
     prepare: [workOn(1)],
     ask: ({ busy }) =>
-      `So start again, with an album that takes only one result for each job’s ID, like a unique key in a database. Freeze ${name(busy[0]!)} once more.`,
+      `So make repeats harmless. This album takes only one result for each job’s ID, like a unique key in a database. Freeze ${name(busy[0]!)} once more.`,
     tap: freeze,
   },
   {
@@ -199,7 +248,7 @@ const duplicates: readonly QueueBeat[] = [
     bet: { options: ['Once', 'Twice'], outcome: ({ done, ignored }) => (done + ignored === 2 ? 'Twice' : 'Once') },
     watch: 'Keep an eye on the album.',
     until: ({ ignored, isIdle }) => ignored === 1 && isIdle,
-    speed: 1.2,
+    speed: 1.6,
     result:
       'The job still ran twice, but the album ignored the second result. That makes the job **idempotent**. A payment would need such an ID check of its own.',
     highlight: () => [RESULT_STORE],
@@ -222,45 +271,53 @@ const retries: readonly QueueBeat[] = [
     ask: 'Real jobs depend on other services, such as this photo store. Tap the store to take it down, just as a job arrives.',
     tap: { verb: 'break', targets: () => [DEPENDENCY], commands: () => [{ do: 'outage' }, ...submitUpTo(1)] },
     watch: 'The worker tells the queue that the job has failed.',
+    speed: 1.1,
     until: ({ failures, waitingToRetry }) => failures === 2 && waitingToRetry === 1,
     result: `${capitalize(job(1))} has failed twice. Each time, the worker asked for a later **retry**: in 1 s, and now in 2 s. That **backoff** gives the store time to recover.`,
     highlight: () => [BROKER],
   },
   {
     id: 'recovery',
-    ask: 'Tap the photo store to bring it back.',
-    tap: { verb: 'repair', targets: () => [DEPENDENCY], commands: () => [{ do: 'recover' }] },
-    until: ({ done, isIdle }) => done === 1 && isIdle,
-    result: 'The third attempt succeeded. Retries fix the failures that go away by themselves.',
+    ask: `Now the store will recover, and ${job(2)} will arrive. Which job will reach the album first?`,
+    bet: {
+      options: ['Job 1', 'Job 2'],
+      commands: () => [{ do: 'recover' }, ...submitUpTo(2)],
+      outcome: ({ album }) => `Job ${album[0]}`,
+    },
+    watch: `${capitalize(job(1))} is still backing off.`,
+    until: ({ done, isIdle }) => done === 2 && isIdle,
+    speed: 1,
+    result: `${capitalize(job(2))} overtook ${job(1)}, which succeeded on its third attempt. Retries fix passing failures, but don’t count on a queue to keep jobs in **order**.`,
     highlight: () => [RESULT_STORE],
   },
   {
-    id: 'broken-job',
-    ask: 'The next photo has a format that no worker can read. Tap the producer to send it.',
-    tap: { ...sendUpTo(2), commands: () => [...set({ poisonItems: [2] }), ...submitUpTo(2)] },
-    until: ({ newestJob, failures, waitingToRetry }) => newestJob === 2 && failures === 1 && waitingToRetry === 1,
-  },
-  {
     id: 'poison',
-    ask: `${capitalize(job(2))}, marked with a skull, has failed and always will. What will the queue do?`,
+    formerIds: ['broken-job'],
+    prepare: [
+      {
+        commands: () => [...set({ poisonItems: [3] }), ...submitUpTo(3)],
+        until: ({ newestJob, failures, waitingToRetry }) => newestJob === 3 && failures === 1 && waitingToRetry === 1,
+      },
+    ],
+    ask: `${capitalize(job(3))}, with the skull, has a format that no worker can read, so it will always fail. What will the queue do?`,
     bet: {
       options: ['Keep retrying', 'Give up'],
       outcome: ({ waitingToRetry }) => (waitingToRetry === 1 ? 'Keep retrying' : 'Give up'),
     },
     until: ({ failures, waitingToRetry }) => failures === MAX_DELIVERIES - 1 && waitingToRetry === 1,
-    speed: 1.5,
+    speed: 2.4,
     result:
       'The queue can’t tell this failure from an outage, so it keeps retrying. A job, or message, that can never succeed is called a **poison message**.',
-    highlight: () => ['job 2'],
+    highlight: () => ['job 3'],
   },
   {
     id: 'dead-letter',
-    ask: 'The job has failed four times, and each attempt wastes a worker’s time. So let the queue deliver each job only five times.',
+    ask: 'It has failed four times, and each attempt wastes a worker’s time. So allow each job only five deliveries.',
     press: { label: 'Set the limit', commands: () => set({ maxReceiveCount: MAX_DELIVERIES }) },
     watch: 'The job gets one last attempt.',
     until: ({ deadLetters }) => deadLetters === 1,
-    speed: 2.5,
-    result: `The queue moved ${job(2)} to a **dead-letter queue**. It waits there for you, out of the workers’ way, though many queues delete it after some days.`,
+    speed: 4,
+    result: `The queue moved ${job(3)} to a **dead-letter queue**. It waits there for you, out of the workers’ way, though many queues delete it after some days.`,
     highlight: () => [DEAD_LETTER_QUEUE],
   },
   {
@@ -271,9 +328,9 @@ const retries: readonly QueueBeat[] = [
       targets: () => [DEAD_LETTER_QUEUE],
       commands: () => [...set({ poisonMended: true }), { do: 'redrive' }],
     },
-    until: ({ done, isIdle }) => done === 2 && isIdle,
-    result:
-      'Both photos have their thumbnails, and nothing was lost on the way. Sending dead letters again is called a **redrive**.',
+    until: ({ done, isIdle }) => done === 3 && isIdle,
+    speed: 1.2,
+    result: 'Every photo has its thumbnail. Sending dead letters again is called a **redrive**.',
     highlight: () => [RESULT_STORE],
   },
 ];
@@ -298,7 +355,7 @@ const ending: readonly QueueBeat[] = [
   {
     id: 'checks',
     result:
-      'At work, check that the visibility timeout is longer than your slowest job, or that job runs twice. And check that someone is alerted about dead letters.',
+      'At work, make the timeout outlast your slowest job, or renew it as the job runs: Service Bus caps it at five minutes. And set an alert on dead letters.',
   },
   {
     id: 'end',

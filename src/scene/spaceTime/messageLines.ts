@@ -80,6 +80,7 @@ export const SYMBOL_SIZES: { readonly [form in MessageAppearance['form']]: Size 
   diamond: { width: 20, height: 20 },
   ballot: { width: 18, height: 18 },
   envelope: { width: 30, height: 20 },
+  cylinder: { width: 40, height: 40 },
   dot: { width: 12, height: 12 },
 };
 /** The label at a card's top right corner, from the card's centre. */

@@ -23,14 +23,14 @@ export const serverJoins = replicatedQueueScenario('server-joins', {
   shownWhen: { after: 'addServer', figure: 'lastWrite', min: 2 },
   question: 'A new server joins a cluster of three. When does it get a vote?',
   answers: [
-    { text: 'As soon as it’s added.' },
+    { text: 'As soon as the leader adds it.' },
     {
       text: 'Once it has copied the log.',
       right: true,
       because:
         'The leader’s first entry added server 4 without a vote. When server 4 had caught up, a second entry made it a voter.',
     },
-    { text: 'At the next election.' },
+    { text: 'When the next election starts.' },
   ],
   expects: [
     { figure: 'memberChanges', atMs: joinsAtMs + 1, min: 1, max: 1 },

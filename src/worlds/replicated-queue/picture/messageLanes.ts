@@ -20,6 +20,11 @@ export const lanes: LaneDescription<ReplicatedQueue> = {
     { appearance: { form: 'diamond', isHollow: true, isMinor: true }, label: 'poll before an election' },
     { appearance: { form: 'diamond', hue: getTermHue(2) }, label: 'vote request' },
     { appearance: { form: 'ballot', hue: getTermHue(2) }, label: 'vote' },
+    {
+      appearance: { form: 'cylinder', hue: getTermHue(1) },
+      label: 'part of a snapshot',
+      isUsed: ({ snapshotEveryEntries }) => snapshotEveryEntries > 0,
+    },
   ],
   words: [
     { word: 'term', means: 'begins with each election' },

@@ -60,9 +60,6 @@ testTour<SharedState>(tour, {
       expect(run.drawn().join()).not.toMatch(/version|commit|row/i);
     },
   },
-  'two-apps': {
-    result: (run) => expect([getCommittedLikes(run.view), run.all('likeStarted').length]).toEqual([10, 2]),
-  },
   race: {
     ask: expectTrueRaceStep,
     result(run) {
@@ -85,11 +82,8 @@ testTour<SharedState>(tour, {
       expect(listAccesses(run)).toEqual([...BOTH_READ, 'app 1 wrote 11', 'app 2 blocked']);
       expect(run.view.parameters).toMatchObject(DEFAULT_SETTINGS);
     },
-    result: (run) => expect(listAccesses(run).at(-1)).toBe('app 2 wrote 11'),
+    result: (run) => expect([listAccesses(run).at(-1), getCommittedLikes(run.view)]).toEqual(['app 2 wrote 11', 11]),
     outcome: (run) => listAccesses(run).at(-1)!.replace('app 2 wrote', 'Write').replace('app 2 error', 'Get an error'),
-  },
-  isolation: {
-    result: (run) => expect([run.all('rowCommitted').length, getCommittedLikes(run.view)]).toEqual([2, 11]),
   },
   atomic: {
     ask: (run) => expect(getCommittedLikes(run.view)).toBe(run.text.includes('makes 11') ? 11 : 10),
@@ -122,7 +116,6 @@ testTour<SharedState>(tour, {
     outcome: (run) => listAccesses(run).at(-1)!.replace('app 2 read', 'Take').replace('app 2 blocked', 'Wait'),
   },
   'skip-locked': {
-    ask: (run) => expect(listAccesses(run)).toEqual([]),
     result(run) {
       expect(listAccesses(run)).toEqual(['app 1 read job 1', 'app 2 read job 2']);
       expect(listStates(run)).toEqual(['working', 'working']);
@@ -132,7 +125,7 @@ testTour<SharedState>(tour, {
   'held-lock': {
     ask(run) {
       expect(listLocks(run)).toContainEqual([getFrozen(run).address, getNamedJob(run)]);
-      expect(getApp(run.view, `app-${/App (\d)/.exec(run.text)![1]}`)!.status).toBe('up');
+      expect(getApp(run.view, `app-${/app (\d)/.exec(run.text)![1]}`)!.status).toBe('up');
     },
     result(run) {
       expect(listLocks(run)).toEqual([[getFrozen(run).address, getNamedJob(run)]]);
@@ -141,6 +134,41 @@ testTour<SharedState>(tour, {
       expect(run.view.parameters).toMatchObject({ ...DEFAULT_SETTINGS, byHand: false });
     },
     outcome: (run) => (run.inBeat('workStarted').length === 0 ? 'No, it won’t' : 'Yes, a bit later'),
+  },
+  conditional: {
+    ask: (run) => expect([getStatus(run, 1), listStarts(run)]).toEqual(['taken', [['app-1', 1]]]),
+    result(run) {
+      expect(listAccesses(run)).toEqual([
+        'app 1 read job 1',
+        'app 2 read job 1',
+        'app 1 wrote job 1',
+        'app 2 wrote nothing',
+      ]);
+      expect([listLocks(run), listStates(run)[0]]).toEqual([[], 'working']);
+      expect(run.drawn()).toEqual(expect.arrayContaining(['1 row', '0 rows', 'looks for a job']));
+      expect(run.drawn().join()).toMatch(/UPDATE.*status = 'new'/);
+    },
+  },
+  'choose-timeout': {
+    trial(run, timeoutMs) {
+      const results = run.all('effectApplied');
+      const repeat = results.find(({ data }) => data.times > 1);
+      const [crash] = run.all('crashed');
+      expect(run.view.parameters.claimTimeoutMs).toBe(timeoutMs);
+      expect(run.text.includes('twice')).toBe(repeat !== undefined);
+      if (repeat !== undefined) {
+        expect(crash).toBeUndefined();
+        expect(run.all('claimExpired')[0]!.id).toBeLessThan(results[0]!.id);
+        return false;
+      }
+      const orphan = run.all('workStarted').findLast(({ address }) => address === crash!.address)!.data.itemId;
+      const rescue = results.find(({ data }) => data.itemId === orphan);
+      const elapsedMs = run.view.nowMicros / 1_000 - run.screen.moment.scenario.opensAtMs!;
+      expect(results).toHaveLength(rescue ? 4 : 3);
+      if (rescue) expect(rescue.data.by).toBe('app-2');
+      else expect([getStatus(run, orphan), elapsedMs >= 20_000]).toEqual(['taken', true]);
+      return rescue !== undefined && elapsedMs <= 20_000;
+    },
   },
   'at-work': { result: expectLostUpdate },
   checks: { result: (run) => expect(listAccesses(run)).toEqual(['app 1 wrote 11', 'app 2 wrote 12']) },
@@ -164,4 +192,10 @@ describe('the race', () => {
     expect(new Set(endings.map(({ story }) => story.tapped.length))).toEqual(new Set([4, 8]));
     expect(new Set(endings.map(({ moment }) => tour.read(moment.instant).lostLikes))).toEqual(new Set([1]));
   });
+});
+
+test('still has every beat id of 1.11.0', () => {
+  const released = `like two-apps race lost-update transaction lock wait isolation atomic jobs claim claim-twice
+    for-update blocked skip-locked freeze held-lock at-work checks end`.split(/\s+/);
+  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
 });

@@ -33,6 +33,8 @@ export function readApps(instant: Instant) {
     likes: getCommittedLikes(view),
     lostLikes: getLostLikes(totals.likes),
     jobs: countRows(getDatabase(view).committed, 'photos'),
+    done: totals.counts.jobsDone,
+    duplicates: totals.counts.duplicates,
     /** No statement or reply is on its way. */
     isQuiet: view.inFlight().length === 0,
   };

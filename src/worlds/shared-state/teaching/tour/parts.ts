@@ -13,7 +13,7 @@ import { getAppHue, PRODUCER } from '../../picture/context.ts';
 import { stage } from '../../picture/stage.ts';
 
 /** No beat reveals `details`, because they would only distract. */
-export type Part = 'details';
+export type Part = 'row counts' | 'details';
 
 /** The tour has no legend, so a statement says what it is. */
 const STATEMENTS: { readonly [Kind in SharedStateMessage['kind']]?: string } = {
@@ -35,23 +35,26 @@ const withNamedStatements: SceneDescription<SharedState> = {
     findAppearance(message, from) ?? stage.getMessageAppearance(message, from, ...rest),
 };
 
-/** By a label's longest text. Row counts and commits aren't introduced yet, and “handles” would give a bet away. */
-const PLAIN_WORDS: { readonly [text: string]: string } = {
-  '1 row': 'OK',
-  '1 row, no error': 'no error',
-  'has committed its like': 'has finished',
-  'handles job 1': 'has found job 1',
-};
+/** By a label's longest text. */
+type Rewordings = { readonly [text: string]: string };
 
-function reword(label: Label): Label {
-  const words = PLAIN_WORDS[label.texts[0]!];
+/** Commits aren't introduced yet, and “handles” would give a bet away. */
+const PLAIN_STATUSES: Rewordings = { 'has committed its like': 'has finished', 'handles job 1': 'has found job 1' };
+const PLAIN_RESULTS: Rewordings = { '1 row': 'OK', '1 row, no error': 'no error' };
+
+function reword(label: Label, rewordings: Rewordings): Label {
+  const words = rewordings[label.texts[0]!];
   return words === undefined ? label : { ...label, texts: [words] };
 }
+
+const withoutRowCounts = (props: ProgramProps): ProgramProps => ({
+  ...props,
+  lines: props.lines.map((line) => ({ ...line, result: line.result && reword(line.result, PLAIN_RESULTS) })),
+});
 
 const toPlainLine = (line: ProgramLine): ProgramLine => ({
   ...line,
   code: line.code.map((form) => form.replace(', version', '')),
-  result: line.result && reword(line.result),
 });
 
 /** Only the counter lists its reads and writes, so only its statements are numbered. */
@@ -59,13 +62,14 @@ const withoutJobOrdinal = (line: ProgramLine, { lines }: ProgramProps): ProgramL
   lines.some(({ code }) => code[0]!.includes('photos')) ? { ...line, ordinal: undefined } : line;
 
 export const drawApps = hideParts<SharedState, Part>(withNamedStatements, {
+  'row counts': { props: { app: withoutRowCounts } },
   details: {
     names: [PRODUCER],
     messages: ['submit', 'submitted', 'stored'],
     props: {
       app: (props: ProgramProps) => ({
         ...props,
-        status: reword(props.status),
+        status: reword(props.status, PLAIN_STATUSES),
         lines: props.lines.map((line) => withoutJobOrdinal(toPlainLine(line), props)),
       }),
       // On a phone, one job's history would displace the table, and with it the jobs that are free.

@@ -1,7 +1,11 @@
+import { formatMs } from '../../../../format/duration.ts';
+import { msToMicros } from '../../../../simulation/kernel/time.ts';
 import type { Address, Command, ParamOverrides } from '../../../../simulation/kernel/types.ts';
+import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
 import { startFrom } from '../../../../tours/start.ts';
-import type { Beat, Preparation, Start, Story, Tap, Tour } from '../../../../tours/tour.ts';
+import type { Beat, Preparation, Start, Story, Tap, Tour, Verdict } from '../../../../tours/tour.ts';
 import { capitalize } from '../../../../utils/text.ts';
+import { RESULT_STORE } from '../../../shared/model/addresses.ts';
 import { DATABASE } from '../../model/protocol/constants.ts';
 import type { SharedState } from '../../model/types.ts';
 import { getAppName } from '../../picture/context.ts';
@@ -10,6 +14,8 @@ import { type Apps, readApps } from './apps.ts';
 import { drawApps, type Part } from './parts.ts';
 
 type AppsBeat = Beat<Apps, Part>;
+type Overrides = ParamOverrides<SharedState>;
+type Staging = { readonly opensAtMs?: number; readonly script?: readonly ScenarioEntry<SharedState>[] };
 
 const [APP_1, APP_2] = ['app-1', 'app-2'];
 /** Two reads and two writes. */
@@ -18,11 +24,15 @@ const TAPS_PER_RACE = 4;
 const FREEZE_WATCH_MICROS = 6_000_000;
 
 /** Unless `byHand` is switched off, an app runs a statement only when it's stepped. The timeout is PostgreSQL's default. */
-const start = (parameters: ParamOverrides<SharedState>): Start =>
-  startFrom<SharedState>(catalogue, 'lose-a-like', { opensAtMs: 300, parameters: { idleTimeoutMs: 0, ...parameters } });
+const start = (parameters: Overrides, { opensAtMs = 300, script = [] }: Staging = {}): Start =>
+  startFrom<SharedState>(catalogue, 'lose-a-like', {
+    opensAtMs,
+    script,
+    parameters: { idleTimeoutMs: 0, ...parameters },
+  });
 
-const startJobs = (parameters: ParamOverrides<SharedState>): Start =>
-  start({ task: 'claim', itemCount: 2, arrivalRatePerSecond: 20, processingMs: 1_000, ...parameters });
+const startJobs = (parameters: Overrides, staging?: Staging): Start =>
+  start({ task: 'claim', itemCount: 2, arrivalRatePerSecond: 20, processingMs: 1_000, ...parameters }, staging);
 
 const job = (id: number): string => `job {job:${id}}`;
 const getOther = (address: Address): Address => (address === APP_1 ? APP_2 : APP_1);
@@ -82,17 +92,13 @@ const likes: readonly AppsBeat[] = [
     ask: 'A photo has 10 likes, stored in one row of a database. Your app adds a like with two SQL statements. Tap the app to run them.',
     tap: { ...stepOneOf(() => [APP_1]), commands: () => step(APP_1, APP_1) },
     until: areAllIdle,
-    result: 'First the app read 10. Then it added 1 and wrote 11. With one like at a time, that works.',
-  },
-  {
-    id: 'two-apps',
-    start: start({ autoCommit: true }),
-    result: 'Start again at 10, with two copies of your app. Each adds a like to this row, so it’s **shared state**.',
-    highlight: () => [DATABASE],
+    result: 'The app read 10, added 1 and wrote 11. With one like at a time, that works.',
   },
   {
     id: 'race',
-    ask: 'Two likes should make 12, but try to lose one. Tap either app to run its next statement.',
+    formerIds: ['two-apps'],
+    start: start({ autoCommit: true }),
+    ask: 'Start again at 10, with two apps. The row is their **shared state**. Two likes should make 12, but try to lose one. Tap either app to run its next statement.',
     tap: {
       verb: 'run it',
       targets: listRacers,
@@ -128,6 +134,7 @@ const fixes: readonly AppsBeat[] = [
   },
   {
     id: 'wait',
+    formerIds: ['isolation'],
     ask: 'App 2 waits for the lock. With PostgreSQL’s default settings, what will it do once app 1 commits?',
     bet: {
       options: ['Write 12', 'Write 11', 'Get an error'],
@@ -139,14 +146,8 @@ const fixes: readonly AppsBeat[] = [
     },
     until: isQuiet,
     speed: 0.15,
-    result: 'App 2 wrote 11 again. The lock delayed its write, but didn’t refresh its old read.',
-  },
-  {
-    id: 'isolation',
-    prepare: [{ commands: () => step(APP_2) }],
-    until: areAllIdle,
     result:
-      'A like is {failed:lost} again. PostgreSQL can reject such a write, so that you can retry. But you must ask for that stricter **isolation level**, **repeatable read**.',
+      'App 2 wrote 11 again, so a like gets {failed:lost} despite the transactions. The lock delayed the write, but didn’t refresh the old read.',
   },
   {
     id: 'atomic',
@@ -199,7 +200,7 @@ const claims: readonly AppsBeat[] = [
     id: 'for-update',
     start: startJobs({ claiming: 'forUpdate' }),
     prepare: [JOBS_ARRIVE, skipSteps(APP_1, APP_2)],
-    ask: 'Start again, with transactions. Instead of marking a job as taken, an app now locks it, by adding **FOR UPDATE** to its SELECT. Tap app 1.',
+    ask: 'Start again, with transactions. Instead of marking a job, an app now locks it, by adding **FOR UPDATE** to its SELECT. Tap app 1.',
     tap: { ...stepOneOf(() => [APP_1]), commands: () => step(APP_1, APP_1) },
     until: (now) => getApp(now, APP_1).isWorking,
   },
@@ -213,18 +214,16 @@ const claims: readonly AppsBeat[] = [
     },
     until: isQuiet,
     speed: 0.15,
-    result: `The first new job is still ${job(1)}, so app 2 waits. That prevents the duplicate, but only one app works at a time.`,
+    result: `The first new job is still ${job(1)}, so app 2 waits. There’s no duplicate, but only one app works at a time.`,
   },
   {
     id: 'skip-locked',
     start: startJobs({ claiming: 'skipLocked', byHand: false, processingMs: 2_000 }),
     prepare: [JOBS_ARRIVE],
-    ask: 'So start again, and add **SKIP LOCKED** after FOR UPDATE.',
-    press: { label: 'Run both apps' },
     until: areAllWorking,
     lingerMs: 200,
     speed: 0.5,
-    result: `App 2 skipped the locked row and took ${job(2)}. Now each app has its own job.`,
+    result: `So start again, and add **SKIP LOCKED**. Now app 2 skips the locked row and takes ${job(2)}.`,
   },
   {
     id: 'freeze',
@@ -234,7 +233,7 @@ const claims: readonly AppsBeat[] = [
   {
     id: 'held-lock',
     ask: (now) =>
-      `${capitalize(getAppName(getAwake(now).address))} will soon need more work, and the frozen app is still connected. With the default settings, will it take over ${job(getFrozen(now).job!)}?`,
+      `The frozen app is still connected. By default, will ${getAppName(getAwake(now).address)} take over ${job(getFrozen(now).job!)}?`,
     bet: {
       options: ['Yes, a bit later', 'No, it won’t'],
       outcome: (now) => (getAwake(now).job === getFrozen(now).job ? 'Yes, a bit later' : 'No, it won’t'),
@@ -243,10 +242,78 @@ const claims: readonly AppsBeat[] = [
     until: (now, { before }) => now.nowMicros - before.nowMicros > FREEZE_WATCH_MICROS && getAwake(now).hasFoundNoJob,
     speed: 1.8,
     result: (now) =>
-      `${capitalize(job(getFrozen(now).job!))} stays locked as long as the frozen app stays connected. An **idle transaction timeout** would free it, but that’s off by default.`,
+      `${capitalize(job(getFrozen(now).job!))} stays locked until the frozen app disconnects, unless you’ve set an **idle transaction timeout**. So long transactions are risky.`,
     highlight: () => [DATABASE],
   },
 ];
+
+/** An idle app would take job 1 if its claim expired early. Later, app 1 crashes in the middle of job 3. */
+const TURN = { jobs: 4, jobMs: 2_000, opensAtMs: 2_000, crashAtMs: 9_000, deadlineMs: 20_000 } as const;
+const TURN_GOAL = `all ${TURN.jobs} jobs done once within ${formatMs(TURN.deadlineMs)}`;
+
+const conditionalClaims: readonly AppsBeat[] = [
+  {
+    id: 'conditional',
+    start: startJobs({ claiming: 'conditional' }),
+    prepare: [JOBS_ARRIVE, skipSteps(APP_1, APP_2), skipSteps(APP_1, APP_1)],
+    show: ['row counts'],
+    ask: `Start again without transactions. Now the UPDATE takes a job only if it’s still new. App 1 has taken ${job(1)}, so tap app 2.`,
+    tap: { ...stepOneOf(() => [APP_2]), verb: 'claim' },
+    until: isQuiet,
+    speed: 0.15,
+    result:
+      'This **conditional UPDATE** changed 0 rows, so app 2 looks for another job. App 1 works without holding a transaction.',
+  },
+  {
+    id: 'choose-timeout',
+    show: ['row counts'],
+    ask: `A crashed app’s job stays taken until a **claim timeout** frees it. App 1 will crash. Get ${TURN_GOAL}.`,
+    until: ({ done, duplicates, nowMicros }) =>
+      duplicates > 0 || done === TURN.jobs || nowMicros >= msToMicros(TURN.opensAtMs + TURN.deadlineMs),
+    speed: 1.2,
+    turn: {
+      label: 'Claim timeout',
+      values: [500, 1_000, 2_000, 3_000, 4_000, 6_000, 8_000, 15_000, 20_000, 30_000],
+      format: formatMs,
+      initial: 30_000,
+      good: 4_000,
+      start: (claimTimeoutMs) =>
+        startJobs(
+          {
+            claiming: 'conditional',
+            claimTimeoutMs,
+            byHand: false,
+            itemCount: TURN.jobs,
+            processingMs: TURN.jobMs,
+            arrivalRatePerSecond: 0.4,
+          },
+          { opensAtMs: TURN.opensAtMs, script: [{ atMs: TURN.crashAtMs, do: 'crash', target: APP_1 }] },
+        ),
+      figure: { id: 'jobsDone', label: 'Jobs done', format: (done) => `${done} of ${TURN.jobs}` },
+      judge: judgeClaimTimeout,
+    },
+  },
+];
+
+function judgeClaimTimeout(now: Apps, { value }: { readonly value: number }): Verdict {
+  const timeout = formatMs(value);
+  if (now.duplicates > 0)
+    return {
+      isMet: false,
+      text: `After ${timeout}, a healthy app was still working, so its job was done {duplicate:twice}. Raise the timeout to get ${TURN_GOAL}.`,
+      highlight: [RESULT_STORE],
+    };
+  if (now.done < TURN.jobs)
+    return {
+      isMet: false,
+      text: `Time’s up, and the ${timeout} claim has left the crashed app’s job {failed:undone}. Lower the timeout to get ${TURN_GOAL}.`,
+      highlight: [DATABASE],
+    };
+  return {
+    isMet: true,
+    text: `A claim of ${timeout} outlasts a job, and the crashed app’s claim still expired in time for app 2 to take over.`,
+  };
+}
 
 const ending: readonly AppsBeat[] = [
   {
@@ -255,14 +322,14 @@ const ending: readonly AppsBeat[] = [
     until: areAllIdle,
     speed: 0.4,
     result:
-      'Back to the likes. An **ORM**, a library that writes your SQL, can hide the race: if you load an object, add 1 and save it, you get these two statements.',
+      'Back to the likes. An **ORM**, a library that writes your SQL, can hide the race: loading an object, adding 1 and saving it runs these statements.',
   },
   {
     id: 'checks',
     start: start({ autoCommit: true, byHand: false, counting: 'atomic' }),
     until: areAllIdle,
     result:
-      'At work, look for code that reads a row and writes it back. Use an atomic update, like this one, or lock the row with FOR UPDATE until you commit.',
+      'At work, look for code that reads a row and writes it back. Use an atomic update like this one, a conditional UPDATE, or FOR UPDATE.',
   },
   {
     id: 'end',
@@ -270,8 +337,7 @@ const ending: readonly AppsBeat[] = [
     prepare: [JOBS_ARRIVE],
     until: areAllWorking,
     speed: 0.5,
-    result:
-      'Now break it yourself. The playground starts with one app doing these jobs. Add a second one, as here, and choose a fix.',
+    result: 'Now break it yourself. In the playground, add a second app and choose a fix.',
   },
 ];
 
@@ -280,5 +346,5 @@ export const tour: Tour<Apps, Part> = {
   closeUpMs: 100,
   read: readApps,
   draw: drawApps,
-  beats: [...likes, ...fixes, ...claims, ...ending],
+  beats: [...likes, ...fixes, ...claims, ...conditionalClaims, ...ending],
 };

@@ -1,8 +1,9 @@
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
-import { DISPATCHER } from '../../../../src/worlds/distribution/model/protocol/index.ts';
+import { DISPATCHER, type Job } from '../../../../src/worlds/distribution/model/protocol/index.ts';
 import { getHeldJobs } from '../../../../src/worlds/distribution/model/protocol/worker.ts';
 import type { Distribution } from '../../../../src/worlds/distribution/model/types.ts';
+import { createJobAppearanceGetter } from '../../../../src/worlds/distribution/picture/laneProps.ts';
 import { tour } from '../../../../src/worlds/distribution/teaching/tour/tour.ts';
 import { type Evidence, testTour } from '../../../support/tours.ts';
 
@@ -43,6 +44,8 @@ function expectOpenBreaker(run: Run): void {
   expect(run.all('breakerOpened')).toMatchObject([{ data: { worker: BROKEN } }]);
   expect(run.drawn()).toContain('no new jobs');
 }
+
+const isAbandoned = ({ view }: Run, job: Job) => createJobAppearanceGetter(view)(job).isResultUnwanted;
 
 const isPassingCheck = ({ view }: Run) =>
   view.inFlight().some(({ from, message }) => from === BROKEN && message.kind === 'well');
@@ -93,6 +96,20 @@ testTour<Distribution>(tour, {
       expect(countGiven(run, getSlowWorker(run).address)).toBe(0);
       expect(run.text).toContain(`none of the ${getRecipients(run).length} jobs`);
       expect(run.drawn()).toContain('Least outstanding requests');
+    },
+  },
+  crash: {
+    ask: (run) => expect([run.all('checkFailed'), run.all('crashed')]).toEqual([[], []]),
+    result(run) {
+      const killed = run.tapped[0]!;
+      const [takenOut, ...others] = run.all('workerTakenOut');
+      expect([takenOut!.data.worker, others]).toEqual([killed, []]);
+      const missed = run.all('checkFailed').filter(({ id }) => id < takenOut!.id);
+      expect(getFigures(run)).toEqual([Number(killed.at(-1)), missed.length]);
+      const recipients = run.all('jobDispatched').flatMap(({ id, data }) => (id > takenOut!.id ? data.to : []));
+      expect(recipients).not.toEqual([]);
+      expect(recipients).not.toContain(killed);
+      expect(run.drawn().join()).toMatch(/\d lost/);
     },
   },
   break: { ask: expectHealthyWorkers },
@@ -147,30 +164,41 @@ testTour<Distribution>(tour, {
     result(run) {
       expect(run.inBeat('clientAnswered')).toEqual([]);
       expect(getFigures(run)).toEqual([6, sum(getQueueLengths(run))]);
+      const grey = getWorkers(run).flatMap(({ data }) => getHeldJobs(data).filter((job) => isAbandoned(run, job)));
+      const timeouts = run.all('jobRetried').length + run.all('clientGaveUp').length;
+      expect(run.drawn()).toContain(`timed out: ${timeouts}`);
+      expect(timeouts).toBeGreaterThanOrEqual(grey.length);
       // A retry has had its whole timeout, so the verdict isn't premature.
       expect(run.inBeat('clientGaveUp')).toMatchObject([{ data: { itemId: run.all('jobRetried')[0]!.data.itemId } }]);
     },
     outcome: (run) => (run.inBeat('clientAnswered').length > 0 ? 'Yes' : 'No'),
   },
   limit: {
-    ask(run) {
-      expectHealthyWorkers(run);
-      expect(getFigures(run)).toEqual([run.view.parameters.openJobsLimit]);
-    },
     result(run) {
-      expect(getArrivalRates(run)).toEqual([2]);
-      expect(run.all('jobRefused').map(({ data }) => data.open)).toEqual(getFigures(run));
-      expect([sum(getProcess(run.view, DISPATCHER)!.data!.unfinished)]).toEqual(getFigures(run));
+      const [limit] = getFigures(run);
+      expect([getArrivalRates(run), run.all('jobRetried')]).toEqual([[2], []]);
+      expect(run.all('jobRefused').map(({ data }) => data.open)).toEqual([limit, limit]);
+      expect(sum(getProcess(run.view, DISPATCHER)!.data!.unfinished)).toBe(limit);
     },
   },
-  shedding: {
-    result(run) {
-      const inTime = run.all('clientAnswered').filter(({ data }) => data.isDone);
-      expect(getFigures(run)).toEqual([run.all('jobRefused').length, inTime.length]);
-      expect(run.all('clientGaveUp')).toEqual([]);
-      expect(run.drawn()).toContain(`album: ${inTime.length}`);
+  'choose-limit': {
+    trial(run, limit) {
+      const inTime = run.all('clientAnswered').filter(({ data }) => data.isDone).length;
+      const [rejected, timedOut] = [run.all('jobRefused').length, run.all('clientGaveUp').length];
+      const isMet = inTime >= 18;
+      expect([run.view.parameters.openJobsLimit, run.view.nowMicros]).toEqual([limit, 20e6]);
+      expect(getFigures(run)).toEqual(isMet ? [inTime, rejected] : [inTime, 18, timedOut || rejected]);
+      expect(run.text.includes('lower')).toBe(timedOut > 0);
+      expect(run.text.includes('idle')).toBe(limit <= getWorkers(run).length);
+      return isMet;
     },
   },
   'at-work': { result: (run) => expect(run.drawn()).toContain('Round robin') },
-  'outlier-detection': { result: expectOpenBreaker },
+  checks: { result: expectOpenBreaker },
+});
+
+test('still has every beat id of 1.11.0', () => {
+  const released = `job backlog round-robin slow slow-share in-flight break fail-fast health-check breaker repair
+    spike timeouts retries limit shedding at-work outlier-detection checks end`.split(/\s+/);
+  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
 });

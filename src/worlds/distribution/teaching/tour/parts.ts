@@ -5,10 +5,12 @@ import type { LayoutGroup, SceneDescription } from '../../../../scene/sceneDescr
 import { type LaneWorkerProps, laneWorker } from '../../../../scene/shapes/laneWorker.ts';
 import { hideParts } from '../../../../tours/hideParts.ts';
 import type { Instant } from '../../../../tours/tour.ts';
+import { distributionTotals } from '../../model/metrics/totals.ts';
 import type { DistributionMessage } from '../../model/protocol/index.ts';
 import type { Distribution } from '../../model/types.ts';
+import type { Context } from '../../picture/clusterProps.ts';
 import { arrangeLanes } from '../../picture/laneArrangement.ts';
-import { REJECTED } from '../../picture/laneProps.ts';
+import { getTotals, REJECTED, TIMED_OUT } from '../../picture/laneProps.ts';
 import { stage } from '../../picture/stage.ts';
 import { getWorker, readPool, type Worker } from './pool.ts';
 
@@ -39,9 +41,18 @@ const toTourLane = (props: LaneWorkerProps, count: string | undefined): LaneWork
   queue: props.queue.map((job) => ({ ...job, wait: undefined })),
 });
 
+/** A client that retries hasn't given up, but its first attempt has timed out and turned grey, so the tour counts it. */
+function withTimedOutAttempts(context: Context): Context {
+  const totals = getTotals(context.fold);
+  const counts = { ...totals.counts, gaveUp: totals.counts.gaveUp + totals.counts.retries };
+  const fold = (id: string) => (id === distributionTotals.id ? { ...totals, counts } : context.fold(id));
+  return { ...context, fold: fold as Context['fold'] };
+}
+
 const toTourGroup = (group: LayoutGroup<Distribution>, shown: ReadonlySet<Part>): LayoutGroup<Distribution> => ({
   ...group,
   getProps(address, context) {
+    if (address === TIMED_OUT.address) return group.getProps(address, withTimedOutAttempts(context));
     // A playground's album counts only the jobs that were in time. But it counts a rejection only when the client hears of it.
     const props = group.getProps(address, { ...context, isPlayground: address !== REJECTED.address });
     if (group.shape !== laneWorker) return props;

@@ -24,6 +24,7 @@ export function readPool(instant: Instant) {
       inFlight: unfinished[number - 1] ?? 0,
       breaker: breakers.get(number)?.is ?? 'closed',
       hasFailedCheck: (health.get(number)?.failed ?? 0) > 0,
+      isOutOfRotation: health.get(number)?.isOut === true,
       isPassingCheck: messages.some(({ from, message }) => from === address && message.kind === 'well'),
     };
   });

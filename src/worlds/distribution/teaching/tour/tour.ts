@@ -1,6 +1,6 @@
 import type { Address, Command, ParamOverrides } from '../../../../simulation/kernel/types.ts';
 import { setAll, startFrom } from '../../../../tours/start.ts';
-import type { Beat, FromRun, Start, Story, Tap, Tour } from '../../../../tours/tour.ts';
+import type { Beat, FromRun, Start, Story, Tap, Tour, Verdict } from '../../../../tours/tour.ts';
 import { capitalize } from '../../../../utils/text.ts';
 import { CLIENTS, DISPATCHER, getWorkerNumber } from '../../model/protocol/index.ts';
 import type { Distribution } from '../../model/types.ts';
@@ -22,14 +22,16 @@ const BREAKER_FAILURES = 2;
 const BREAK_MS = 4_000;
 const SPIKE_PER_SECOND = 2;
 const CLIENT_TIMEOUT_MS = 5_000;
-const LIMIT = 5;
+const MISSED_CHECKS = 2;
+const FIRST_LIMIT = 2;
+const TURN = { spikeMs: 20_000, inTime: 18 } as const;
 /** Twice as many jobs arrive in a spike, so it plays more slowly. */
 const SPIKE_SPEED = 1;
 
 /** Nothing arrives until a beat sends it. */
-const start = (parameters: ParamOverrides<Distribution>): Start =>
+const start = (parameters: ParamOverrides<Distribution>, opensAtMs = 1_000): Start =>
   startFrom<Distribution>(catalogue, 'sandbox-uneven', {
-    opensAtMs: 1_000,
+    opensAtMs,
     parameters: {
       workers: 3,
       dispatchPolicy: 'leastBusy',
@@ -52,6 +54,7 @@ const set = setAll<Distribution>;
 const name = (worker: Address): string => worker.replace('-', ' ');
 const seconds = (ms: number): string => `${ms / 1_000} s`;
 
+const listWorkers = ({ workers }: Pool): Address[] => workers.map(({ address }) => address);
 const getSlowWorker = ({ workers }: Pool): Address => workers.find(({ isSlow }) => isSlow)!.address;
 
 const SUBMIT: Command = { do: 'submit', inSequence: true };
@@ -141,7 +144,7 @@ const slowWorker: readonly PoolBeat[] = [
     ask: `But workers aren’t always equally fast. Start again, and tap one to make it ${SLOW_FACTOR}× slower.`,
     tap: {
       verb: 'slow down',
-      targets: ({ workers }) => workers.map(({ address }) => address),
+      targets: listWorkers,
       commands: (target) => [slowDown(target)],
     },
   },
@@ -176,11 +179,24 @@ const slowWorker: readonly PoolBeat[] = [
   },
 ];
 
+const crashedWorker: PoolBeat = {
+  id: 'crash',
+  start: start({ healthCheckMs: 2_400, healthTimeoutMs: 4_000, unhealthyAfter: MISSED_CHECKS }),
+  prepare: [{ commands: () => startTraffic(0.7), lingerMs: 4_000 }],
+  ask: 'Workers also crash. So start again with **health checks**: the load balancer regularly asks each worker whether it’s OK. Tap a worker to kill it.',
+  tap: { verb: 'kill', targets: listWorkers, commands: (target) => [{ do: 'crash', target }] },
+  watch: 'Watch who answers the checks.',
+  until: ({ workers }) => workers.some(({ isOutOfRotation }) => isOutOfRotation),
+  lingerMs: 1_500,
+  result: (_, { tapped }) =>
+    `${capitalize(name(tapped[0]!))} missed ${MISSED_CHECKS} checks in a row, so it’s **out of rotation**: the {failed:bar} keeps new jobs away. The jobs that it already had are lost.`,
+};
+
 const brokenWorker: readonly PoolBeat[] = [
   {
     id: 'break',
     start: start({}),
-    ask: `Start again, with that policy and three healthy workers. Tap ${name(BROKEN)} to break it, as a bad deploy might.`,
+    ask: `Start again, and tap ${name(BROKEN)} to break it, as a bad deploy might.`,
     tap: breakWorker(),
   },
   {
@@ -202,7 +218,7 @@ const brokenWorker: readonly PoolBeat[] = [
   {
     id: 'health-check',
     prepare: [{ until: ({ stored, failed, created }) => stored + failed === created }],
-    ask: `Try a **health check**: the load balancer regularly asks each worker whether it’s OK. Will ${name(BROKEN)} pass?`,
+    ask: `Health checks caught the crash, so switch them on again. Will ${name(BROKEN)} pass its check?`,
     bet: {
       options: ['It passes', 'It fails'],
       commands: () => set({ healthCheckMs: 4_500 }),
@@ -213,7 +229,7 @@ const brokenWorker: readonly PoolBeat[] = [
     lingerMs: LINK_MS / 2,
     speed: 0.7,
     result:
-      'It passes, because this check only tests whether the worker answers. That would catch a crash, but it misses failing jobs.',
+      'It passes, because this check only tests whether the worker answers. It catches a crash, but misses failing jobs.',
   },
   {
     id: 'breaker',
@@ -224,7 +240,7 @@ const brokenWorker: readonly PoolBeat[] = [
     until: isBreakerOpen,
     speed: 1.3,
     result: ({ failed }) =>
-      `After ${failed} errors in a row, a **circuit breaker** has cut ${name(BROKEN)} off: that’s the {failed:bar}. As in a fuse box, an open circuit lets nothing through.`,
+      `After ${failed} errors in a row, a **circuit breaker** has cut ${name(BROKEN)} off. As in a fuse box, an {failed:open} circuit lets nothing through.`,
   },
   {
     id: 'repair',
@@ -236,6 +252,24 @@ const brokenWorker: readonly PoolBeat[] = [
     result: `After ${seconds(BREAK_MS)}, the breaker is {suspect:half-open}: it lets one job through as a test. If that succeeds, the worker gets its share again.`,
   },
 ];
+
+function judgeLimit({ inTime, rejected, timedOut }: Pool): Verdict {
+  if (inTime >= TURN.inTime)
+    return {
+      isMet: true,
+      text: `${inTime} jobs were done in time. Rejecting ${rejected} others kept the queues short, while the workers stayed busy.`,
+    };
+  const shortfall = `Only ${inTime} jobs were done in time, and you need ${TURN.inTime}.`;
+  if (timedOut > 0)
+    return {
+      isMet: false,
+      text: `${shortfall} The queues grew so long that ${timedOut} clients {failed:timed out}, so lower the limit.`,
+    };
+  return {
+    isMet: false,
+    text: `${shortfall} Workers stood idle while ${rejected} jobs were {suspect:rejected}, so raise the limit.`,
+  };
+}
 
 const overload: readonly PoolBeat[] = [
   {
@@ -272,23 +306,31 @@ const overload: readonly PoolBeat[] = [
   },
   {
     id: 'limit',
-    start: start({ ...IMPATIENT, openJobsLimit: LIMIT }),
-    ask: `Start again without retries, and allow only ${LIMIT} jobs in flight in total. Tap the clients for the same spike.`,
-    tap: tapClients(() => startTraffic(SPIKE_PER_SECOND)),
-    showAfterQuestion: ['in flight'],
-    until: ({ rejected }) => rejected === 1,
+    start: start({ ...IMPATIENT, openJobsLimit: FIRST_LIMIT }),
+    prepare: [{ commands: () => startTraffic(SPIKE_PER_SECOND) }],
+    show: ['in flight'],
+    until: ({ rejected }) => rejected === 2,
     lingerMs: 200,
-    speed: SPIKE_SPEED,
-    result: `With ${LIMIT} jobs in flight, the load balancer {suspect:rejected} the next one immediately. That’s called **load shedding**.`,
+    speed: 0.7,
+    result: `Start again without retries, and allow only ${FIRST_LIMIT} jobs in flight. The load balancer {suspect:rejects} the rest immediately. That’s called **load shedding**.`,
   },
   {
-    id: 'shedding',
-    prepare: [{ lingerMs: 7_000 }],
-    watch: 'A few seconds later, the queues are still short.',
-    until: ({ inTime }) => inTime === 13,
-    speed: SPIKE_SPEED,
-    result: ({ rejected, inTime }) =>
-      `Later in the spike, ${rejected} jobs have been rejected. In return, the others don’t wait long: ${inTime} are done in time, and no client has timed out.`,
+    id: 'choose-limit',
+    formerIds: ['shedding'],
+    show: ['in flight'],
+    ask: `Here’s ${seconds(TURN.spikeMs)} of that spike. Choose a limit that gets at least ${TURN.inTime} jobs done before their clients time out.`,
+    lingerMs: TURN.spikeMs,
+    speed: 2.5,
+    turn: {
+      label: 'Limit',
+      values: [1, 2, 3, 4, 5, 6, 10, 20],
+      format: (limit) => `${limit} in flight`,
+      initial: FIRST_LIMIT,
+      good: 5,
+      start: (openJobsLimit) => start({ ...IMPATIENT, openJobsLimit, arrivalRatePerSecond: SPIKE_PER_SECOND }, 0),
+      figure: { id: 'inTime', label: 'Done in time' },
+      judge: judgeLimit,
+    },
   },
 ];
 
@@ -303,20 +345,14 @@ const ending: readonly PoolBeat[] = [
       'Here’s round robin with a slow worker again. It’s the default in nginx and Envoy, two widely used load balancers, so check which policy yours uses.',
   },
   {
-    id: 'outlier-detection',
+    id: 'checks',
+    formerIds: ['outlier-detection'],
     start: start({ breakerFailures: BREAKER_FAILURES }),
     prepare: [{ commands: () => [...BREAK, ...startTraffic()], until: ({ failed }) => failed === 1 }],
     until: isBreakerOpen,
     speed: 1,
     result:
-      'Envoy’s version of our circuit breaker is **outlier detection**. What Envoy calls a “circuit breaker” is a limit, like ours on the jobs in flight.',
-  },
-  {
-    id: 'checks',
-    lingerMs: BREAK_MS - 500,
-    speed: 1,
-    result:
-      'So at work, check what happens when one worker fails fast. And check that something limits the jobs in flight.',
+      'Also check what happens when a worker crashes or fails fast, and that something limits the jobs in flight.',
   },
   {
     id: 'end',
@@ -329,5 +365,5 @@ export const tour: Tour<Pool, Part> = {
   closeUpMs: 700,
   read: readPool,
   draw: drawPool,
-  beats: [...sharing, ...slowWorker, ...brokenWorker, ...overload, ...ending],
+  beats: [...sharing, ...slowWorker, crashedWorker, ...brokenWorker, ...overload, ...ending],
 };

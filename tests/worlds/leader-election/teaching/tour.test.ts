@@ -1,4 +1,4 @@
-import { expect } from 'vitest';
+import { expect, test } from 'vitest';
 import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
 import { LOCK_SERVICE, STORAGE } from '../../../../src/worlds/leader-election/model/protocol/addresses.ts';
 import type { LeaderElection } from '../../../../src/worlds/leader-election/model/types.ts';
@@ -37,15 +37,6 @@ const expectReplaced = (id: number) => (run: Run) => {
 };
 
 testTour<LeaderElection>(tour, {
-  'choose-lease': {
-    trial(run) {
-      const [crash] = run.all('crashed');
-      const began = run.all('leadershipBegan').at(-1)!;
-      expect(began.address).toBe(C2);
-      expect(run.text.startsWith('Too short')).toBe(crash === undefined);
-      return crash !== undefined && began.atMicros - crash.atMicros <= 10_000_000;
-    },
-  },
   leader: { ask: (run) => expect(getActing(run)).toEqual([C1]) },
   crash: {
     ask: (run) => expect(getAssigners(run, 1)).toEqual([C1]),
@@ -68,7 +59,7 @@ testTour<LeaderElection>(tour, {
       expect(getActing(run)).toEqual([C1, C2]);
       expect(run.all('leaderSuspected')).toMatchObject([{ address: C2, data: { who: C1 } }]);
     },
-    outcome: (run) => (getActing(run).length === 2 ? 'Both' : `Only C${getActing(run)[0]!.at(-1)}`),
+    outcome: (run) => ['Nobody', `Only C${getActing(run)[0]?.at(-1)}`, 'Both'][getActing(run).length]!,
   },
   twice: { result: (run) => expect(getAssigners(run, 1).toSorted()).toEqual([C1, C2]) },
   lock: {
@@ -95,11 +86,10 @@ testTour<LeaderElection>(tour, {
   },
   expiry: {
     result(run) {
-      expect([getActing(run), getGrants(run)]).toMatchObject([[], [{ holder: C1 }]]);
+      expect([getActing(run), getGrants(run)]).toMatchObject([[C2], [{ holder: C1 }, { holder: C2 }]]);
       expect(run.inBeat('leaseExpired')).toHaveLength(1);
     },
   },
-  failover: { result: (run) => expect([getActing(run), getGrants(run).at(-1)!.holder]).toEqual([[C2], C2]) },
   freeze: { ask: expectAboutToWrite(1) },
   wake: {
     ask(run) {
@@ -114,10 +104,28 @@ testTour<LeaderElection>(tour, {
     },
     outcome: (run) => (run.inBeat('assignmentPrepared').length === 1 ? 'It’s sent' : 'It’s dropped'),
   },
+  'choose-lease': {
+    trial(run) {
+      const [crash] = run.all('crashed');
+      const takeover = run.all('leadershipBegan').find(({ address }) => address === C2)!;
+      expect(getGrants(run).map(({ holder }) => holder)).toEqual([C1, C2]);
+      if (crash === undefined) {
+        expect(getAssigners(run, Number(/job (\d+)/.exec(run.text)![1])).toSorted()).toEqual([C1, C2]);
+        expect(run.all('leaseExpired')[0]!.id).toBeLessThan(run.all('resumed')[0]!.id);
+        expect(run.drawn().join()).toMatch(/again/);
+        return false;
+      }
+      const failoverMs = (takeover.atMicros - crash.atMicros) / 1_000;
+      const waiting = getProcess(run.view, BROKER)!.data!.waiting.length;
+      expect(failoverMs).toBeGreaterThan(0);
+      if (failoverMs > 10_000) expect(run.text).toContain(`${waiting} jobs`);
+      else expect(waiting).toBeLessThan(3);
+      return failoverMs <= 10_000;
+    },
+  },
   check: {
     result: (run) => expect(getInFlight(run).find(({ kind }) => kind === 'checked')).toMatchObject({ holds: true }),
   },
-  'freeze-again': { ask: expectAboutToWrite(1) },
   'check-then-write': {
     ask: expectReplaced(1),
     result(run) {
@@ -162,6 +170,27 @@ testTour<LeaderElection>(tour, {
     },
     outcome: (run) => (getAssigners(run, 2).includes(C1) ? 'Accepts it' : 'Refuses it'),
   },
-  idempotent: { result: (run) => expect(getAssigners(run, 2)).toEqual([C1, C2]) },
-  'at-work': { result: (run) => expect(getActing(run)).toEqual([C2]) },
+  idempotent: {
+    result(run) {
+      expect(getAssigners(run, 2)).toEqual([C1, C2]);
+      expect(run.all('effectApplied').map(({ data }) => data.itemId)).toEqual([1, 2]);
+      expect(run.all('duplicateRecognised')).toMatchObject([{ data: { itemId: 2 } }]);
+    },
+  },
+  'lock-service': {
+    ask: (run) => expect(getActing(run)).toEqual([C1]),
+    result(run) {
+      expect(run.all('crashed')).toMatchObject([{ address: LOCK_SERVICE }]);
+      expect(getActing(run)).toEqual([]);
+      expect(getProcess(run.view, BROKER)!.data!.waiting.length).toBeGreaterThan(2);
+    },
+    outcome: (run) => (getActing(run).length === 0 ? 'Nobody' : `Only C${getActing(run)[0]!.at(-1)}`),
+  },
+  checks: { result: (run) => expect([1, 2, 3].map((id) => getAssigners(run, id))).toEqual([[C1], [C1], [C1]]) },
+});
+
+test('still has every beat id of 1.11.0', () => {
+  const released = `leader crash heartbeats cut split-brain twice lock stuck lease expiry failover freeze wake check
+    freeze-again check-then-write token fence refused old-leader-first idempotent at-work checks end`.split(/\s+/);
+  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
 });

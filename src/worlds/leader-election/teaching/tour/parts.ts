@@ -12,7 +12,16 @@ import type { LeaderElection } from '../../model/types.ts';
 import { stage } from '../../picture/stage.ts';
 
 /** No beat reveals `details`, because they would only distract. */
-export type Part = 'new jobs' | 'requests' | 'denials' | 'lease' | 'renewals' | 'checks' | 'refusals' | 'details';
+export type Part =
+  | 'new jobs'
+  | 'requests'
+  | 'denials'
+  | 'lease'
+  | 'renewals'
+  | 'checks'
+  | 'refusals'
+  | 'results'
+  | 'details';
 
 /** The tour has no legend, so the messages that it talks about say what they are. */
 function findNamedAppearance(message: ElectionMessage): MessageAppearance | undefined {
@@ -103,8 +112,9 @@ const RULES: { readonly [P in Part]: PartRule<LeaderElection> } = {
   renewals: { messages: ['renew'] },
   checks: { messages: ['check', 'checked'] },
   refusals: { messages: ['written'] },
+  results: { names: ['worker', RESULT_STORE] },
   details: {
-    names: ['worker', RESULT_STORE, 'strategy'],
+    names: ['strategy'],
     messages: ['renewed', 'lost'],
     props: { coordinator: withoutElectionDetails, [STORAGE]: withPlainWords },
   },

@@ -1,11 +1,11 @@
 import { formatMs } from '../../../../format/duration.ts';
-import { microsToMs } from '../../../../simulation/kernel/time.ts';
 import type { Command, ParamOverrides } from '../../../../simulation/kernel/types.ts';
 import { HOUR_MS } from '../../../../simulation/scenarios/commands.ts';
 import type { ScenarioEntry } from '../../../../simulation/scenarios/types.ts';
 import { setAll, startFrom } from '../../../../tours/start.ts';
-import type { Beat, Preparation, Start, Tap, Tour } from '../../../../tours/tour.ts';
-import { BROKER } from '../../../shared/model/addresses.ts';
+import type { Beat, Preparation, Start, Tap, Tour, Verdict } from '../../../../tours/tour.ts';
+import { capitalize } from '../../../../utils/text.ts';
+import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
 import { FIRST_TOKEN, SECOND_TOKEN } from '../../library/define.ts';
 import { LOCK_SERVICE, STORAGE } from '../../model/protocol/addresses.ts';
 import type { LeaderElection } from '../../model/types.ts';
@@ -21,8 +21,8 @@ type Overrides = ParamOverrides<LeaderElection>;
 const C1 = 'coordinator-1';
 const C2 = 'coordinator-2';
 const NAMES: { readonly [address: string]: string } = {
-  [C1]: 'coordinator 1',
-  [C2]: 'coordinator 2',
+  [C1]: 'coordinator 1 (C1)',
+  [C2]: 'coordinator 2 (C2)',
   [BROKER]: 'the job board',
   [LOCK_SERVICE]: 'the lock service',
   [STORAGE]: 'storage',
@@ -60,7 +60,10 @@ const start = (
 
 /** This preset's storage checks tokens, and its picture shows them. */
 const startFenced = (): Start =>
-  startFrom<LeaderElection>(catalogue, 'paused-zombie-fenced', { opensAtMs: 1_000, parameters: PARAMETERS });
+  startFrom<LeaderElection>(catalogue, 'paused-zombie-fenced', {
+    opensAtMs: 1_000,
+    parameters: { ...PARAMETERS, idempotent: true },
+  });
 
 const job = (id: number): string => `job {job:${id}}`;
 
@@ -68,9 +71,9 @@ const job = (id: number): string => `job {job:${id}}`;
 const submitUpTo = (itemCount: number, arrivalRatePerSecond = 12): Command[] =>
   setAll<LeaderElection>({ itemCount, arrivalRatePerSecond });
 
-const FREEZE: Command = { do: 'pause', target: C1 };
-const WAKE: Command = { do: 'resume', target: C1 };
-const KILL: Command = { do: 'crash', target: C1 };
+const FREEZE = { do: 'pause', target: C1 } as const;
+const WAKE = { do: 'resume', target: C1 } as const;
+const KILL = { do: 'crash', target: C1 } as const;
 
 const tapC1 = (verb: string, ...commands: Command[]): Tap<Election> => ({
   verb,
@@ -83,6 +86,11 @@ const isC2Leading = ({ leaders }: Election): boolean => leaders.includes(C2);
 const hasNewWrite = (now: Election, { before }: { before: Election }): boolean =>
   now.writes.length > before.writes.length;
 const hasC2Assigned = ({ writes, waiting }: Election): boolean => writes.at(-1)?.from === C2 && waiting === 0;
+
+function describeLeaders({ leaders: [leader, rival] }: Election): string {
+  if (leader === undefined) return 'Nobody';
+  return rival === undefined ? `Only ${getShortName(leader)}` : 'Both';
+}
 
 /** Skips to where C1 is about to write this job. */
 const prepareJob = (id: number): Preparation<Election> => ({ commands: () => submitUpTo(id), until: isC1Preparing });
@@ -126,8 +134,8 @@ const heartbeats: readonly ElectionBeat[] = [
     id: 'split-brain',
     ask: 'Both coordinators are healthy. Who will lead in a few seconds?',
     bet: {
-      options: ['Only coordinator 1', 'Only coordinator 2', 'Both'],
-      outcome: ({ leaders }) => (leaders.length === 2 ? 'Both' : `Only ${getShortName(leaders[0]!)}`),
+      options: ['Only C1', 'Only C2', 'Both'],
+      outcome: describeLeaders,
     },
     until: isC2Leading,
     result:
@@ -178,72 +186,69 @@ const leases: readonly ElectionBeat[] = [
   },
   {
     id: 'expiry',
+    formerIds: ['failover'],
     prepare: [{ lingerMs: 300 }],
     showAfterQuestion: ['requests', 'denials'],
     ask: 'The bar shows the time left, and each renewal refills it. Kill coordinator 1 again.',
     tap: tapC1('kill', KILL),
-    watch: 'The renewals have stopped.',
-    until: ({ isLeaseHeld }) => !isLeaseHeld,
-    lingerMs: DISK_WRITE_MS,
-    result:
-      'Without renewals, the lease has expired. Nobody has led since the crash, so a longer lease would mean a longer outage.',
-    highlight: () => [LOCK_SERVICE],
-  },
-  {
-    id: 'failover',
-    show: ['requests'],
-    watch: 'Coordinator 2 asks for the lease again.',
+    watch: 'The renewals have stopped, and coordinator 2 keeps asking.',
     until: isC2Leading,
-    speed: 0.5,
-    result: 'This time coordinator 2 got the lease, and took over. That’s a **failover**.',
+    result: 'The lease expired, so coordinator 2 got it and took over. That’s a **failover**. Until then, nobody led.',
     highlight: () => [C2],
   },
 ];
 
-const FREEZE_MS = 3_000;
-const MAX_FAILOVER_MS = 10_000;
-const KILL_AT_MS = 8_500;
+const TURN = { freezeAtMs: 3_700, freezeMs: 5_000, crashAtMs: 11_500, maxOutageMs: 10_000 } as const;
+/** Jobs keep coming. With quick messages, a new leader writes before the frozen one wakes, so a duplicate comes last. */
+const BUSY: Overrides = { arrivalRatePerSecond: 1, itemCount: 0, linkMs: 200, retryPeriodMs: 600 };
+const MAX_OUTAGE = formatMs(TURN.maxOutageMs);
+
+/** A late failover stops with its backlog in view, and a timely one goes on until the backlog has gone. */
+function isTrialOver(now: Election): boolean {
+  if (now.repeatedJob !== undefined) return true;
+  return isC2Leading(now) && (now.outageMs > TURN.maxOutageMs || (now.isAnyDown && now.waiting <= 2));
+}
+
+function judgeLease({ repeatedJob, outageMs, waiting }: Election, { value }: { readonly value: number }): Verdict {
+  if (repeatedJob !== undefined)
+    return {
+      isMet: false,
+      text: `The ${formatMs(value)} lease expired during the freeze, so ${job(repeatedJob)} was assigned {failed:twice}. Choose a longer lease that still fails over within ${MAX_OUTAGE}.`,
+      highlight: [STORAGE],
+    };
+  if (outageMs > TURN.maxOutageMs)
+    return {
+      isMet: false,
+      text: `The standby waited out the dead leader’s lease, while {suspect:${waiting} jobs} piled up. Choose a shorter lease, to fail over within ${MAX_OUTAGE}.`,
+      highlight: [LOCK_SERVICE, BROKER],
+    };
+  return {
+    isMet: true,
+    text: `The ${formatMs(value)} lease outlasted the freeze, and the standby still took over in time. But no lease outlasts every freeze.`,
+  };
+}
 
 const chooseLease: ElectionBeat = {
   id: 'choose-lease',
-  show: ['renewals'],
-  ask: `The leader will freeze for ${formatMs(FREEZE_MS)}, and later crash. Choose a lease that survives the freeze, but fails over within ${formatMs(MAX_FAILOVER_MS)}.`,
-  until: isC2Leading,
-  speed: 2,
+  show: ['new jobs', 'renewals'],
+  ask: `The leader will freeze for ${formatMs(TURN.freezeMs)}, and later crash. Choose a lease that outlasts the freeze, but fails over within ${MAX_OUTAGE}.`,
+  until: isTrialOver,
+  lingerMs: DISK_WRITE_MS,
+  speed: 1.5,
   turn: {
     label: 'Lease',
-    values: [2_000, 3_000, 5_000, 8_000, 12_000, 15_000, 20_000],
+    values: [2_000, 3_000, 6_000, 7_000, 8_000, 12_000, 15_000, 20_000],
     format: formatMs,
-    initial: 20_000,
-    good: 5_000,
+    initial: 15_000,
+    good: 7_000,
     start: (leaseDurationMs) =>
-      start({ leaseDurationMs, renewDeadlineMs: leaseDurationMs - 200 }, 1_000, [
-        { atMs: 2_500, do: 'pause', target: C1 },
-        { atMs: 2_500 + FREEZE_MS, do: 'resume', target: C1 },
-        { atMs: KILL_AT_MS, do: 'crash', target: C1 },
+      start({ leaseDurationMs, renewDeadlineMs: leaseDurationMs - 200, ...BUSY }, 1_000, [
+        { atMs: TURN.freezeAtMs, ...FREEZE },
+        { atMs: TURN.freezeAtMs + TURN.freezeMs, ...WAKE },
+        { atMs: TURN.crashAtMs, ...KILL },
       ]),
-    figure: {
-      id: 'failoverMs',
-      label: 'Since the crash',
-      unit: 'ms',
-      read: ({ view }) => Math.max(0, microsToMs(view.nowMicros) - KILL_AT_MS),
-    },
-    judge(_, { amount }) {
-      if (amount === 0)
-        return {
-          isMet: false,
-          text: 'Too short. The lease ran out during the freeze, so a healthy leader was replaced.',
-        };
-      if (amount > MAX_FAILOVER_MS)
-        return {
-          isMet: false,
-          text: `Too long. The standby had to wait out the dead leader’s lease, for more than ${formatMs(MAX_FAILOVER_MS)}.`,
-        };
-      return {
-        isMet: true,
-        text: 'The lease outlasted the freeze, and the standby soon took over. But no lease is longer than every freeze.',
-      };
-    },
+    figure: { id: 'outageMs', label: 'Longest outage', unit: 'ms', read: (instant) => readElection(instant).outageMs },
+    judge: judgeLease,
   },
 };
 
@@ -264,7 +269,7 @@ const freezes: readonly ElectionBeat[] = [
   },
   {
     id: 'wake',
-    ask: `Coordinator 1’s lease expired, so coordinator 2 took over and assigned ${job(1)}. When coordinator 1 wakes, what happens to the write that it was about to send?`,
+    ask: `Coordinator 1’s lease expired, so coordinator 2 took over and assigned ${job(1)}. When coordinator 1 wakes, what happens to its unsent write?`,
     bet: {
       options: ['It’s dropped', 'It’s sent'],
       commands: () => [WAKE],
@@ -276,6 +281,7 @@ const freezes: readonly ElectionBeat[] = [
     result: `Coordinator 1 carried on where it had stopped, and gave up leading only after its write. So ${job(1)} was assigned {failed:twice}, despite the lease.`,
     highlight: () => [STORAGE],
   },
+  chooseLease,
   {
     id: 'check',
     // A round must outlast its check.
@@ -285,18 +291,13 @@ const freezes: readonly ElectionBeat[] = [
     until: ({ inFlight }) => inFlight.includes('checked'),
     lingerMs: 200,
     speed: 0.3,
-    result: 'Start again with the obvious fix: before each write, coordinator 1 asks whether it still holds the lease.',
-  },
-  {
-    id: 'freeze-again',
-    prepare: [{ until: isC1Preparing }],
-    ask: 'Tap coordinator 1 to freeze it once more.',
-    ...freezeUntilReplaced,
-    speed: 2.2,
+    result: 'So try another fix: before each write, coordinator 1 asks whether it still holds the lease.',
   },
   {
     id: 'check-then-write',
-    ask: `Coordinator 2 has taken over and assigned ${job(1)}. When coordinator 1 wakes, will the check prevent a second assignment?`,
+    formerIds: ['freeze-again'],
+    prepare: [{ until: isC1Preparing }, { commands: () => [FREEZE], until: hasC2Assigned }],
+    ask: `Coordinator 1 has frozen again, and coordinator 2 has assigned ${job(1)}. When coordinator 1 wakes, will the check prevent a duplicate?`,
     bet: {
       options: ['Yes', 'No'],
       commands: () => [WAKE],
@@ -306,7 +307,7 @@ const freezes: readonly ElectionBeat[] = [
     lingerMs: DISK_WRITE_MS,
     speed: 0.4,
     result:
-      'Coordinator 1 passed its check just before it froze, and that answer went out of date. However late you check, a freeze can still come before the write.',
+      'Coordinator 1 passed its check just before it froze. However late you check, a freeze can still come before the write.',
     highlight: () => [STORAGE],
   },
 ];
@@ -329,7 +330,7 @@ const fencing: readonly ElectionBeat[] = [
   {
     id: 'refused',
     showAfterQuestion: ['refusals'],
-    ask: `Coordinator 2 got fencing token ${SECOND_TOKEN} with its lease, and has used it to assign ${job(2)}. Tap coordinator 1 to wake it.`,
+    ask: `Coordinator 2 got fencing token ${SECOND_TOKEN}, and has used it to assign ${job(2)}. Tap coordinator 1 to wake it.`,
     tap: tapC1('wake', WAKE),
     until: hasNewWrite,
     lingerMs: 200,
@@ -360,35 +361,49 @@ const fencing: readonly ElectionBeat[] = [
   },
   {
     id: 'idempotent',
+    show: ['results'],
     watch: 'Coordinator 2 doesn’t know about that write.',
-    until: hasNewWrite,
+    until: ({ ignoredResults }) => ignoredResults > 0,
     lingerMs: DISK_WRITE_MS,
-    speed: 0.5,
-    result: `Coordinator 2 assigned ${job(2)} too. Fencing keeps old writes from replacing newer ones, but jobs must still be **idempotent**: safe to repeat.`,
+    tags: () => [{ address: RESULT_STORE, words: 'repeat ignored', tone: 'working' }],
+    result: `${capitalize(job(2))} ran twice, but its second result had a known id and was {working:ignored}. That makes the job **idempotent**: safe to repeat.`,
   },
 ];
 
 const ending: readonly ElectionBeat[] = [
   {
-    id: 'at-work',
-    show: ['renewals'],
-    until: ({ inFlight }) => inFlight.includes('renew'),
-    lingerMs: 2_000,
+    id: 'lock-service',
+    start: start({}),
+    showAfterQuestion: ['renewals', 'requests'],
+    ask: 'Start again. The lock service can crash too. If it does, who will lead a few seconds later?',
+    bet: {
+      options: ['Only C1', 'Only C2', 'Nobody'],
+      commands: () => [{ do: 'crash', target: LOCK_SERVICE }, ...submitUpTo(0, 1)],
+      outcome: describeLeaders,
+    },
+    watch: 'Both coordinators are healthy.',
+    lingerMs: 2 * LEASE_MS,
+    speed: 1.2,
     result:
-      'You’ll meet leases in Kubernetes, which uses one to pick its active scheduler, and in Redis locks that expire. By default, neither has fencing.',
+      'Nobody can renew or get the lease, so work stops. That’s why lock services such as etcd run on several servers, which the Raft tour explains.',
+    highlight: () => [LOCK_SERVICE],
   },
   {
     id: 'checks',
+    formerIds: ['at-work'],
+    start: startFenced(),
+    prepare: [{ commands: () => submitUpTo(3, 1) }],
+    until: ({ writes, waiting }) => writes.length === 3 && waiting === 0,
     tags: () => [
       { address: LOCK_SERVICE, words: 'leases expire', tone: 'working' },
       { address: STORAGE, words: 'checks tokens', tone: 'working' },
     ],
     result:
-      'At work, check that your locks expire, and that storage refuses old tokens. And give each payment an id, so that a repeat can be ignored.',
+      'You’ll meet leases in Kubernetes and in Redis locks. By default, neither has fencing. So check that storage refuses old tokens, and that jobs are idempotent.',
   },
   {
     id: 'end',
-    result: 'Now break it yourself. In the playground, you choose the faults, the lease’s length and the fixes.',
+    result: 'Now break it yourself. In the playground, you choose the faults and the fixes.',
   },
 ];
 
@@ -398,5 +413,5 @@ export const tour: Tour<Election, Part> = {
   read: readElection,
   draw: drawElection,
   getName: (address) => NAMES[address]!,
-  beats: [...oneLeader, ...heartbeats, ...leases, chooseLease, ...freezes, ...fencing, ...ending],
+  beats: [...oneLeader, ...heartbeats, ...leases, ...freezes, ...fencing, ...ending],
 };

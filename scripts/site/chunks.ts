@@ -31,6 +31,11 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'state/autoplayRequest.ts',
     'state/workshopProgress.ts',
     'state/solvedDares.ts',
+    'state/bookmarks.ts',
+    'state/drafts.ts',
+    'state/playedScenarios.ts',
+    'ui/usePageTitle.ts',
+    'app/pages/useScrollToSection.ts',
     'state/learningPath.ts',
     'state/saveFile.ts',
     'state/absoluteUrl.ts',
@@ -70,8 +75,6 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   front: ['app/front/FrontPage.tsx'],
   hero: ['app/front/LiveCluster.tsx'],
   'scenario-list': ['worlds/registry/scenarios/scenarioBands.prepared.ts'],
-  // Two pages share it, and neither should load the other.
-  'section-scroll': ['app/pages/useScrollToSection.ts'],
   requirements: ['package/requirements.ts'],
   package: ['features/package/'],
   'program-list': [
@@ -91,6 +94,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   'work-offer': ['simulation/scenarios/workFileFormat.ts', 'features/work/WorkButtons.tsx'],
   // A room and its notes need these, and must not load the programs for them.
   'file-tab': ['state/fileTab.ts', 'state/programSubmission.ts', 'grader/programs/listing.ts'],
+  continue: ['app/front/ContinueLink.tsx'],
   'site-pages': ['app/pages/sitePages.ts'],
   // The producer, the result store and the shapes of piles and lanes, which only Raft does without.
   'jobs-shared': [

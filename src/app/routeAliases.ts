@@ -17,6 +17,13 @@ function findSectionHref(section: string | undefined, subPath: string, query: UR
   switch (section) {
     case 'troubleshoot':
       return to.failures(subPath);
+    case 'tour':
+      return subPath === '' ? to.tours : undefined;
+    case 'tours':
+      return subPath === '' ? to.tours : `#/tour/${subPath}`;
+    case 'workshops':
+      if (subPath === '') return undefined;
+      return findLessonHref(subPath, query) ?? `#/workshop/${subPath}`;
     case 'workshop':
       // `WorkshopAddressPage` has the rest, so that it stays out of the first load.
       return subPath === '' ? to.workshops : findLessonHref(subPath, query);

@@ -15,7 +15,7 @@ export const REFERENCE_PAGES: readonly (Link & { readonly page: Route['page'] })
 export const SECTIONS: readonly (Link & { readonly pages: readonly Route['page'][] })[] = [
   { label: 'Playground', href: to.playground, pages: ['play', 'scenarios'] },
   { label: 'Build', href: to.programs, pages: ['programs'] },
-  { label: 'Workshops', href: to.workshops, pages: ['workshops', 'run-sheet', 'own-lesson', 'lab'] },
+  { label: 'Workshops', href: to.workshops, pages: ['workshops', 'trainers', 'run-sheet', 'own-lesson', 'lab'] },
   { label: 'Troubleshoot', href: to.failures(), pages: ['failures', 'check', 'import'] },
   { label: 'Reference', href: to.concepts, pages: REFERENCE_PAGES.map(({ page }) => page) },
 ];

@@ -13,7 +13,8 @@ function getSnapshot(): Route {
   // Call this before reading the hash: it may apply a pending URL update to the entry.
   const currentEntry = getHistoryEntryId();
   if (currentEntry !== entry || location.hash !== fragment) {
-    const redirect = findRedirect(location.hash) ?? resolveAlias(location.hash);
+    const address = resolveAlias(location.hash);
+    const redirect = findRedirect(address ?? location.hash) ?? address;
     // Replace the entry, so that Back skips the former address.
     if (redirect !== undefined) history.replaceState(history.state, '', redirect);
     entry = currentEntry;

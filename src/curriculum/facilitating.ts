@@ -29,7 +29,7 @@ const NO_VOTES_TIP = 'If nobody votes, it runs the tempting wrong fix, and then 
 
 const LEADING_TIPS: { readonly [room in RoomKind]: readonly string[] } = {
   live: [
-    'The phones follow your screen. “For trainers”, on the page Workshops, says how to start the live server. Everyone scans the QR code. Choose the workshop, length and language there, or paste your plan’s link, and press “Begin”.',
+    'The phones follow your screen. The page “For trainers” says how to start the live server. Everyone scans the QR code. Choose the workshop, length and language there, or paste your plan’s link, and press “Begin”.',
     'After a rehearsal, press “Start a new workshop” beside the QR code, so that the room doesn’t see your code.',
     `${MENU_TIP}, and a QR code there brings the notes and their remote control to your own phone.`,
     `${BUTTON_TIP} “Everyone may break it” in your notes lets the phones inject faults.`,

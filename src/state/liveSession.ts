@@ -103,4 +103,4 @@ export const useFollowing = (): FollowingStatus => useContext(FollowingContext);
 
 /** The section of *For trainers* about phones that can't join. */
 export const JOIN_HELP_SECTION = 'joining';
-export const JOIN_HELP_HREF = `#/workshops?section=${JOIN_HELP_SECTION}`;
+export const JOIN_HELP_HREF = `#/trainers?section=${JOIN_HELP_SECTION}`;

@@ -8,6 +8,11 @@ let snapshot: { readonly stored?: readonly unknown[] | undefined; readonly ids: 
 
 export const toSolvedId = (preset: string, dareId: string): string => `${preset}/${dareId}`;
 
+/** Holds the dare that the user has chosen, until they solve it. Unlike the tab's open dare, it outlasts a restart. */
+export const getChosenDareKey = (preset: string): string => `lockstep.chosenDare.${preset}`;
+
+export const readChosenDare = (preset: string): string | undefined => readStored(getChosenDareKey(preset), isString);
+
 /** The array keeps its identity until the stored value changes. */
 export function getSolvedDares(): readonly string[] {
   const stored = readStored(STORAGE_KEY, Array.isArray);

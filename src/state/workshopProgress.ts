@@ -52,7 +52,7 @@ function readFurthestStage({ lesson, stages }: Workshop): WorkshopPlace | undefi
   return stage && { stage: stage.id, isFinished: stage === stages.at(-1), savedAtMs: 0 };
 }
 
-const readPlace = (workshop: Workshop): WorkshopPlace | undefined =>
+export const readPlace = (workshop: Workshop): WorkshopPlace | undefined =>
   readStored(getStorageKey(workshop.lesson), isPlace) ?? readFurthestStage(workshop);
 
 /** The places by lesson id. A workshop that the learner has not begun has none. */

@@ -285,7 +285,7 @@ describe('navigation', () => {
     ['#/workshops', 'Workshops'],
     ['#/scenarios?topic=outages', 'Scenarios'],
     ['#/reference', 'Concepts and patterns'],
-    ['#/trainers', 'Workshops'],
+    ['#/trainers', 'For trainers'],
     ['#/scenarios?q=lease', 'Troubleshoot'],
     ['#/import', 'Import a log'],
     ['#/check', 'Check your configuration'],

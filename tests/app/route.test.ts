@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { findRedirect, getPageTitle, parseRoute, to } from '../../src/state/route.ts';
+import { getPageTitle } from '../../src/app/pageTitle.ts';
+import { findRedirect, parseRoute, to } from '../../src/state/route.ts';
 
 describe('routes', () => {
   it.each(['', '#', '#/', '#/?theme=projector', '#?theme=projector'])('%j is the front page', (fragment) => {
@@ -25,9 +26,10 @@ describe('routes', () => {
   it.each([
     ['#/reference', '#/concepts'],
     ['#/reference/?theme=dark', '#/concepts?theme=dark'],
-    ['#/trainers.', '#/workshops?section=trainers'],
-    ['#/trainers?theme=projector', '#/workshops?theme=projector&section=trainers'],
-    ['#/trainers?section=joining', '#/workshops?section=joining'],
+    ['#/workshops?section=trainers.', '#/trainers'],
+    ['#/workshops?theme=projector&section=trainers', '#/trainers?theme=projector'],
+    ['#/workshops?section=joining', '#/trainers?section=joining'],
+    ['#/workshops?section=your-work', undefined],
     ['#/scenarios?q=split+brain&theme=dark', '#/failures?q=split+brain&theme=dark'],
     ['#%2Fscenarios%3Fq%3Dlease', '#/failures?q=lease'],
     ['#/scenarios?topic=streams', undefined],
@@ -35,6 +37,15 @@ describe('routes', () => {
     ['#/trainers/more', undefined],
   ])('%s redirects to %s', (fragment, target) => {
     expect(findRedirect(fragment)).toBe(target);
+  });
+
+  it.each([
+    ['#/tour/raft', 'How Raft works'],
+    ['#/tour/streams?beat=order', 'How streams work'],
+    ['#/learn/04-consensus', 'Workshop 4: Raft'],
+    ['#/run-sheet/04-consensus', 'Lead Workshop 4: Raft'],
+  ])('%s has the title “%s”', (fragment, title) => {
+    expect(getPageTitle(parseRoute(fragment))).toBe(`${title} · Lockstep`);
   });
 
   it('accepts a theme on every route', () => {

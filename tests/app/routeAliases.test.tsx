@@ -13,7 +13,11 @@ it.each([
   ['#/playground/load-balancing', '#/play?s=sandbox-uneven'],
   ['#/playground/outbox', '#/play?s=sandbox-outbox'],
   ['#/playground/naive', '#/play?s=naive'],
-  ['#/workshop?section=trainers', '#/workshops?section=trainers'],
+  ['#/workshop?section=trainers', '#/trainers'],
+  ['#/tours', '#/?section=systems'],
+  ['#/tour', '#/?section=systems'],
+  ['#/tours/raft?beat=crash', '#/tour/raft?beat=crash'],
+  ['#/workshops/3', '#/learn/03-leader-election'],
   ['#/workshop/3?stage=observe', '#/learn/03-leader-election?stage=observe'],
   ['#/workshop/raft', '#/learn/04-consensus'],
   ['#/workshop/05-streams', '#/learn/05-streams'],
@@ -24,6 +28,12 @@ it.each([
   expect(location.hash).toBe(address);
   expect(result.current.page).not.toBe('unknown');
   expect(history.length).toBe(entryCount);
+});
+
+it('a plan’s address may have the plural of the header’s link', () => {
+  history.replaceState(null, '', '#/workshops/3/45');
+  renderHook(useRoute);
+  expect(location.hash).toBe('#/workshop/3/45');
 });
 
 it('a workshop’s short address continues where the learner left it', () => {

@@ -310,7 +310,7 @@ describe('the results', () => {
     ['sandbox', '#/play?s=sandbox-retries'],
     ['Raft playground', '#/play?s=sandbox-raft'],
     ['xstate', '#/play?s=sandbox-raft&view=states'],
-    ['run sheets', '#/workshops?section=trainers'],
+    ['run sheets', '#/trainers'],
     ['workshop 4', '#/learn/04-consensus'],
     ['glossary', '#/concepts'],
     ['C#', '#/csharp'],

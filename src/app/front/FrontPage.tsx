@@ -1,13 +1,17 @@
 import { to } from '../../state/route.ts';
-import { ChevronRightIcon, cx, LinkButton } from '../../ui/index.ts';
+import { listStoredKeys, useStored } from '../../state/storage.ts';
+import { ChevronRightIcon, cx, LinkButton, lazyComponent } from '../../ui/index.ts';
 import { TOUR_OF_WORLD } from '../../worlds/registry/tours.ts';
 import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import { MoreLink } from '../MoreLink.tsx';
 import page from '../pages/page.module.css';
+import { useScrollToSection } from '../pages/useScrollToSection.ts';
 import styles from './FrontPage.module.css';
 import { Hero } from './Hero.tsx';
 import { HERO_WORLD } from './heroScenario.ts';
 import { SystemCard } from './SystemCard.tsx';
+
+const ContinueLink = lazyComponent('your unfinished work', () => import('./ContinueLink.tsx'), { silent: true });
 
 type Row = { readonly href: string; readonly title: string; readonly text: string };
 
@@ -24,7 +28,10 @@ const CHALLENGES: readonly Row[] = [
 ];
 
 /** Home: a running cluster, the six systems with their three steps, and the ways to troubleshoot. */
-export default function FrontPage() {
+export default function FrontPage({ query }: { readonly query: URLSearchParams }) {
+  useScrollToSection(query);
+  // A first visit doesn't load the code that looks for work.
+  const hasBeenHere = useStored(() => listStoredKeys('lockstep.').length > 0);
   return (
     <>
       <div className={styles.top}>
@@ -35,6 +42,7 @@ export default function FrontPage() {
           Queues, load balancers, Raft, Kafka and transactions, simulated in your browser.{' '}
           <span className={styles.detail}>Understand each one in five minutes, then break it.</span>
         </p>
+        {hasBeenHere && <ContinueLink />}
         <Hero />
         <div className={styles.start}>
           <LinkButton kind="primary" size="large" href={to.tour(TOUR_OF_WORLD[HERO_WORLD].name)}>

@@ -4,6 +4,7 @@ import type { ConceptEntry } from '../../curriculum/reference/conceptEntry.ts';
 import { concepts } from '../../curriculum/reference/concepts.ts';
 import { cx, PlayIcon, UpdateGate } from '../../ui/index.ts';
 import { markIdentifiers } from '../../ui/inlineCode.tsx';
+import { usePageTitle } from '../../ui/usePageTitle.ts';
 import styles from './ConceptsPage.module.css';
 import page from './page.module.css';
 
@@ -27,6 +28,7 @@ const names = new Map(concepts.map((entry) => [entry.id, entry.name]));
 /** The concepts that the workshops use, and the glossary. A link to a concept scrolls to it and highlights it. */
 export default function ConceptsPage({ concept }: { readonly concept?: string }) {
   const known = concept === undefined || names.has(concept);
+  usePageTitle(concept && known ? `${names.get(concept)} · Concepts and patterns` : undefined);
   useEffect(() => {
     if (concept === undefined) return;
     const entry = document.getElementById(toElementId(concept));

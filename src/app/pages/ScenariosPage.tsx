@@ -1,7 +1,9 @@
 import { type ReactNode, useEffect } from 'react';
 import { formatCounted } from '../../format/format.ts';
+import { hasPlayed } from '../../state/playedScenarios.ts';
 import { to } from '../../state/route.ts';
-import { ChevronDownIcon, cx, useMediaQuery, VisuallyHidden } from '../../ui/index.ts';
+import { useStored } from '../../state/storage.ts';
+import { CheckIcon, ChevronDownIcon, cx, useMediaQuery, VisuallyHidden } from '../../ui/index.ts';
 import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
 import { allScenarios } from '../../worlds/registry/scenarios/allScenarios.prepared.ts';
 import {
@@ -24,7 +26,7 @@ const QUESTIONS = new Map(
 
 const toElementId = (band: string) => `scenarios-${band}`;
 
-/** All scenarios: a band for each world, with a column for each topic. `topic=` scrolls to a band, and unfolds it. */
+/** All scenarios: a band for each world, grouped by topic. `topic=` scrolls to a band, and unfolds it. */
 export function ScenariosPage({ query }: { readonly query: URLSearchParams }) {
   useEffect(() => {
     const band = document.getElementById(toElementId(query.get('topic') ?? ''));
@@ -36,7 +38,17 @@ export function ScenariosPage({ query }: { readonly query: URLSearchParams }) {
     <article className={page.page} onClickCapture={rememberLink}>
       <header>
         <h1 className={page.title}>Scenarios</h1>
-        <p className={page.lead}>Each answers a question. Try the bold ones first. “+2” means two variants.</p>
+        <p className={page.lead}>
+          Each answers a question. Start with the first of a topic. A tick means that you’ve played it, and “+2” means
+          two variants.
+        </p>
+        <nav className={styles.index} aria-label="Systems">
+          {scenarioBands.map(({ id, title }) => (
+            <a key={id} className={page.link} href={`${to.scenarios}?topic=${id}`}>
+              {title}
+            </a>
+          ))}
+        </nav>
       </header>
       <div>
         {scenarioBands.map((band) => (
@@ -70,7 +82,7 @@ function Band({ id, title, topics }: ScenarioBand) {
         {topics.map((topic) => (
           <div key={topic.title}>
             <h3 className={page.label}>{topic.title}</h3>
-            <ul className={cx(styles.rows, workshop && styles.inOrder)}>
+            <ul className={styles.rows}>
               {topic.rows.map((row) => (
                 <Row key={row.preset} {...row} />
               ))}
@@ -110,17 +122,23 @@ function BandFrame({
 }
 
 function Row({ preset, title, variants }: ScenarioRow) {
+  const isPlayed = useStored(() => hasPlayed(preset));
   return (
     <li>
-      <a className={page.plainLink} href={to.play(preset)} title={QUESTIONS.get(preset)}>
-        {title}
+      <a className={styles.row} href={to.play(preset)}>
+        {isPlayed && <CheckIcon size={16} />}
+        <b>
+          {title}
+          {variants.length > 0 && (
+            <>
+              <span className={styles.variants} aria-hidden="true">{`+${variants.length}`}</span>
+              <VisuallyHidden>{` and ${formatCounted(variants.length, 'variant')}`}</VisuallyHidden>
+            </>
+          )}
+          {isPlayed && <VisuallyHidden>, played</VisuallyHidden>}
+        </b>{' '}
+        <span className={styles.question}>{QUESTIONS.get(preset)}</span>
       </a>
-      {variants.length > 0 && (
-        <>
-          <span className={styles.variants} aria-hidden="true">{`+${variants.length}`}</span>
-          <VisuallyHidden>{` and ${formatCounted(variants.length, 'variant')}`}</VisuallyHidden>
-        </>
-      )}
     </li>
   );
 }

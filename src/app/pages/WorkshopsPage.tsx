@@ -3,8 +3,8 @@ import { getResumeLink, useWorkshopPlaces, type WorkshopPlace } from '../../stat
 import { LinkButton } from '../../ui/index.ts';
 import { TOUR_OF_WORLD } from '../../worlds/registry/tours.ts';
 import { type Workshop, workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
+import { MoreLink } from '../MoreLink.tsx';
 import { Thumbnail } from '../thumbnails/Thumbnail.tsx';
-import { ForTrainers } from './ForTrainers.tsx';
 import { ProgressBar } from './ProgressBar.tsx';
 import page from './page.module.css';
 import { useScrollToSection } from './useScrollToSection.ts';
@@ -15,7 +15,7 @@ import { YourWork } from './YourWork.tsx';
 
 const ROOM_MINUTES = Math.max(...workshops.map(({ minutes }) => minutes));
 
-/** The workshops, the lessons saved in this browser, and what a trainer needs. `section=` scrolls to one of its parts. */
+/** The workshops, and the work saved in this browser. `section=` scrolls to one of its parts. */
 export function WorkshopsPage({ query }: { readonly query: URLSearchParams }) {
   const places = useWorkshopPlaces(workshops);
   useScrollToSection(query);
@@ -26,6 +26,7 @@ export function WorkshopsPage({ query }: { readonly query: URLSearchParams }) {
         <p className={page.lead}>
           {`Break a system, then write the code that fixes it. In Workshops 1 to 4, you build a whole program. On your own, we estimate 55 to 70 minutes for each of those, and 30 to 40 for the others. With a group, allow ${ROOM_MINUTES}. This browser remembers where you left off. If you only have five minutes, take the tour.`}
         </p>
+        <MoreLink href={to.trainers}>For trainers: lead a workshop</MoreLink>
       </header>
       <ol className={styles.workshops}>
         {workshops.map((workshop) => (
@@ -35,7 +36,6 @@ export function WorkshopsPage({ query }: { readonly query: URLSearchParams }) {
       <YourWork />
       <YourStories />
       <YourLessons />
-      <ForTrainers />
     </article>
   );
 }

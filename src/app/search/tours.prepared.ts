@@ -1,33 +1,37 @@
 import { to } from '../../state/route.ts';
 import { openBeat } from '../../tours/path.ts';
-import { parseSentence } from '../../tours/sentence.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { type Phrase, parseSentence } from '../../tours/sentence.ts';
 import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
 import { tourLoaders } from '../../worlds/registry/tourLoaders.ts';
 import { TOURS, type TourListing } from '../../worlds/registry/tours.ts';
 import { PRODUCTS } from './products.ts';
+import { getContentWords } from './query.ts';
 import type { Subject } from './subjects.prepared.ts';
 
 /* The tours, by what they explain. Evaluated at build time, so that the search loads none of them. */
 
+/** `text` has each word of the tour once. */
+type TourSubject = Subject & { readonly text: string };
+
 /** The words that a tour's sentences introduce, in bold or in a colour of the picture. */
-const listTerms = (tour: Tour): readonly string[] =>
-  openBeat(tour, tour.beats.at(-1)!.id)
-    .flatMap(({ text }) => parseSentence(text, tour))
+const listTerms = (phrases: readonly Phrase[]): readonly string[] =>
+  phrases
     .filter(({ isTerm, ink, words }) => isTerm || (ink !== undefined && !/\d/.test(words)))
     .map(({ words }) => words);
 
-async function toSubject({ world, name, title }: TourListing): Promise<Subject> {
+async function toSubject({ world, name, title }: TourListing): Promise<TourSubject> {
   const { tour } = await tourLoaders[world]();
+  const phrases = openBeat(tour, tour.beats.at(-1)!.id).flatMap(({ text }) => parseSentence(text, tour));
   const products = PRODUCTS.filter(({ worlds, missing }) => worlds[0] === world && missing === undefined);
   const system = PLAYGROUNDS[world].name;
   return {
     type: 'tour',
     link: { href: to.tour(name), title, kind: 'Tour', about: 'Understand it in five minutes, one idea at a time.' },
     world,
-    names: [...new Set([system, name, 'tour', ...listTerms(tour), ...products.flatMap(({ names }) => names)])],
+    names: [...new Set([system, name, 'tour', ...listTerms(phrases), ...products.flatMap(({ names }) => names)])],
     qualifiers: system,
+    text: getContentWords(phrases.map(({ words }) => words).join(' ')).join(' '),
   };
 }
 
-export const tourSubjects: readonly Subject[] = await Promise.all(TOURS.map(toSubject));
+export const tourSubjects: readonly TourSubject[] = await Promise.all(TOURS.map(toSubject));

@@ -1,12 +1,14 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { accept } from '../../simulation/scenarios/validation.ts';
+import { saveBookmark } from '../../state/bookmarks.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
 import { getHistoryEntryId } from '../../state/historyEntries.ts';
 import { isProgramLink, readProgramLink } from '../../state/programLink.ts';
 import { to } from '../../state/route.ts';
 import { Lazy } from '../../ui/index.ts';
 import { reloadPage } from '../../ui/reloadPage.ts';
+import { usePageTitle } from '../../ui/usePageTitle.ts';
 import type { Program } from '../../worlds/shared/programs/program.ts';
 import { PlayerLayout } from '../session/layout/PlayerLayout.tsx';
 import { useIsProjected } from '../session/layout/useIsProjected.ts';
@@ -89,9 +91,18 @@ function BrowserProgram({ program, query, siteMenu }: OpenedProps) {
     const link = readProgramLink(getLoadedWorld(program.world)!, program, query);
     return link.ok ? accept(createBrowserStore(program, null, link.value)) : link;
   });
+  useEffect(() => (store.ok ? bookmarkOwnWork(store.value) : undefined), [store]);
   if (!store.ok) return <UnreadableLink programId={program.id} sentence={store.problem.sentence} />;
   return <ProgramPlayer store={store.value} siteMenu={siteMenu} />;
 }
+
+/** Opening the page stores nothing, and a link's code isn't the user's work. */
+const bookmarkOwnWork = (store: PageStore): (() => void) =>
+  store.subscribe(({ code, level, link }, before) => {
+    if (link !== undefined || (code === before.code && level === before.level)) return;
+    const { id, levels } = store.program;
+    saveBookmark(`program.${id}`, levels.includes(level) ? { href: `${to.build(id)}?level=${level.id}` } : {});
+  });
 
 function ProgramPlayer({ store, siteMenu }: { readonly store: PageStore; readonly siteMenu: ReactNode }) {
   const { title, levels } = store.program;
@@ -99,9 +110,7 @@ function ProgramPlayer({ store, siteMenu }: { readonly store: PageStore; readonl
   const wideScreen = useIsProjected() ? 'projector' : 'laptop';
   const screen = useIsPageScrolling(store) ? 'phone' : wideScreen;
   useEffect(() => keepLevelInUrl(store), [store]);
-  useEffect(() => {
-    document.title = `${level.title} · ${title} · Lockstep`;
-  });
+  usePageTitle(`${level.title} · ${title}`);
   return (
     <ProgramRun store={store}>
       {(parts) => (

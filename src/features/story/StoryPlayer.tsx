@@ -3,10 +3,12 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { microsToMs, msToMicros } from '../../simulation/kernel/time.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { saveBookmark } from '../../state/bookmarks.ts';
 import { createAddress } from '../../state/links.ts';
 import { parseRoute } from '../../state/route.ts';
 import { AnswerButtons } from '../../ui/AnswerButtons.tsx';
 import { Button, type HelpSection, LinkButton, useHelpSection } from '../../ui/index.ts';
+import { usePageTitle } from '../../ui/usePageTitle.ts';
 import { createScreenHistory, readScreenState } from '../screens/screenHistory.ts';
 import { keepNumbersAttached } from '../screens/screenParts.ts';
 import { useDoubleTapGuard } from '../screens/useDoubleTapGuard.ts';
@@ -67,7 +69,7 @@ function useScreenIndex(hasHistory: boolean) {
     };
   }, [store, hasHistory]);
   const goTo = (index: number) => store.setState({ index, isRestored: false });
-  return { savedIndex: useStore(store).index, goTo, guardClick: useDoubleTapGuard(store.subscribe) };
+  return { ...useStore(store), goTo, guardClick: useDoubleTapGuard(store.subscribe) };
 }
 
 /** Plays a story's screens. */
@@ -75,7 +77,7 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
   const { request, view, isPlayground } = opened;
   const { scenario, endMicros } = request;
   const { lang } = scenario;
-  const { savedIndex, goTo, guardClick } = useScreenIndex(!isEmbedded);
+  const { index: savedIndex, isRestored, goTo, guardClick } = useScreenIndex(!isEmbedded);
   const [chosen, setChosen] = useState<number>();
   const { screens, steps, headline, isAuthored, staleCount } = useMemo(
     () => tellStory(opened, stops, story),
@@ -107,9 +109,13 @@ export function StoryPlayer({ opened, stops, story, hasFailed, isEmbedded, siteM
   }
   useHelpSection(HELP);
   useScreenKeys({ next, back });
+  usePageTitle(topic);
+  const hasTurnedPage = !isEmbedded && !isRestored;
   useEffect(() => {
-    if (topic) document.title = `${topic} · Lockstep`;
-  });
+    if (!hasTurnedPage) return;
+    const place = { href: location.hash, entryState: { [STATE_KEY]: { index } } };
+    saveBookmark('reading', { ...place, name: topic || scenario.title, isFinished: isLast });
+  }, [hasTurnedPage, index, isLast, topic, scenario.title]);
 
   const summaryStill = story?.still ?? { atMicros: endMicros, subject: '' };
   const betStill = { atMicros: msToMicros(scenario.opensAtMs ?? 0), subject: '' };

@@ -1,3 +1,4 @@
+import { saveBookmark } from '../../state/bookmarks.ts';
 import { saveFinishedTour } from '../../state/finishedTours.ts';
 import { parseRoute, to } from '../../state/route.ts';
 import { isChoiceList, readTourProgress, saveTourProgress } from '../../state/tourProgress.ts';
@@ -49,7 +50,9 @@ function toUrl(name: string, { beat, isResult }: Place & { readonly beat: string
 
 function saveProgress(tour: Tour, name: string, path: Path): void {
   const { seen } = saveTourProgress(name, getChoices(path), getPlace(tour, path).beat);
-  if (isLastScreen(tour, path.at(-1)!) && seen.length >= MIN_SEEN_SHARE * tour.beats.length) saveFinishedTour(name);
+  const isAtEnd = isLastScreen(tour, path.at(-1)!);
+  saveBookmark(`tour.${name}`, { href: toUrl(name, getPlace(tour, path)), isFinished: isAtEnd });
+  if (isAtEnd && seen.length >= MIN_SEEN_SHARE * tour.beats.length) saveFinishedTour(name);
 }
 
 /** Keeps the history and the stored progress in step with the store. Returns a function that stops it. */

@@ -25,6 +25,25 @@ test('a learner leaves a workshop, and continues it from the front page', async 
   await button(page, 'Steps: Discuss').waitFor();
 });
 
+test.for([LAPTOP, PHONE])(
+  'the first screen continues a tour at the screen where it was left',
+  async (device, { open }) => {
+    const { page } = await open('#/tour/raft?beat=crash&screen=result', device);
+    await button(page, 'Next').click();
+    await page.waitForURL((url) => !url.hash.includes('beat=crash'));
+    const place = page.url();
+    await page.evaluate(() => location.assign('#/'));
+    await page.reload();
+    const link = page.getByRole('link', { name: /^Continue.*How Raft works/ });
+    await link.waitFor();
+    await expectInView(link);
+    await expectInView(page.getByRole('link', { name: 'Start the Raft tour' }));
+    await link.click();
+    await button(page, 'Back').waitFor();
+    expect(page.url()).toBe(place);
+  },
+);
+
 // The limits are the heights of 1.10.0's front page.
 test.for([
   { width: 1366, height: 650, maxHeight: 1_898 },
@@ -107,11 +126,22 @@ test('a swipe over the hero scrolls the page, and out of view it asks for no fra
   await expect.poll(() => countFrameRequests(page)).toBeGreaterThan(0);
 });
 
-test('the scenario list is at most 2,000 px high on a laptop', async ({ open }) => {
+test('the scenario list has short rows with their questions, and ticks what has been played', async ({ open }) => {
   const { page } = await open('#/scenarios', LAPTOP);
   await page.getByRole('heading', { name: 'Real outages' }).waitFor();
   await page.evaluate(() => document.fonts.ready);
-  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(2_000);
+  const rows = page.getByRole('main').getByRole('listitem');
+  for (const text of await rows.allTextContents()) expect(text).toContain('?');
+  const heights = await rows.evaluateAll((items) => items.map((item) => item.clientHeight));
+  expect(Math.max(...heights)).toBeLessThanOrEqual(50);
+
+  const played = page.getByRole('link', { name: /, played/ });
+  expect(await played.count()).toBe(0);
+  await page.locator('a[href="#/play?s=naive"]').click();
+  await waitForPlayer(page);
+  await page.evaluate(() => localStorage.setItem('lockstep.bet.naive', '0'));
+  await page.goBack();
+  expect(await played.getAttribute('href')).toBe('#/play?s=naive');
 });
 
 test('on a phone, a topic unfolds its band, and Back from a scenario returns to its link', async ({ open }) => {

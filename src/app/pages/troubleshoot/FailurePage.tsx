@@ -1,10 +1,11 @@
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import type { ErrorText, PageId } from '../../../failures/failureTexts.ts';
 import { GROUP_TITLES } from '../../../failures/groups.ts';
 import { getPageAddress } from '../../../failures/pageId.ts';
 import { to } from '../../../state/route.ts';
 import { ChevronRightIcon, cx } from '../../../ui/index.ts';
 import { renderInlineCode } from '../../../ui/inlineCode.tsx';
+import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { failurePages, type Page } from '../../failurePages.prepared.ts';
 import page from '../page.module.css';
 import styles from './FailurePage.module.css';
@@ -18,9 +19,7 @@ const SHOWN_SYMPTOMS = 3;
 /** One failure: what happens, how to confirm it, what else it may be, and its fixes. */
 export function FailurePage({ failure }: { readonly failure: Page }) {
   const { title, group, cause, symptoms, confirm, confusedWith, fixes, productNotes, errorTexts } = failure;
-  useEffect(() => {
-    document.title = `${title} · Lockstep`;
-  }, [title]);
+  usePageTitle(title);
   return (
     <article className={cx(page.page, page.split, styles.article)}>
       <div className={styles.sections}>

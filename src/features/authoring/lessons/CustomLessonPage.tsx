@@ -5,6 +5,7 @@ import { asSentence } from '../../../simulation/scenarios/validation.ts';
 import { readLessonPlace } from '../../../state/customLessonPlace.ts';
 import { saveLesson } from '../../../state/savedLessons.ts';
 import { Button, ErrorMessage, Lazy, PlayIcon, UpdateGate } from '../../../ui/index.ts';
+import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { UntrustedMarkup } from '../../lessons/parts/LessonMarkup.tsx';
 import { useStepScenario } from '../../lessons/stepRun.ts';
 import { getCustomContent } from './adaptCustomLesson.ts';
@@ -25,6 +26,7 @@ export default function CustomLessonPage({
 }) {
   const requested = useRequestedLesson(query, name);
   const [openError, setOpenError] = useState<string>();
+  usePageTitle(requested?.parsed.ok ? requested.parsed.value.title : undefined);
   useEffect(() => {
     if (requested?.parsed.ok && !query.has('kept')) saveLesson({ key: requested.key, lesson: requested.parsed.value });
   }, [requested, query]);

@@ -5,6 +5,7 @@ import type { OpenedLink } from '../../../simulation/scenarios/linkFormat.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
 import { asSentence } from '../../../simulation/scenarios/validation.ts';
 import { getPermanentUrl } from '../../../state/absoluteUrl.ts';
+import { saveBookmark } from '../../../state/bookmarks.ts';
 import { createRunKey } from '../../../state/drafts.ts';
 import { createAddress, createLink, isTooLongForLink } from '../../../state/links.ts';
 import { useLiveSession } from '../../../state/liveSession.ts';
@@ -16,6 +17,7 @@ import { useStored } from '../../../state/storage.ts';
 import { writeStoryLink } from '../../../state/storyLink.ts';
 import { copyText } from '../../../ui/clipboard.ts';
 import { Button, DownloadIcon, ErrorMessage, LinkIcon, StatusLine } from '../../../ui/index.ts';
+import { usePageTitle } from '../../../ui/usePageTitle.ts';
 import { readScreenState } from '../../screens/screenHistory.ts';
 import { writeRunFile } from '../../share/runFile.ts';
 import { EDITOR_STATE_KEY } from '../../story/editStory.ts';
@@ -98,6 +100,7 @@ function SavedEditor({ opening, source, siteMenu, onReplaced }: EditorProps) {
     writeStoryLink({ scenario, isPlayground }, getView(scenario), write)!;
   const toFile = (scenario: Scenario) => writeRunFile(scenario, getView(scenario));
 
+  usePageTitle(`Edit the story: ${scenario.title}`);
   useLayoutEffect(() => {
     if (savedText !== undefined && savedText !== ownText.current) onReplaced(key, savedText);
   });
@@ -108,6 +111,7 @@ function SavedEditor({ opening, source, siteMenu, onReplaced }: EditorProps) {
     if (isByUser || hasNewRun) {
       ownText.current = toFile(changed);
       draft.edit(ownText.current);
+      saveBookmark(`story.${key}`);
     }
     // From here on, a reload opens the saved story instead of the address.
     const isSaved = isByUser || hasNewRun || source.text !== undefined;
@@ -121,12 +125,18 @@ function SavedEditor({ opening, source, siteMenu, onReplaced }: EditorProps) {
       return isSaved ? to.savedStory(key) : undefined;
     });
   }
+  /** A story is finished once its author has taken it to send. */
+  function markFinished(): void {
+    if (savedText !== undefined) saveBookmark(`story.${key}`, { isFinished: true });
+  }
   function download(): void {
+    markFinished();
     saveFile('story.json', toFile(scenario), 'application/json');
     setStatus('The download has started. To read the story, drop its file on this site.');
   }
   async function copy(): Promise<void> {
     if (isTooLongForLink(scenario)) return setTooLong(true);
+    markFinished();
     const isCopied = await copyText(getPermanentUrl(getLink(scenario), live));
     const copied =
       countStaleTexts(scenario) > 0

@@ -7,8 +7,15 @@ import type { SessionState } from '../../../playback/types.ts';
 import type { Micros } from '../../../simulation/kernel/types.ts';
 import { sortedJson } from '../../../simulation/scenarios/json.ts';
 import type { Scenario } from '../../../simulation/scenarios/types.ts';
-import { getSolvedDares, saveSolvedDare, toSolvedId } from '../../../state/solvedDares.ts';
-import { isString, readStored, writeStored } from '../../../state/storage.ts';
+import { saveBookmark } from '../../../state/bookmarks.ts';
+import {
+  getChosenDareKey,
+  getSolvedDares,
+  readChosenDare,
+  saveSolvedDare,
+  toSolvedId,
+} from '../../../state/solvedDares.ts';
+import { isString, writeStored } from '../../../state/storage.ts';
 import { readTabValue, writeTabValue } from '../../../state/tabStorage.ts';
 import { getPlayground } from '../../../state/worldModules.ts';
 import { startAgain } from '../../timeline/startAgain.ts';
@@ -29,9 +36,6 @@ type DareState = {
 
 const DARES = [0, 1, 2];
 
-/** Holds the dare that the user has chosen, until they solve it. Unlike the tab's open dare, it outlasts a restart. */
-export const getChosenDareKey = (preset: string): string => `lockstep.chosenDare.${preset}`;
-
 const listSolved = (progress: readonly DareProgress[]) =>
   DARES.filter((dare) => progress[dare]!.solvedAtMicros !== undefined);
 
@@ -45,7 +49,7 @@ function createDareStore(session: Session) {
   const getId = (dare: number) => toSolvedId(getSetup().preset, getSetup().dares[dare]!.id);
   const isUnsolved = (dare: number) => !getSolvedDares().includes(getId(dare));
   const getStorageKey = () => `lockstep.dare.${getSetup().preset}`;
-  const isChosen = (dare: number) => readStored(getChosenDareKey(getSetup().preset), isString) === getId(dare);
+  const isChosen = (dare: number) => readChosenDare(getSetup().preset) === getId(dare);
 
   /** A set-up's runs all open from the same preset, so only Undo and Redo may bring back the dare of an earlier one. */
   function findDareOfRun(): number | undefined {
@@ -79,6 +83,7 @@ function createDareStore(session: Session) {
   function choose(dare: number): void {
     select(dare);
     writeStored(getChosenDareKey(getSetup().preset), getId(dare));
+    saveBookmark(`dare.${getId(dare)}`);
   }
 
   /** Each visit of a link selects its dare once, so the user can go on to another. */

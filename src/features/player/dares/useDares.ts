@@ -1,12 +1,12 @@
 import { useStore } from 'zustand';
 import { describeNeed } from '../../../dares/describeNeed.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
-import { toSolvedId, useSolvedDares } from '../../../state/solvedDares.ts';
-import { isString, readStored, useStored } from '../../../state/storage.ts';
+import { readChosenDare, toSolvedId, useSolvedDares } from '../../../state/solvedDares.ts';
+import { useStored } from '../../../state/storage.ts';
 import type { MetricId } from '../../../worlds/registry/metricIds.ts';
 import { usePlayground } from '../../controls/usePlayground.ts';
 import { useSession, useSessionStore } from '../../session/useSession.ts';
-import { getChosenDareKey, getDareStore } from './dareStore.ts';
+import { getDareStore } from './dareStore.ts';
 
 /** The open set-up's dares. A dare's `stage` is undefined once the run has met them all. */
 export function useDares() {
@@ -35,7 +35,7 @@ export function useDares() {
 export function useAreDaresDone(): boolean {
   const { dares, current } = useDares();
   const { preset } = usePlayground();
-  const chosenId = useStored(() => readStored(getChosenDareKey(preset), isString));
+  const chosenId = useStored(() => readChosenDare(preset));
   const isLinked = useSession(({ linkedDare }) => linkedDare?.isNew === true);
   const { isFollowing } = useFollowing();
   const isReplaying = chosenId === toSolvedId(preset, current.id) || isLinked || isFollowing;

@@ -3,9 +3,10 @@ import { transition } from 'xstate';
 import type { Phase } from '../../../curriculum/step.ts';
 import type { SessionState } from '../../../playback/types.ts';
 import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
-import { hasBet } from '../../../state/bets.ts';
+import { getQuestionPreset, hasBet } from '../../../state/bets.ts';
 import { isRound, isRoundOver } from '../../../state/gameRound.ts';
 import { useFollowing } from '../../../state/liveSession.ts';
+import { savePlayed } from '../../../state/playedScenarios.ts';
 import { usePositionStore } from '../../../state/positionStore.ts';
 import { hasBegun, isAnswerRevealed, isRuleMet, isRuleMissed, type VerdictRule } from '../../../state/runProgress.ts';
 import { differsFromBaseline, isSteppedOn } from '../../../state/scenarioChanges.ts';
@@ -102,6 +103,9 @@ export function useRunPhase(firstPhase: 'read' | 'bet', rule?: VerdictRule): Run
       const decision = rule ? decideByRule(rule, state) : decideByQuestion(state);
       if (decision === undefined) return hasAdvanced || advance(state);
       isDone = true;
+      // A link that opens at the verdict stores nothing.
+      const preset = before.playing || hasAdvanced ? getQuestionPreset(opened)?.preset : undefined;
+      if (preset !== undefined) savePlayed(preset);
       send({ type: 'finish', ...decision, scenario: state.scenario, wasPlaying: before.playing });
       if (state.playing && !isFollowing) session.getState().autoPause();
     };

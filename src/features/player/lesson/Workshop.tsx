@@ -4,6 +4,7 @@ import { findStep, getLessonPath, isFinalStep } from '../../../curriculum/lesson
 import { getPlanKeys } from '../../../curriculum/plan.ts';
 import type { WorkshopContent } from '../../../curriculum/workshop.ts';
 import { describeValue } from '../../../simulation/scenarios/validation.ts';
+import { saveBookmark } from '../../../state/bookmarks.ts';
 import { useStepState } from '../../../state/lessonPosition.ts';
 import type { OpenLesson } from '../../../state/lessonQuery.ts';
 import { useParticipant } from '../../../state/liveSession.ts';
@@ -71,7 +72,9 @@ function LoadedWorkshop({
       wholePath.all.get(step.id) ?? wholePath.all.get(path.main[placed.index]!.step.id)!,
     );
     const savePlace = () => {
-      if (!isOutdated) saveWorkshopPlace(lesson.id, { stage, step: step.id, plan, isFinished });
+      if (isOutdated) return;
+      saveWorkshopPlace(lesson.id, { stage, step: step.id, plan, isFinished });
+      saveBookmark(`workshop.${lesson.id}`, { isFinished: isFinalStep(path, placed) });
     };
     if (hasActed) savePlace();
     return subscribeToWorkshopWork(savePlace);

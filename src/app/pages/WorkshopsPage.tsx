@@ -77,9 +77,6 @@ function WorkshopRow({ workshop, place }: { readonly workshop: Workshop; readonl
         <a className={page.link} href={to.tour(TOUR_OF_WORLD[world].name)} aria-label={`5-minute tour: ${title}`}>
           5-minute tour
         </a>
-        <a className={page.link} href={to.runSheet(lesson)} aria-label={`Run sheet of Workshop ${number}`}>
-          Run sheet
-        </a>
       </div>
     </li>
   );

@@ -188,7 +188,7 @@ describe('the Scenarios page', () => {
     render(<App />);
     const links = [...document.querySelectorAll<HTMLAnchorElement>('main li a')];
     expect(links.map(({ hash }) => hash)).toEqual(getRows().map(({ preset }) => `#/play?s=${preset}`));
-    expect(links.filter(({ title }) => title === '')).toEqual([]);
+    expect(links.map(({ textContent }) => textContent).filter((text) => !text.includes('?'))).toEqual([]);
   });
 
   it('has the real outages and their on-call rounds in one band', () => {
@@ -320,7 +320,8 @@ describe('navigation', () => {
     history.replaceState(null, '', '#/reading');
     render(<App />);
     navigate(screen.getByRole('link', { name: 'Workshops' }).getAttribute('href')!);
-    navigate(screen.getByRole('link', { name: 'Run sheet of Workshop 1' }).getAttribute('href')!);
+    navigate(screen.getByRole('link', { name: /^For trainers/ }).getAttribute('href')!);
+    navigate(screen.getByRole('link', { name: /^Workshop 1/ }).getAttribute('href')!);
     await screen.findByRole('heading', { level: 1, name: /^Workshop 1/ });
     const run = (await screen.findAllByRole('link', { name: '1. Where is wedding-1.jpg?' }))[0]!;
     const route = parseRoute(run.getAttribute('href')!);

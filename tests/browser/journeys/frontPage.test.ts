@@ -126,12 +126,11 @@ test('a swipe over the hero scrolls the page, and out of view it asks for no fra
   await expect.poll(() => countFrameRequests(page)).toBeGreaterThan(0);
 });
 
-test('the scenario list has short rows with their questions, and ticks what has been played', async ({ open }) => {
+test('the scenario list has short rows, and ticks what has been played', async ({ open }) => {
   const { page } = await open('#/scenarios', LAPTOP);
   await page.getByRole('heading', { name: 'Real outages' }).waitFor();
   await page.evaluate(() => document.fonts.ready);
   const rows = page.getByRole('main').getByRole('listitem');
-  for (const text of await rows.allTextContents()) expect(text).toContain('?');
   const heights = await rows.evaluateAll((items) => items.map((item) => item.clientHeight));
   expect(Math.max(...heights)).toBeLessThanOrEqual(50);
 

@@ -3,7 +3,7 @@ import { stemmer } from 'stemmer';
 import { isKnownTerm } from './passages.ts';
 import { isContentWord, tokenize } from './query.ts';
 import { type Subject, subjects } from './subjects.prepared.ts';
-import { toStems } from './terms.ts';
+import { toBigrams, toStems } from './terms.ts';
 import { tourSubjects } from './tours.prepared.ts';
 
 /* Finds the tour that answers a beginner's question, by the words of its sentences. */
@@ -19,7 +19,7 @@ const REPORTS_TROUBLE =
 
 /** They only make it a question. */
 const QUESTION_STEMS = toStems(
-  'work need happen mean explain point purpose useful want matter important necessary exist require actually exactly really',
+  'work handle need happen mean explain point purpose useful want matter important necessary exist require actually exactly really',
 );
 
 const FIELD_BOOSTS = { system: 6, names: 3, text: 1 };
@@ -32,7 +32,9 @@ const documents = tourSubjects.map(({ world, qualifiers, names, text }, id) => {
   return { id, system: qualifiers, names: [...names, ...concepts.map(({ link }) => link.title)].join(' '), text };
 });
 
-const index = new MiniSearch({ fields: Object.keys(FIELD_BOOSTS), tokenize: toStems });
+const toTerms = (text: string): string[] => [...toStems(text), ...toBigrams(toStems(text))];
+
+const index = new MiniSearch({ fields: Object.keys(FIELD_BOOSTS), tokenize: toTerms });
 index.addAll(documents);
 
 /** The words of the tours' names and terms, unstemmed, because a typo changes a word's stem. */
@@ -56,15 +58,18 @@ function correctWord(word: string): string {
 
 export const correctTypos = (question: string): string => tokenize(question).map(correctWord).join(' ');
 
-/** The tour that has most of the question's words, of which one must be among its terms. */
+/** The tour that has most of the question's words, of which one must be among its terms. A product names its own tour. */
 export function findAnsweringTour(question: string): Subject | undefined {
   const stems = [...new Set(toStems(question))].filter((stem) => !QUESTION_STEMS.includes(stem));
+  const [product] = tokenize(question).flatMap((word) =>
+    tourSubjects.filter(({ products }) => products.includes(word)),
+  );
   const best = index
-    .search(stems.join(' '), { boost: FIELD_BOOSTS, tokenize: (terms) => terms.split(' ') })
-    .find(({ queryTerms, match }) => {
+    .search([...stems, ...toBigrams(stems)].join(' '), { boost: FIELD_BOOSTS, tokenize: (terms) => terms.split(' ') })
+    .find(({ id, queryTerms, match }) => {
+      const coverage = stems.filter((stem) => queryTerms.includes(stem)).length / stems.length;
       const hasTerm = Object.values(match).some((fields) => fields.includes('names'));
-      const namesSystem = Object.values(match).some((fields) => fields.includes('system'));
-      return hasTerm && queryTerms.length >= (namesSystem ? MIN_COVERAGE / 2 : MIN_COVERAGE) * stems.length;
+      return hasTerm && coverage >= MIN_COVERAGE && (product === undefined || product === tourSubjects[id]);
     });
   return best && tourSubjects[best.id];
 }

@@ -10,8 +10,12 @@ import type { Subject } from './subjects.prepared.ts';
 
 /* The tours, by what they explain. Evaluated at build time, so that the search loads none of them. */
 
-/** `text` has each word of the tour once. */
-type TourSubject = Subject & { readonly text: string };
+type TourSubject = Subject & {
+  /** The sentences' words, each once. */
+  readonly text: string;
+  /** The proper names that belong to it alone, in lower case. */
+  readonly products: readonly string[];
+};
 
 /** The words that a tour's sentences introduce, in bold or in a colour of the picture. */
 const listTerms = (phrases: readonly Phrase[]): readonly string[] =>
@@ -30,6 +34,9 @@ async function toSubject({ world, name, title }: TourListing): Promise<TourSubje
     world,
     names: [...new Set([system, name, 'tour', ...listTerms(phrases), ...products.flatMap(({ names }) => names)])],
     qualifiers: system,
+    products: [...title.split(' ').slice(1), ...products.flatMap(({ names }) => names)]
+      .filter((word) => /^[A-Z]\w+$/.test(word))
+      .map((word) => word.toLowerCase()),
     text: getContentWords(phrases.map(({ words }) => words).join(' ')).join(' '),
   };
 }

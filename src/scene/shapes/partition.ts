@@ -45,6 +45,8 @@ export type PartitionProps = {
   readonly latestJobId?: number | undefined;
   /** What a tour hasn't introduced. Its room stays free. */
   readonly omitted?: readonly PartitionMark[];
+  /** What precedes the committed offset gives way, if all of the records after it fit then. */
+  readonly prefersUnread?: boolean;
 };
 
 export const MAX_COLUMNS = 14;
@@ -169,7 +171,8 @@ function getGrid(partition: PartitionProps, box: Box, painter: Painter): Grid {
   // The slot for the next record gives way to the last committed one.
   const lastSlot = end - committed + 1 >= columns ? end - 1 : end;
   // At offset 0, an empty column makes space for the flag.
-  const first = clamp(wanted, committed === 0 && lines.flag !== undefined ? -1 : 0, lastSlot + 1 - columns);
+  const usual = clamp(wanted, committed === 0 && lines.flag !== undefined ? -1 : 0, lastSlot + 1 - columns);
+  const first = partition.prefersUnread && end - committed <= columns ? Math.max(usual, end - columns) : usual;
   const hasMore = end > first + columns;
   return {
     box,

@@ -172,7 +172,7 @@ testTour<ReplicatedQueue>(tour, {
       const isRestless = first !== undefined && first.atMicros < crash!.atMicros;
       expect(run.text.startsWith('Too short')).toBe(isRestless);
       if (isRestless) {
-        expect(run.text).toContain(`${Math.max(...others.map(({ data }) => data.term)) - 1} terms`);
+        expect(run.text).toContain(`term ${Math.max(...others.map(({ data }) => data.term))}`);
         return false;
       }
       const downtimeMs = ((successor?.atMicros ?? run.view.nowMicros) - crash!.atMicros) / 1_000;

@@ -10,6 +10,8 @@ export type Part =
   | 'candidates’ timers'
   | 'votes'
   | 'terms'
+  /** Beside a slider, there's no room for the logs and the clients. */
+  | 'servers only'
   /** Where the network will split. */
   | 'split'
   /** A message that tells a leader of a higher term. */

@@ -53,7 +53,7 @@ const toAddress = ({ address }: { readonly address: Address }): Address => addre
 
 function arrange(context: SceneContext, area: Box, parts: Parts): Arrangement {
   const cluster = readCluster(context);
-  const clients = cluster.clients.map(toAddress);
+  const clients = parts.has('servers only') ? [] : cluster.clients.map(toAddress);
   const servers = cluster.servers.map(toAddress);
   const plan = planFloor(clients, servers, area);
   const isCut = context.view.rules().some(({ kind }) => kind === 'partition');
@@ -117,7 +117,7 @@ function getServerProps(address: Address, cluster: Cluster, parts: Parts): Serve
     },
     caption: getCaption(own, count, parts),
     note: isCounting ? `counts ${copies} of ${count}` : undefined,
-    entries: getEntries(own, cluster, parts),
+    entries: parts.has('servers only') ? [] : getEntries(own, cluster, parts),
     logName: count === 1 && log.length > 0 ? 'disk' : '',
     hasEarlierEntries: getLongestLength(cluster) > getMaxShownEntries(parts),
     hasTerms: parts.has('terms'),

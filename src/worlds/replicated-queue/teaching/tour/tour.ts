@@ -128,17 +128,17 @@ const replication: readonly RaftBeat[] = [
     id: 'leader',
     start: RAFT,
     show: ['$8', '$3'],
-    ask: 'In Raft, every write goes to one server, the **leader**. We’ve picked S1, so tap a client to try both writes again.',
+    ask: 'In Raft, every write goes to one server, the **leader**. Tap a client to try both writes again.',
     tap: sendBoth,
     watch: 'The leader picks the order.',
     until: (now) => getLeader(now).log.length === 2 && agree(now),
     result: (now) =>
-      `The leader listed the writes in its **log**, and the **followers** copied that order. Now they all say {price:$${getLeader(now).price}}.`,
+      `The **followers** copied the order in the leader’s **log**, so they all say {price:$${getLeader(now).price}}.`,
   },
   {
     id: 'two-down',
     prepare: [{ until: (now) => hasEnded(now, 8) && hasEnded(now, 3) && isCalm(now) }],
-    ask: 'What if servers fail? Tap two followers to kill them.',
+    ask: 'What if servers fail? Kill two followers.',
     tap: {
       verb: 'kill',
       targets: listFollowers,
@@ -150,7 +150,7 @@ const replication: readonly RaftBeat[] = [
     id: 'majority',
     reveal: ['commits'],
     show: ['count', '$7'],
-    ask: 'Client 1 is about to write {price:$7}, but two servers can’t save it. Will the leader still answer OK?',
+    ask: 'Client 1 will write {price:$7}, but two servers can’t save it. Will the leader still answer OK?',
     bet: {
       options: ['Yes', 'No'],
       commands: (now) => [write(7, 'client-1', getLeader(now))],
@@ -159,7 +159,7 @@ const replication: readonly RaftBeat[] = [
     watch: '{dashed:$7} is drawn dashed until enough servers have saved it.',
     until: (now) => hasEnded(now, 7) && agree(now),
     result:
-      'Three of five is a **majority**, and that’s enough. {solid:$7} is **committed**, so it turns solid, and Raft will never undo it.',
+      'Three of five is a **majority**, so {solid:$7} is **committed**. It turns solid, and Raft will never undo it.',
   },
   {
     id: 'limit',
@@ -173,7 +173,7 @@ const replication: readonly RaftBeat[] = [
   {
     id: 'catch-up',
     show: ['count', '$9'],
-    ask: 'Two of five isn’t a majority, so {dashed:$9} isn’t committed and the client gives up. If we restart a server, what happens to {dashed:$9}?',
+    ask: 'Two of five isn’t a majority, so the client gets no OK. If we restart a server, what happens to {dashed:$9}?',
     bet: {
       options: ['It’s dropped', 'It commits'],
       commands: (now) => restartAll(now).slice(0, 1),
@@ -201,7 +201,7 @@ const TURN = { opensAtMs: 200, crashAtMs: 330, lastsMs: 700, maxDowntimeMs: 250 
 
 const chooseTimeout: RaftBeat = {
   id: 'choose-timeout',
-  show: ['heartbeats', 'timers', 'candidates’ timers', 'votes'],
+  show: ['servers only', 'heartbeats', 'timers', 'candidates’ timers', 'votes'],
   ask: `S1 will crash. Choose the timers’ length, the **election timeout**, so that the cluster lacks a leader for less than ${formatMs(TURN.maxDowntimeMs)}.`,
   lingerMs: TURN.lastsMs,
   speed: 0.1,
@@ -214,7 +214,7 @@ const chooseTimeout: RaftBeat = {
     start: (ms) =>
       startFrom<ReplicatedQueue>(catalogue, 'sandbox-raft', {
         seed: 21,
-        parameters: { ...QUIET, clients: 1 },
+        parameters: QUIET,
         opensAtMs: TURN.opensAtMs,
         script: [
           { atMs: 20, do: 'elect', target: FIRST_LEADER },
@@ -235,17 +235,17 @@ const chooseTimeout: RaftBeat = {
     },
     judge(now, { amount }) {
       const goal = `${formatMs(amount)} without a leader, and the goal is under ${formatMs(TURN.maxDowntimeMs)}`;
-      const elections = Math.max(...now.servers.map(({ term }) => term)) - 1;
+      const term = Math.max(...now.servers.map((server) => server.term));
       if (amount < TURN.maxDowntimeMs)
         return {
           isMet: true,
           text: `${name(getLeader(now))} took over after ${formatMs(amount)}. The timers are long enough for heartbeats and votes to arrive, but short enough to notice a crash.`,
           highlight: [getLeader(now).address],
         };
-      if (elections > 1)
+      if (term > 2)
         return {
           isMet: false,
-          text: `Too short: ${goal}. Timers ran out before messages arrived, which cost ${elections} terms. Try longer ones.`,
+          text: `Too short: ${goal}. Timers keep running out before messages arrive, and it’s term ${term}. Try longer ones.`,
         };
       return {
         isMet: false,
@@ -263,9 +263,9 @@ const elections: readonly RaftBeat[] = [
     // It stops while the last of a few rounds is on its way.
     until: (now, { before }) => now.view.nowMicros > before.view.nowMicros + 110_000 && countAppends(now) === 4,
     lingerMs: 8,
-    speed: 0.03,
+    speed: 0.04,
     result:
-      'With all five running again, the leader keeps saying that it’s alive. Each of these **heartbeats** restarts a follower’s {suspect:timer}, the ring around it.',
+      'All five are back. The leader keeps sending **heartbeats**, and each one restarts a follower’s {suspect:timer}, the ring around it.',
   },
   {
     id: 'candidate',
@@ -278,7 +278,7 @@ const elections: readonly RaftBeat[] = [
     lingerMs: 9,
     speed: 0.065,
     result: (now) =>
-      `${name(withRole(now, 'candidate')[0]!)}’s timer ran out first, so it became a **candidate**. It votes for itself, and asks the others for their votes.`,
+      `${name(withRole(now, 'candidate')[0]!)}’s timer ran out first, so it became a **candidate**. It votes for itself, and asks the others.`,
     highlight: (now) => toAddresses(withRole(now, 'candidate')),
   },
   {
@@ -288,7 +288,7 @@ const elections: readonly RaftBeat[] = [
     until: agree,
     speed: 0.01,
     result: (now) =>
-      `${name(getLeader(now))} got a majority of the votes, so it’s the new leader. Each server has only one vote, so no rival can get a majority too.`,
+      `${name(getLeader(now))} got a majority, so it’s the new leader. Each server has only one vote, so no rival can win too.`,
     highlight: (now) => [getLeader(now).address],
   },
   {
@@ -306,7 +306,7 @@ const elections: readonly RaftBeat[] = [
       },
     ],
     show: ['timers', 'votes'],
-    ask: 'As an experiment, we’ve restarted S1 and made all timers equally long. Kill the leader again.',
+    ask: 'We’ve restarted S1 and made all timers equally long. Kill the leader again.',
     // The running timers stay equal. Only those that the candidates start are random.
     tap: { ...killLeader, commands: (leader) => [crash(leader), ...setRandomTimers(true)] },
     watch: 'The timers run down together.',
@@ -316,7 +316,7 @@ const elections: readonly RaftBeat[] = [
   {
     id: 'random',
     show: ['timers', 'candidates’ timers', 'votes'],
-    ask: 'All four voted for themselves, so nobody won. That’s why Raft’s timers have **random** lengths, as they do again now. Tap the one that will win.',
+    ask: 'All four voted for themselves, so nobody won. That’s why Raft’s timers have **random** lengths, as they do again now. Tap the server that will win.',
     bet: { options: (now) => toAddresses(getRunning(now)), outcome: (now) => getLeader(now).address },
     until: agree,
     speed: 0.065,
@@ -375,7 +375,7 @@ const safety: readonly RaftBeat[] = [
     ],
     show: ['$6'],
     ask: (now) =>
-      `${formatList(getLacking(now, 6).map(name))} are back, and we’ve made ${name(getCandidate(now))} time out first. It needs two more votes, so tap two servers to ask them.`,
+      `${formatList(getLacking(now, 6).map(name))} are back, and we’ve made ${name(getCandidate(now))} time out first. Tap two servers to ask for their votes.`,
     tap: {
       verb: 'ask',
       targets: (now, { tapped }) =>
@@ -417,7 +417,7 @@ const safety: readonly RaftBeat[] = [
     result(now, { before }) {
       const elections = getLeader(now).term - getCandidate(before).term;
       const delay = elections > 1 ? `, ${elections} terms later` : '';
-      return `Only a server with {solid:$6} could win, and ${name(getLeader(now))} did${delay}. It copied {solid:$6} to the two that missed it, so nothing is lost.`;
+      return `Only a server with {solid:$6} could win, and ${name(getLeader(now))} did${delay}. It copied {solid:$6} to the others, so nothing is lost.`;
     },
     highlight: (now) => [getLeader(now).address],
   },
@@ -441,7 +441,7 @@ const partition: readonly RaftBeat[] = [
       },
     ],
     show: ['split', 'heartbeats', 'timers', 'votes'],
-    ask: 'For one last test, we’ve made S1 the leader of all five again. Tap the scissors to split the network.',
+    ask: 'We’ve made S1 the leader of all five again. Tap the scissors to split the network.',
     tap: { verb: 'split', targets: () => [SPLIT], commands: () => [{ do: 'partition', sides: [MINORITY, ['rest']] }] },
     watch: 'Three servers can’t hear the leader.',
     until: (now) =>
@@ -454,7 +454,7 @@ const partition: readonly RaftBeat[] = [
     id: 'two-leaders',
     show: ['count', '$2', '$4'],
     ask: (now) =>
-      `Those three elected ${name(getLeader(now))}, but S1 can’t know that. If each client writes to the leader on its side, who gets an OK?`,
+      `Those three elected ${name(getLeader(now))}, but S1 can’t know that. Each client writes to its own side. Who gets an OK?`,
     bet: {
       options: ['Client 1', 'Client 2', 'Both'],
       commands: (now) => [write(DROPPED_PRICE, 'client-1', getOldLeader(now)), write(4, 'client-2', getLeader(now))],
@@ -469,8 +469,7 @@ const partition: readonly RaftBeat[] = [
       hasEnded(now, 4) &&
       now.servers.filter(({ price }) => price === 4).length === MAJORITY,
     speed: 0.026,
-    result:
-      'Only client 2’s side has a majority, so only {solid:$4} is committed. S1 still thinks that it leads, but it can’t commit {dashed:$2}.',
+    result: 'Only client 2’s side has a majority, so only {solid:$4} is committed. S1 can’t commit {dashed:$2}.',
   },
   {
     id: 'stale-read',
@@ -497,7 +496,7 @@ const partition: readonly RaftBeat[] = [
     watch: 'Keep an eye on {dashed:$2}.',
     until: agree,
     result:
-      'The new leader replaced {dashed:$2} with {solid:$4}, so everyone agrees again. That’s safe, because {dashed:$2} was never committed and got no OK.',
+      'The new leader replaced {dashed:$2} with {solid:$4}. That’s safe, because {dashed:$2} was never committed and got no OK.',
   },
 ];
 
@@ -510,7 +509,7 @@ const ending: readonly RaftBeat[] = [
   {
     id: 'checks',
     result:
-      'At work, run three servers to survive one failure, or five to survive two. And give each write an ID, so that a retry after a timeout can’t apply it twice.',
+      'At work, run three servers to survive one failure, or five to survive two. And give each write an ID, so that a retry can’t apply it twice.',
   },
   {
     id: 'end',
@@ -529,7 +528,7 @@ function findInk(ink: string, words: string): Ink | undefined {
 }
 
 export const tour: Tour<Cluster, Part> = {
-  speed: 0.018,
+  speed: 0.02,
   closeUpMs: 25,
   read: readCluster,
   draw: drawCluster,

@@ -20,7 +20,7 @@ const PHONE_WIDTH = 500;
 /** The room for the producer's name, in layout units. */
 const NAME_WIDTH = 66;
 /** Between the group's frame and its consumers on a phone, in layout units. */
-const FRAME_MARGIN = 4;
+const FRAME_MARGIN = 3;
 
 const findPlacement = ({ groups }: Layout, wanted: Address): Placement | undefined =>
   groups.flatMap(({ placements }) => placements).find(({ address }) => address === wanted);

@@ -89,6 +89,7 @@ const RULES: { readonly [P in Part]: PartRule<Streams> } = {
         ...omit(row, 'hints'),
         ...editRecords(row, withoutForecast),
         isAnnotated: true,
+        prefersUnread: true,
         reader: { labels: [''] },
         outlets: row.outlets.filter(({ kind }) => kind === 'reads'),
       })),
@@ -112,13 +113,13 @@ const RULES: { readonly [P in Part]: PartRule<Streams> } = {
 
 const NAMES: { readonly [address: Address]: string } = {
   [PRODUCER]: 'the producer',
+  [BROKER]: 'the broker',
   [RESULT_STORE]: 'the album',
   [COORDINATOR]: 'the consumer group',
 };
 
 /** What the picture with these parts calls a process. */
 export function getName(address: Address, parts: ReadonlySet<Part>): string {
-  if (address === BROKER) return parts.has('partitions') ? 'the broker' : 'the log';
   if (parseAddress(address).kind !== 'consumer') return NAMES[address]!;
   return parts.has('group') ? address.replace('-', ' ') : 'the consumer';
 }

@@ -8,7 +8,7 @@ import { at, setAll, startFrom } from '../../../../tours/start.ts';
 import type { Beat, Preparation, Start, Tap, Tour } from '../../../../tours/tour.ts';
 import { getStopwatch } from '../../../../tours/trial.ts';
 import { capitalize } from '../../../../utils/text.ts';
-import { BROKER, RESULT_STORE } from '../../../shared/model/addresses.ts';
+import { RESULT_STORE } from '../../../shared/model/addresses.ts';
 import type { Streams } from '../../model/types.ts';
 import { PRODUCER } from '../../picture/arrangement.ts';
 import { catalogue } from '../../play.ts';
@@ -220,16 +220,15 @@ const crashes: readonly StreamBeat[] = [
   {
     id: 'rewind',
     prepare: [{ commands: () => [{ do: 'stopAll' }], until: ({ log }) => log.owner === undefined }],
-    ask: 'But that record is still in the log. We’ve stopped the consumer, so tap the log to rewind its bookmark.',
-    tap: {
-      verb: 'rewind',
-      targets: () => [BROKER],
+    ask: 'But that record is still in the log. We’ve stopped the consumer, so that you can move its bookmark back.',
+    press: {
+      label: 'Rewind to offset 2',
       commands: () => [{ do: 'resetOffsets', offset: 2 }, { do: 'startAll' }],
     },
     watch: 'It restarts at offset 2.',
     until: ({ album }) => album.length === 3,
     speed: 1.2,
-    result: 'The photo is saved after all. Reading old records again is a **replay**, which a queue can’t do.',
+    result: 'The photo is saved after all. Reading old records again is a **replay**, which a plain queue can’t do.',
     highlight: () => [RESULT_STORE],
   },
   {

@@ -71,10 +71,10 @@ function createPlaygroundPreview({ preset = '', title, world }: Scenario): Previ
   };
 }
 
-function createTourPreview({ name, title, world }: TourListing): Preview {
+function createTourPreview({ name, title, world, minutes }: TourListing): Preview {
   return {
     id: toTourPageId(name),
-    title: `${title}, in five minutes`,
+    title: `${title}, in ${minutes} minutes`,
     description: `${WORLD_SUMMARIES[world]} This tour explains it one idea at a time, and you cause each failure yourself.`,
     link: { href: to.tour(name), label: 'Take this tour' },
     ...getOpeningPicture(PLAYGROUNDS[world].preset),

@@ -40,7 +40,7 @@ export default function FrontPage({ query }: { readonly query: URLSearchParams }
         </h1>
         <p className={styles.lead}>
           Queues, load balancers, Raft, Kafka and transactions, simulated in your browser.{' '}
-          <span className={styles.detail}>Understand each one in five minutes, then break it.</span>
+          <span className={styles.detail}>Take a short tour of each one, then break it.</span>
         </p>
         {hasBeenHere && <ContinueLink />}
         <Hero />

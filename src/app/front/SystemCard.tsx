@@ -2,6 +2,7 @@ import { useLearningPath } from '../../state/learningPath.ts';
 import { CheckIcon, cx } from '../../ui/index.ts';
 import type { ByWorld } from '../../worlds/registry/ids.ts';
 import { PLAYGROUNDS } from '../../worlds/registry/playgrounds.ts';
+import { TOUR_OF_WORLD } from '../../worlds/registry/tours.ts';
 import type { Workshop } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import page from '../pages/page.module.css';
 import { Thumbnail } from '../thumbnails/Thumbnail.tsx';
@@ -28,7 +29,7 @@ export function SystemCard({ world, picture }: Pick<Workshop, 'world' | 'picture
     {
       ...tour,
       title: 'Understand it',
-      status: tour.isFinished ? 'Tour done' : '5-minute tour',
+      status: tour.isFinished ? 'Tour done' : `${TOUR_OF_WORLD[world].minutes}-minute tour`,
       isBegun: tour.isFinished,
     },
     {

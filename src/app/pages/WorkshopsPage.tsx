@@ -24,7 +24,7 @@ export function WorkshopsPage({ query }: { readonly query: URLSearchParams }) {
       <header>
         <h1 className={page.title}>Workshops</h1>
         <p className={page.lead}>
-          {`Break a system, then write the code that fixes it. In Workshops 1 to 4, you build a whole program. On your own, we estimate 55 to 70 minutes for each of those, and 30 to 40 for the others. With a group, allow ${ROOM_MINUTES}. This browser remembers where you left off. If you only have five minutes, take the tour.`}
+          {`Break a system, then write the code that fixes it. In Workshops 1 to 4, you build a whole program. On your own, we estimate 55 to 70 minutes for each of those, and 30 to 40 for the others. With a group, allow ${ROOM_MINUTES}. This browser remembers where you left off. If you only have a few minutes, take the tour.`}
         </p>
         <MoreLink href={to.trainers}>For trainers: lead a workshop</MoreLink>
       </header>
@@ -74,8 +74,12 @@ function WorkshopRow({ workshop, place }: { readonly workshop: Workshop; readonl
         <LinkButton kind="primary" href={getResumeLink(workshop, place)} aria-label={`${action} Workshop ${number}`}>
           {action}
         </LinkButton>
-        <a className={page.link} href={to.tour(TOUR_OF_WORLD[world].name)} aria-label={`5-minute tour: ${title}`}>
-          5-minute tour
+        <a
+          className={page.link}
+          href={to.tour(TOUR_OF_WORLD[world].name)}
+          aria-label={`${TOUR_OF_WORLD[world].minutes}-minute tour: ${title}`}
+        >
+          {TOUR_OF_WORLD[world].minutes}-minute tour
         </a>
       </div>
     </li>

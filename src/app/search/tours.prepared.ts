@@ -23,14 +23,19 @@ const listTerms = (phrases: readonly Phrase[]): readonly string[] =>
     .filter(({ isTerm, ink, words }) => isTerm || (ink !== undefined && !/\d/.test(words)))
     .map(({ words }) => words);
 
-async function toSubject({ world, name, title }: TourListing): Promise<TourSubject> {
+async function toSubject({ world, name, title, minutes }: TourListing): Promise<TourSubject> {
   const { tour } = await tourLoaders[world]();
   const phrases = openBeat(tour, tour.beats.at(-1)!.id).flatMap(({ text }) => parseSentence(text, tour));
   const products = PRODUCTS.filter(({ worlds, missing }) => worlds[0] === world && missing === undefined);
   const system = PLAYGROUNDS[world].name;
   return {
     type: 'tour',
-    link: { href: to.tour(name), title, kind: 'Tour', about: 'Understand it in five minutes, one idea at a time.' },
+    link: {
+      href: to.tour(name),
+      title,
+      kind: 'Tour',
+      about: `Understand it in ${minutes} minutes, one idea at a time.`,
+    },
     world,
     names: [...new Set([system, name, 'tour', ...listTerms(phrases), ...products.flatMap(({ names }) => names)])],
     qualifiers: system,

@@ -138,11 +138,11 @@ function Sheet({ lesson, query, whole }: SheetProps & { readonly whole: Workshop
 }
 
 function TourOffer({ lesson }: { readonly lesson: Lesson }) {
-  const { name, title } = getForWorld(TOUR_OF_WORLD, lesson.world);
+  const { name, title, minutes } = getForWorld(TOUR_OF_WORLD, lesson.world);
   return (
     <p className={styles.screenOnly}>
-      If you only have five minutes, show the tour <a href={`${to.tour(name)}?theme=projector`}>{title}</a> instead. A
-      clicker gets through it. Don’t show it before this workshop, because it gives away the bets.
+      If you only have {minutes} minutes, show the tour <a href={`${to.tour(name)}?theme=projector`}>{title}</a>{' '}
+      instead. A clicker gets through it. Don’t show it before this workshop, because it gives away the bets.
     </p>
   );
 }

@@ -85,7 +85,7 @@ export const TopBar = memo(function TopBar(props: TopBarProps) {
           <ViewSwitch {...view} isFolded={isNarrow} />
           <DetailsButton />
           {hasTourLink && tourHref && (
-            <LinkButton kind="plain" href={tourHref} title="A tour of five minutes">
+            <LinkButton kind="plain" href={tourHref} title="A short tour">
               How it works
             </LinkButton>
           )}

@@ -81,7 +81,7 @@ const sharing: readonly QueueBeat[] = [
     tap: sendUpTo(1),
     watch: 'A worker takes it from there.',
     until: ({ done, isIdle }) => done === 1 && isIdle,
-    result: `A **worker** took ${job(1)}, made the thumbnail and saved it in the album. The producer didn’t have to wait for that.`,
+    result: `A **worker** took ${job(1)} and saved its thumbnail in the album. The producer didn’t have to wait.`,
   },
   {
     id: 'workers',
@@ -93,12 +93,12 @@ const sharing: readonly QueueBeat[] = [
         lingerMs: 200,
       },
     ],
-    ask: 'Four more photos have arrived. The worker does one job at a time, so three wait in the queue. To catch up, add a worker.',
+    ask: 'Four more photos have arrived. A worker does one job at a time, so three must wait.',
     press: { label: 'Start worker 2', commands: () => set({ workers: 2 }) },
     watch: 'Whoever is free takes the next job.',
     until: ({ done, isIdle }) => done === 5 && isIdle,
     speed: 1.6,
-    result: 'The workers shared the jobs, and your app didn’t have to change. But so far, nothing has failed.',
+    result: 'The workers shared the jobs, and your app didn’t have to change.',
   },
 ];
 
@@ -112,7 +112,7 @@ const crashes: readonly QueueBeat[] = [
     tap: kill,
     until: ({ lost }) => lost === 1,
     lingerMs: 700,
-    result: `${capitalize(job(6))} is {failed:lost}, because the worker had the only copy. That photo will never get its thumbnail.`,
+    result: `${capitalize(job(6))} is {failed:lost}, because the worker had the only copy.`,
     highlight: () => ['job 6'],
   },
   {
@@ -124,7 +124,7 @@ const crashes: readonly QueueBeat[] = [
     until: ({ busy }) => busy.length > 0,
     lingerMs: 400,
     result: ({ busy }) =>
-      `While ${name(busy[0]!)} has ${job(1)}, the queue keeps a copy. That copy is reserved, so it’s **hidden** from the other worker.`,
+      `While ${name(busy[0]!)} has ${job(1)}, the queue keeps a copy, **hidden** from the other worker.`,
     highlight: () => [BROKER],
   },
   {
@@ -214,13 +214,13 @@ const duplicates: readonly QueueBeat[] = [
   },
   {
     id: 'twice',
-    ask: `The worker isn’t dead, and will carry on when it wakes. How many times will ${job(1)} run?`,
+    ask: `The worker will carry on when it wakes. How many times will ${job(1)} run?`,
     bet: { options: ['Once', 'Twice'], outcome: ({ busy }) => (busy.length === 2 ? 'Twice' : 'Once') },
     watch: 'Watch the timeout run down.',
     speed: 1.2,
     until: ({ busy }) => busy.length === 2,
     lingerMs: 100,
-    result: `The queue can’t tell a frozen worker from a dead one, so it delivered ${job(1)} again. Now both workers are in the middle of it.`,
+    result: `The queue can’t tell a frozen worker from a dead one, so it delivered ${job(1)} again. Now both workers have it.`,
     highlight: ({ busy }) => busy,
   },
   {
@@ -244,7 +244,7 @@ const duplicates: readonly QueueBeat[] = [
   {
     id: 'idempotent',
     tags: ({ ignored }) => (ignored === 0 ? [UNIQUE_KEY] : []),
-    ask: `The album has its unique key now. How many times will ${job(1)} run?`,
+    ask: `With that key, how many times will ${job(1)} run?`,
     bet: { options: ['Once', 'Twice'], outcome: ({ done, ignored }) => (done + ignored === 2 ? 'Twice' : 'Once') },
     watch: 'Keep an eye on the album.',
     until: ({ ignored, isIdle }) => ignored === 1 && isIdle,
@@ -307,7 +307,7 @@ const retries: readonly QueueBeat[] = [
     until: ({ failures, waitingToRetry }) => failures === MAX_DELIVERIES - 1 && waitingToRetry === 1,
     speed: 2.4,
     result:
-      'The queue can’t tell this failure from an outage, so it keeps retrying. A job, or message, that can never succeed is called a **poison message**.',
+      'The queue can’t tell this failure from an outage, so it keeps retrying. A job that can never succeed is called a **poison message**.',
     highlight: () => ['job 3'],
   },
   {
@@ -317,12 +317,12 @@ const retries: readonly QueueBeat[] = [
     watch: 'The job gets one last attempt.',
     until: ({ deadLetters }) => deadLetters === 1,
     speed: 4,
-    result: `The queue moved ${job(3)} to a **dead-letter queue**. It waits there for you, out of the workers’ way, though many queues delete it after some days.`,
+    result: `The queue moved ${job(3)} to a **dead-letter queue**. It waits there for you, though many queues delete it after some days.`,
     highlight: () => [DEAD_LETTER_QUEUE],
   },
   {
     id: 'redrive',
-    ask: 'Say that you’ve taught the workers to read that format. Tap the dead-letter queue to send the job again.',
+    ask: 'Say that you’ve taught the workers to read that format. Tap the dead-letter queue to resend the job.',
     tap: {
       verb: 'resend',
       targets: () => [DEAD_LETTER_QUEUE],
@@ -337,17 +337,6 @@ const retries: readonly QueueBeat[] = [
 
 const ending: readonly QueueBeat[] = [
   {
-    id: 'summary',
-    tags: () => [
-      { address: 'worker-1', words: 'ack, backoff', tone: 'working' },
-      { address: RESULT_STORE, words: 'idempotent', tone: 'working' },
-      { address: 'worker-2', words: 'ack, backoff', tone: 'working' },
-      { address: DEAD_LETTER_QUEUE, words: 'limit', tone: 'working' },
-    ],
-    result:
-      'So **acknowledge** a job only when it’s done, and make it **idempotent**. Retry with **backoff**, but only up to a **limit**.',
-  },
-  {
     id: 'at-work',
     result:
       'You’ll meet this in Amazon SQS, where the ack is “delete”, and in Azure Service Bus, where it’s “complete”. In both, you add the backoff yourself.',
@@ -359,7 +348,15 @@ const ending: readonly QueueBeat[] = [
   },
   {
     id: 'end',
-    result: 'Now break it yourself. In the playground, jobs keep coming, and you choose the faults and the fixes.',
+    formerIds: ['summary'],
+    tags: () => [
+      { address: 'worker-1', words: 'ack, backoff', tone: 'working' },
+      { address: RESULT_STORE, words: 'idempotent', tone: 'working' },
+      { address: 'worker-2', words: 'ack, backoff', tone: 'working' },
+      { address: DEAD_LETTER_QUEUE, words: 'limit', tone: 'working' },
+    ],
+    result:
+      'So **acknowledge** a job only when it’s done, and make it **idempotent**. Retry with **backoff**, but only up to a **limit**. Now break it yourself.',
   },
 ];
 

@@ -1,4 +1,4 @@
-import type { DrawnParts, LayoutGroup, SceneDescription } from '../scene/sceneDescription.ts';
+import type { DrawnParts, LayoutGroup, SceneContext, SceneDescription } from '../scene/sceneDescription.ts';
 import { parseAddress } from '../simulation/kernel/addresses.ts';
 import type { Address, MessageOf, WorldTypes } from '../simulation/kernel/types.ts';
 
@@ -10,7 +10,7 @@ export type PartRule<W extends WorldTypes = WorldTypes> = {
   readonly messages?: readonly MessageOf<W>['kind'][];
   /** By name, a function that returns a shape's props without the part, such as a ring or a label. */
   // biome-ignore lint/suspicious/noExplicitAny: each function declares the props of its own shape.
-  readonly props?: { readonly [name: string]: (props: any) => unknown };
+  readonly props?: { readonly [name: string]: (props: any, context: SceneContext<W>) => unknown };
 };
 
 const isNamed = (address: Address, name: string): boolean => address === name || parseAddress(address).kind === name;
@@ -34,7 +34,10 @@ export const hideParts =
     return picture as unknown as SceneDescription;
   };
 
-function withoutParts<Layout extends DrawnParts>(layout: Layout, rules: readonly Omit<PartRule, 'messages'>[]): Layout {
+function withoutParts<W extends WorldTypes, Layout extends DrawnParts>(
+  layout: Layout,
+  rules: readonly PartRule<W>[],
+): Layout {
   const hiddenNames = rules.flatMap(({ names = [] }) => names);
   const edits = rules.flatMap(({ props = {} }) => Object.entries(props));
   const isShown = (address: Address) => !hiddenNames.some((name) => isNamed(address, name));
@@ -43,7 +46,10 @@ function withoutParts<Layout extends DrawnParts>(layout: Layout, rules: readonly
     getProps: (address, context) =>
       edits
         .filter(([name]) => isNamed(address, name))
-        .reduce((props, [, edit]) => edit(props), group.getProps(address, context)),
+        .reduce(
+          (props, [, edit]) => edit(props, context as unknown as SceneContext<W>),
+          group.getProps(address, context),
+        ),
   });
   return {
     ...layout,

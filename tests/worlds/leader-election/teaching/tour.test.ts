@@ -175,6 +175,7 @@ testTour<LeaderElection>(tour, {
       expect(getAssigners(run, 2)).toEqual([C1, C2]);
       expect(run.all('effectApplied').map(({ data }) => data.itemId)).toEqual([1, 2]);
       expect(run.all('duplicateRecognised')).toMatchObject([{ data: { itemId: 2 } }]);
+      expect(run.drawn().join()).toMatch(/1 ignored/);
     },
   },
   'lock-service': {

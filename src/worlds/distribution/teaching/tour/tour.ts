@@ -189,7 +189,7 @@ const crashedWorker: PoolBeat = {
   until: ({ workers }) => workers.some(({ isOutOfRotation }) => isOutOfRotation),
   lingerMs: 1_500,
   result: (_, { tapped }) =>
-    `${capitalize(name(tapped[0]!))} missed ${MISSED_CHECKS} checks in a row, so it’s **out of rotation**: the {failed:bar} keeps new jobs away. The jobs that it already had are lost.`,
+    `${capitalize(name(tapped[0]!))} missed ${MISSED_CHECKS} checks in a row, so it’s **out of rotation**: the {failed:bar} keeps new jobs away. Any jobs that it hadn’t finished are lost.`,
 };
 
 const brokenWorker: readonly PoolBeat[] = [
@@ -325,7 +325,7 @@ const overload: readonly PoolBeat[] = [
       label: 'Limit',
       values: [1, 2, 3, 4, 5, 6, 10, 20],
       format: (limit) => `${limit} in flight`,
-      initial: FIRST_LIMIT,
+      initial: 10,
       good: 5,
       start: (openJobsLimit) => start({ ...IMPATIENT, openJobsLimit, arrivalRatePerSecond: SPIKE_PER_SECOND }, 0),
       figure: { id: 'inTime', label: 'Done in time' },

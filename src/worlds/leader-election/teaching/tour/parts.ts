@@ -4,11 +4,15 @@ import type { SceneDescription } from '../../../../scene/sceneDescription.ts';
 import type { CoordinatorProps } from '../../../../scene/shapes/coordinator.ts';
 import type { GateProps, WriteRun } from '../../../../scene/shapes/gate.ts';
 import type { LockProps } from '../../../../scene/shapes/lock.ts';
+import type { PileProps } from '../../../../scene/shapes/pile.ts';
+import type { TallyProps } from '../../../../scene/shapes/tally.ts';
+import { getProcess } from '../../../../simulation/kernel/processLookup.ts';
 import { hideParts, type PartRule } from '../../../../tours/hideParts.ts';
 import { RESULT_STORE } from '../../../shared/model/addresses.ts';
 import { LOCK_SERVICE, STORAGE } from '../../model/protocol/addresses.ts';
 import type { ElectionMessage } from '../../model/protocol/messages.ts';
 import type { LeaderElection } from '../../model/types.ts';
+import type { Context } from '../../picture/context.ts';
 import { stage } from '../../picture/stage.ts';
 
 /** No beat reveals `details`, because they would only distract. */
@@ -99,6 +103,13 @@ const withPlainWords = (props: GateProps): GateProps => ({
   runs: props.runs.flatMap(splitByJob).map(markRepeat),
 });
 
+function withIgnoredResults(props: PileProps | TallyProps, { view }: Context): PileProps | TallyProps {
+  const count = getProcess(view, RESULT_STORE)!.data!.recognised;
+  if (count === 0) return props;
+  if (!('labels' in props)) return { ...props, secondCount: { labels: ['ignored'], count, tone: 'working' } };
+  return { ...props, labels: [`${props.labels[0]}, ${count} ignored`, `${count} ignored`], tone: 'working' };
+}
+
 const RULES: { readonly [P in Part]: PartRule<LeaderElection> } = {
   'new jobs': { messages: ['jobAdded'] },
   requests: { messages: ['acquire', 'granted'] },
@@ -116,7 +127,7 @@ const RULES: { readonly [P in Part]: PartRule<LeaderElection> } = {
   details: {
     names: ['strategy'],
     messages: ['renewed', 'lost'],
-    props: { coordinator: withoutElectionDetails, [STORAGE]: withPlainWords },
+    props: { coordinator: withoutElectionDetails, [STORAGE]: withPlainWords, [RESULT_STORE]: withIgnoredResults },
   },
 };
 

@@ -230,7 +230,7 @@ function judgeLease({ repeatedJob, outageMs, waiting }: Election, { value }: { r
 
 const chooseLease: ElectionBeat = {
   id: 'choose-lease',
-  show: ['new jobs', 'renewals'],
+  show: ['renewals'],
   ask: `The leader will freeze for ${formatMs(TURN.freezeMs)}, and later crash. Choose a lease that outlasts the freeze, but fails over within ${MAX_OUTAGE}.`,
   until: isTrialOver,
   lingerMs: DISK_WRITE_MS,
@@ -365,7 +365,7 @@ const fencing: readonly ElectionBeat[] = [
     watch: 'Coordinator 2 doesn’t know about that write.',
     until: ({ ignoredResults }) => ignoredResults > 0,
     lingerMs: DISK_WRITE_MS,
-    tags: () => [{ address: RESULT_STORE, words: 'repeat ignored', tone: 'working' }],
+    highlight: () => [RESULT_STORE],
     result: `${capitalize(job(2))} ran twice, but its second result had a known id and was {working:ignored}. That makes the job **idempotent**: safe to repeat.`,
   },
 ];

@@ -13,7 +13,7 @@ import { getAppHue, PRODUCER } from '../../picture/context.ts';
 import { stage } from '../../picture/stage.ts';
 
 /** No beat reveals `details`, because they would only distract. */
-export type Part = 'row counts' | 'details';
+export type Part = 'row counts' | 'statuses' | 'details';
 
 /** The tour has no legend, so a statement says what it is. */
 const STATEMENTS: { readonly [Kind in SharedStateMessage['kind']]?: string } = {
@@ -63,13 +63,13 @@ const withoutJobOrdinal = (line: ProgramLine, { lines }: ProgramProps): ProgramL
 
 export const drawApps = hideParts<SharedState, Part>(withNamedStatements, {
   'row counts': { props: { app: withoutRowCounts } },
+  statuses: { props: { app: (props: ProgramProps) => ({ ...props, status: reword(props.status, PLAIN_STATUSES) }) } },
   details: {
     names: [PRODUCER],
     messages: ['submit', 'submitted', 'stored'],
     props: {
       app: (props: ProgramProps) => ({
         ...props,
-        status: reword(props.status, PLAIN_STATUSES),
         lines: props.lines.map((line) => withoutJobOrdinal(toPlainLine(line), props)),
       }),
       // On a phone, one job's history would displace the table, and with it the jobs that are free.

@@ -249,7 +249,7 @@ const claims: readonly AppsBeat[] = [
 
 /** An idle app would take job 1 if its claim expired early. Later, app 1 crashes in the middle of job 3. */
 const TURN = { jobs: 4, jobMs: 2_000, opensAtMs: 2_000, crashAtMs: 9_000, deadlineMs: 20_000 } as const;
-const TURN_GOAL = `all ${TURN.jobs} jobs done once within ${formatMs(TURN.deadlineMs)}`;
+const TURN_GOAL = `all ${TURN.jobs} jobs in ${formatMs(TURN.deadlineMs)} without duplicates`;
 
 const conditionalClaims: readonly AppsBeat[] = [
   {
@@ -266,10 +266,11 @@ const conditionalClaims: readonly AppsBeat[] = [
   },
   {
     id: 'choose-timeout',
-    show: ['row counts'],
-    ask: `A crashed app’s job stays taken until a **claim timeout** frees it. App 1 will crash. Get ${TURN_GOAL}.`,
+    show: ['row counts', 'statuses'],
+    ask: `A crashed app’s job stays taken until a **claim timeout** frees it. App 1 will crash. Finish ${TURN_GOAL}.`,
     until: ({ done, duplicates, nowMicros }) =>
       duplicates > 0 || done === TURN.jobs || nowMicros >= msToMicros(TURN.opensAtMs + TURN.deadlineMs),
+    lingerMs: 600,
     speed: 1.2,
     turn: {
       label: 'Claim timeout',
@@ -300,13 +301,13 @@ function judgeClaimTimeout(now: Apps, { value }: { readonly value: number }): Ve
   if (now.duplicates > 0)
     return {
       isMet: false,
-      text: `After ${timeout}, a healthy app was still working, so its job was done {duplicate:twice}. Raise the timeout to get ${TURN_GOAL}.`,
+      text: `After ${timeout}, a healthy app was still working, so its job was done {duplicate:twice}. Raise the timeout to finish ${TURN_GOAL}.`,
       highlight: [RESULT_STORE],
     };
   if (now.done < TURN.jobs)
     return {
       isMet: false,
-      text: `Time’s up, and the ${timeout} claim has left the crashed app’s job {failed:undone}. Lower the timeout to get ${TURN_GOAL}.`,
+      text: `Time’s up, and the ${timeout} claim has left the crashed app’s job {failed:undone}. Lower the timeout to finish ${TURN_GOAL}.`,
       highlight: [DATABASE],
     };
   return {

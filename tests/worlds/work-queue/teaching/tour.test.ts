@@ -118,11 +118,10 @@ testTour<WorkQueue>(tour, {
     },
   },
   recovery: {
-    result: (run) =>
-      expect(run.all('workFinished').map(({ data }) => data)).toMatchObject([
-        { itemId: 2, attempt: 1 },
-        { itemId: 1, attempt: 3 },
-      ]),
+    result(run) {
+      expect(getSaved(run)).toEqual([2]);
+      expect(run.all('workStarted').at(-1)!.data).toMatchObject({ itemId: 1, attempt: 3 });
+    },
     outcome: (run) => `Job ${run.all('effectApplied')[0]!.data.itemId}`,
   },
   poison: {

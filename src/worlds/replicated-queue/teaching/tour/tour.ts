@@ -202,13 +202,13 @@ const TURN = { opensAtMs: 200, crashAtMs: 330, lastsMs: 700, maxDowntimeMs: 250 
 const chooseTimeout: RaftBeat = {
   id: 'choose-timeout',
   show: ['servers only', 'heartbeats', 'timers', 'candidates’ timers', 'votes'],
-  ask: `S1 will crash. Choose the timers’ length, the **election timeout**, so that the cluster lacks a leader for less than ${formatMs(TURN.maxDowntimeMs)}.`,
+  ask: `In this new cluster, S1 will crash. Choose the timers’ length, the **election timeout**, to keep the downtime under ${formatMs(TURN.maxDowntimeMs)}.`,
   lingerMs: TURN.lastsMs,
   speed: 0.1,
   turn: {
     label: 'Election timeout',
     values: [10, 15, 20, 50, 100, 150, 300, 600, 1_000],
-    format: (ms) => `${ms}–${formatMs(2 * ms)}`,
+    format: (ms) => `${ms}–${2 * ms} ms`,
     initial: 600,
     good: 100,
     start: (ms) =>

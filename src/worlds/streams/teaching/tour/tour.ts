@@ -109,7 +109,7 @@ const log: readonly StreamBeat[] = [
     until: ({ album }) => album.length === 3,
     speed: 1,
     result:
-      'A queue deletes finished jobs, but a stream keeps its records, so other services can read them too. The ticks are only for you: the broker tracks none.',
+      'A queue deletes finished jobs, but a stream keeps its records, so other services can read them too. The broker doesn’t even know which ones are ticked.',
   },
   {
     id: 'commit',

@@ -285,15 +285,16 @@ const retries: readonly QueueBeat[] = [
       outcome: ({ album }) => `Job ${album[0]}`,
     },
     watch: `${capitalize(job(1))} is still backing off.`,
-    until: ({ done, isIdle }) => done === 2 && isIdle,
-    speed: 1,
-    result: `${capitalize(job(2))} overtook ${job(1)}, which succeeded on its third attempt. Retries fix passing failures, but don’t count on a queue to keep jobs in **order**.`,
-    highlight: () => [RESULT_STORE],
+    until: ({ done }) => done === 1,
+    lingerMs: 200,
+    result: `${capitalize(job(2))} overtook ${job(1)}, which is only now getting its third attempt. So retries save a job, but don’t count on a queue to keep jobs in **order**.`,
+    highlight: () => ['job 1', 'job 2'],
   },
   {
     id: 'poison',
     formerIds: ['broken-job'],
     prepare: [
+      { until: ({ isIdle }) => isIdle },
       {
         commands: () => [...set({ poisonItems: [3] }), ...submitUpTo(3)],
         until: ({ newestJob, failures, waitingToRetry }) => newestJob === 3 && failures === 1 && waitingToRetry === 1,

@@ -100,7 +100,7 @@ test('quick presses on a clicker leave the history in step with the screen', asy
     .toBe('#/tour/raft?beat=at-work');
   expect(await readScreen(page)).toBe('at-work result');
   await page.goBack();
-  await expectScreen(page, 'summary result');
+  await expectScreen(page, 'overwrite result');
 });
 
 test('the keyboard reaches the targets and the answers, and never loses its place', async ({ open }) => {

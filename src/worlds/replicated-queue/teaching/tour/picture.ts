@@ -22,7 +22,10 @@ import { DROPPED_PRICE, type Parts } from './parts.ts';
 import { type ClientProps, client, type EntryProps, type ServerProps, server, split } from './shapes.ts';
 
 /** A phone has no room for more entries below each server. */
-const getMaxShownEntries = (parts: Parts): number => (parts.has('terms') ? 2 : 3);
+function getMaxShownEntries(parts: Parts): number {
+  if (parts.has('dropped write')) return 1;
+  return parts.has('terms') ? 2 : 3;
+}
 
 export const MAJORITY = 3;
 
@@ -153,7 +156,7 @@ function getEntries(
     };
   });
   const hasDropped = parts.has('dropped write') && MINORITY.includes(address) && !log.includes(DROPPED_PRICE);
-  return hasDropped ? entries.with(0, { price: DROPPED_PRICE, look: 'dropped', isSubject: true }) : entries;
+  return hasDropped ? [{ price: DROPPED_PRICE, look: 'dropped', isSubject: true }, ...entries] : entries;
 }
 
 function describeNode(address: Address, cluster: Cluster, parts: Parts): NodeDescription {

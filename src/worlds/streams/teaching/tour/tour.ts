@@ -142,7 +142,7 @@ function startBacklog(maxPollRecords: number): Start {
     { atMs: microsToMs(micros), do: 'crash', target: CONSUMER },
     { atMs: microsToMs(micros) + DOWN_MS, do: 'restart', target: CONSUMER },
     // The run must have an event at the deadline to stop on.
-    ...at(OPENS_AT_MS + TURN.deadlineMs, set({ arrivalRatePerSecond: 0 })),
+    ...at<Streams>(OPENS_AT_MS + TURN.deadlineMs, set({ arrivalRatePerSecond: 0 })),
   ]);
 }
 

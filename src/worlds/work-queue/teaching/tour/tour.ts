@@ -173,10 +173,10 @@ const chooseTimeout: QueueBeat = {
     good: 3_000,
     start: (visibilityTimeoutMs) =>
       start({ visibilityTimeoutMs, workers: 4, processingMs: TURN.jobMs, linkMs: 100, storeLinkMs: 100 }, [
-        ...at(OPENS_AT_MS, set({ itemCount: TURN.jobs, arrivalRatePerSecond: 1 })),
+        ...at<WorkQueue>(OPENS_AT_MS, set({ itemCount: TURN.jobs, arrivalRatePerSecond: 1 })),
         { atMs: OPENS_AT_MS + 1_700, do: 'crash', target: 'worker-1' },
         // The run must have an event at the deadline to stop on.
-        ...at(OPENS_AT_MS + TURN.deadlineMs, set({ arrivalRatePerSecond: 0 })),
+        ...at<WorkQueue>(OPENS_AT_MS + TURN.deadlineMs, set({ arrivalRatePerSecond: 0 })),
       ]),
     figure: getStopwatch(OPENS_AT_MS),
     judge({ done, duplicates }, { value }) {

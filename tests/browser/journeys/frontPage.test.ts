@@ -44,6 +44,30 @@ test.for([LAPTOP, PHONE])(
   },
 );
 
+async function continueFromHome(page: Page, name: RegExp): Promise<void> {
+  await page.evaluate(() => location.assign('#/'));
+  await killButton(page).waitFor();
+  await page.reload();
+  await page.getByRole('link', { name }).click();
+}
+
+test('it continues a dare with its run, and a story at its screen', async ({ open }) => {
+  const { page } = await open('#/play?s=sandbox-raft', LAPTOP);
+  await waitForPlayer(page);
+  await killButton(page).click();
+  await page.waitForURL(/do=crash/);
+  await continueFromHome(page, /^Continue your dare Raft/);
+  await page.getByRole('region', { name: 'Dare' }).waitFor();
+  expect(page.url()).toMatch(/do=crash.*dare=/);
+
+  await page.evaluate(() => location.assign('#/story?s=sandbox-raft&r=7&do=crash:leader@841.66&t=4000&e=7'));
+  await button(page, 'Watch it').click();
+  await button(page, 'Back').waitFor();
+  await continueFromHome(page, /^Continue your story/);
+  await button(page, 'Back').click();
+  await button(page, 'Watch it').waitFor();
+});
+
 // The limits are the heights of 1.10.0's front page.
 test.for([
   { width: 1366, height: 650, maxHeight: 1_898 },

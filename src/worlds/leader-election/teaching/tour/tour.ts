@@ -323,7 +323,7 @@ const fencing: readonly ElectionBeat[] = [
   },
   {
     id: 'fence',
-    prepare: [{ until: ({ waiting }) => waiting === 0 }, prepareJob(2)],
+    prepare: [{ until: ({ waiting }: Election) => waiting === 0 }, prepareJob(2)],
     ask: `Storage remembers the highest token it has seen, and refuses lower ones. Freeze coordinator 1 before it writes ${job(2)}.`,
     ...freezeUntilReplaced,
   },

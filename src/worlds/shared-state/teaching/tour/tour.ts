@@ -301,13 +301,13 @@ function judgeClaimTimeout(now: Apps, { value }: { readonly value: number }): Ve
   if (now.duplicates > 0)
     return {
       isMet: false,
-      text: `After ${timeout}, a healthy app was still working, so its job was done {duplicate:twice}. Raise the timeout to finish ${TURN_GOAL}.`,
+      text: `The claim expired mid-job, so the job was done {duplicate:twice}. Raise the timeout to finish ${TURN_GOAL}.`,
       highlight: [RESULT_STORE],
     };
   if (now.done < TURN.jobs)
     return {
       isMet: false,
-      text: `Time’s up, and the ${timeout} claim has left the crashed app’s job {failed:undone}. Lower the timeout to finish ${TURN_GOAL}.`,
+      text: `App 1’s job is {failed:still taken}, because its claim lasts ${timeout}. Lower that to finish ${TURN_GOAL}.`,
       highlight: [DATABASE],
     };
   return {

@@ -364,7 +364,7 @@ const fencing: readonly ElectionBeat[] = [
     show: ['results'],
     watch: 'Coordinator 2 doesn’t know about that write.',
     until: ({ ignoredResults }) => ignoredResults > 0,
-    lingerMs: DISK_WRITE_MS,
+    lingerMs: 1_000,
     highlight: () => [RESULT_STORE],
     result: `${capitalize(job(2))} ran twice, but its second result had a known id and was {working:ignored}. That makes the job **idempotent**: safe to repeat.`,
   },

@@ -1,4 +1,13 @@
-import { button, expect, node, PHONE, test, waitForPlayer } from '../../support/journey.ts';
+import {
+  button,
+  expect,
+  findAccessibilityViolations,
+  LAPTOP,
+  node,
+  PHONE,
+  test,
+  waitForPlayer,
+} from '../../support/journey.ts';
 import { clickThrough, expectScreen, sentence, settleOn, target } from '../../support/tourPage.ts';
 
 test('a stranger takes the Raft tour on a phone, and goes on to its playground', async ({ open }) => {
@@ -54,4 +63,48 @@ test('a stranger takes the Raft tour on a phone, and goes on to its playground',
   await waitForPlayer(page);
   await node(page, 'server-3').waitFor();
   expect(await node(page, 'server-3', /crashed/).count()).toBe(0);
+});
+
+test('a target’s label is a part of it, and a result has its own address', async ({ open }) => {
+  const { page } = await open('#/tour/raft?beat=crash', PHONE);
+  await settleOn(page, 'crash tap');
+  await page.getByText('Tap to kill', { exact: true }).tap();
+  await expectScreen(page, 'crash result');
+  const receiver = await open(new URL(page.url()).hash, PHONE);
+  await expectScreen(receiver.page, 'crash result');
+});
+
+test('a clicker still works after a choice in the menu', async ({ open }) => {
+  const { page } = await open('#/tour/raft?beat=at-work', LAPTOP);
+  await settleOn(page, 'at-work result');
+  await page.locator('[data-beat] [aria-haspopup="menu"]').click();
+  await page.getByRole('menuitemradio', { name: 'Projector' }).click();
+  await expect.poll(() => page.evaluate(() => document.activeElement?.ariaHasPopup)).toBe('menu');
+  await page.keyboard.press('ArrowDown');
+  await expectScreen(page, 'checks result');
+  expect(await page.getByRole('menu').count()).toBe(0);
+});
+
+test('a link to the last screens doesn’t finish the tour', async ({ open }) => {
+  const { page } = await open('#/tour/raft?beat=checks', LAPTOP);
+  await clickThrough(page);
+  expect(await page.evaluate(() => localStorage.getItem('lockstep.tours'))).toBeNull();
+});
+
+test('on their turn, a reader moves the slider with the keyboard, and a clicker goes on from there', async ({
+  open,
+}) => {
+  const { page } = await open('#/tour/leader-election?beat=choose-lease', LAPTOP);
+  const slider = page.getByRole('slider');
+  await page.getByText('Not yet').waitFor();
+  await slider.focus();
+  await page.keyboard.press('Home');
+  await page.getByText('Your turn').waitFor();
+  await page.keyboard.press('+');
+  await expect.poll(() => slider.inputValue()).toBe('1');
+  expect(await findAccessibilityViolations(page)).toEqual([]);
+  await page.keyboard.press('PageDown');
+  await page.getByText('Goal reached').waitFor();
+  await page.keyboard.press('PageDown');
+  await slider.waitFor({ state: 'detached' });
 });

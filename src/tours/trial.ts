@@ -23,7 +23,8 @@ export const getStopwatch = (sinceMs: number): Figure => ({
 });
 
 export function readFigure({ id, read }: Figure, { metrics }: World, instant: Instant): number {
-  if (read !== undefined) return read(instant);
+  // A frame's `fold` is a method, so it must be bound.
+  if (read !== undefined) return read({ view: instant.view, fold: (foldId) => instant.fold(foldId) });
   const values = metrics.flatMap((metric) => metric.getValues(instant.fold(metric.id), instant.view.nowMicros));
   return values.find((value) => value.id === id)!.value ?? 0;
 }

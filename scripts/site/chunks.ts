@@ -28,6 +28,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     // A style sheet for `playback` would cost every link a request.
     'features/stage/Stage.module.css',
     'features/stage/ToolPreview.module.css',
+    'ui/Slider.module.css',
     'state/autoplayRequest.ts',
     'state/workshopProgress.ts',
     'state/solvedDares.ts',
@@ -50,6 +51,7 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
     'log-parser/jobs/findings/finding.ts',
     'playback/session.ts',
     'playback/frameLoop.ts',
+    'ui/Slider.tsx',
     'worlds/shared/',
     'simulation/kernel/',
     'simulation/machines/',

@@ -1,8 +1,8 @@
 import { findKnownCost } from '../forks/help/describeHelp.ts';
 import { formatMoment } from '../format/clock.ts';
 import { viewingToMicros } from '../playback/playground.ts';
-import { formatOutcome } from '../playback/scoreboard.ts';
 import { capitalize, formatList, getFirstSentence, joinLabel, uncapitalize } from '../utils/text.ts';
+import { formatOutcome } from '../worlds/shared/picture/outcome.ts';
 import { findNames, nameAction, nameActions, nameFix, nameMove } from './actionPhrases.ts';
 import type { Action } from './actions.ts';
 import {

@@ -1,8 +1,8 @@
 import { formatMoment } from '../format/clock.ts';
-import { formatOutcome } from '../playback/scoreboard.ts';
 import { isSwitch } from '../simulation/scenarios/fixRows.ts';
 import { capitalize, uncapitalize } from '../utils/text.ts';
 import type { Outcome } from '../worlds/shared/picture/outcome.ts';
+import { formatOutcome } from '../worlds/shared/picture/outcome.ts';
 import { nameFix, nameMove } from './actionPhrases.ts';
 import { type Action, findReplacement } from './actions.ts';
 import {

@@ -1,8 +1,8 @@
 import { formatMoment } from '../format/clock.ts';
-import { formatOutcome } from '../playback/scoreboard.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import { capitalize, formatList } from '../utils/text.ts';
+import { formatOutcome } from '../worlds/shared/picture/outcome.ts';
 import { findNames, nameAction, nameActions, nameFix } from './actionPhrases.ts';
 import {
   describeAmount,

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { startRun } from '../../src/analysis/run.ts';
 import { splitTimeLinks } from '../../src/narration/wording.ts';
 import { viewingToMicros } from '../../src/playback/playground.ts';
-import { formatOutcome, getOpeningMicros, readFigure, takeSample } from '../../src/playback/scoreboard.ts';
+import { getOpeningMicros, readFigure, takeSample } from '../../src/playback/scoreboard.ts';
 import { writeLink } from '../../src/simulation/scenarios/link.ts';
 import type { ScenarioEntry } from '../../src/simulation/scenarios/types.ts';
 import { listBars } from '../../src/stories/bars.ts';
@@ -12,6 +12,7 @@ import type { Replay, Replays } from '../../src/stories/replays.ts';
 import type { StoryRequest } from '../../src/stories/storyRequest.ts';
 import { catalogue } from '../../src/worlds/registry/library.ts';
 import type { Outcome } from '../../src/worlds/shared/picture/outcome.ts';
+import { formatOutcome } from '../../src/worlds/shared/picture/outcome.ts';
 import { SETUP_IDS } from '../support/playground/driver.ts';
 import { requestRandomRun } from './support.ts';
 

@@ -1,10 +1,10 @@
 import type { KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { formatOutcome } from '../../playback/scoreboard.ts';
 import type { Session } from '../../playback/session.ts';
 import type { Turn } from '../../tours/tour.ts';
 import { readFigure } from '../../tours/trial.ts';
 import { Slider } from '../../ui/index.ts';
+import { formatOutcome } from '../../worlds/shared/picture/outcome.ts';
 import styles from './TourPlayer.module.css';
 import type { TourStore, TurnState } from './tourStore.ts';
 

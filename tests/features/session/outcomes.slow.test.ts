@@ -4,8 +4,8 @@ import { getBands } from '../../../src/features/session/bands.ts';
 import { formatMs } from '../../../src/format/duration.ts';
 import { getCaptionWindows } from '../../../src/narration/captionWindow.ts';
 import { toPlayground } from '../../../src/playback/playground.ts';
-import { formatOutcome } from '../../../src/playback/scoreboard.ts';
 import { getWorld } from '../../../src/worlds/registry/worlds.ts';
+import { formatOutcome } from '../../../src/worlds/shared/picture/outcome.ts';
 import { openLink } from '../../forks/support.ts';
 import { getPlaygroundPreset, openPlayground, PlaygroundDriver } from '../../support/playground/driver.ts';
 

@@ -1,6 +1,5 @@
 import {
   describeFigure,
-  formatOutcome,
   isFelt,
   listTroubles,
   readAmount,
@@ -11,6 +10,7 @@ import {
 import { maxOf } from '../../../utils/math.ts';
 import { uncapitalize } from '../../../utils/text.ts';
 import type { Outcome } from '../../../worlds/shared/picture/outcome.ts';
+import { formatOutcome } from '../../../worlds/shared/picture/outcome.ts';
 import type { ScorePeriods } from './scorePeriods.ts';
 
 /* Which outcomes are in trouble, and how the status line says so. Rises are in an outcome's steps. */

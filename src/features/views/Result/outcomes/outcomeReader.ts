@@ -9,13 +9,7 @@ import { mergeDrags } from '../../../../playback/drags.ts';
 import { getEntryMicros } from '../../../../playback/editableScenario.ts';
 import { type MetricSample, MetricSampler } from '../../../../playback/metricSamples.ts';
 import { viewingToMicros } from '../../../../playback/playground.ts';
-import {
-  formatOutcome,
-  getOpeningMicros,
-  getScoreMicros,
-  readFigure,
-  takeSample,
-} from '../../../../playback/scoreboard.ts';
+import { getOpeningMicros, getScoreMicros, readFigure, takeSample } from '../../../../playback/scoreboard.ts';
 import type { Session } from '../../../../playback/session.ts';
 import type { SessionState } from '../../../../playback/types.ts';
 import type { OutcomeHistory, OutcomeSeries } from '../../../../scene/result/outcomes/outcomeHistory.ts';
@@ -23,6 +17,7 @@ import type { Command, Micros } from '../../../../simulation/kernel/types.ts';
 import { applyTerms } from '../../../../simulation/scenarios/terms.ts';
 import { getPlayground } from '../../../../state/worldModules.ts';
 import { formatList } from '../../../../utils/text.ts';
+import { formatOutcome } from '../../../../worlds/shared/picture/outcome.ts';
 import type { Playground } from '../../../../worlds/shared/picture/playground.ts';
 import { getUserActionTest } from '../userActions.ts';
 import { findViolationWindow } from '../violationWindow.ts';

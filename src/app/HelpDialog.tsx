@@ -13,7 +13,7 @@ const GLOBAL_SHORTCUTS = {
 };
 
 /** Help dialog with the keyboard shortcuts. Mounted components register their own with `useHelpSection`. */
-export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
+export default function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const sections = useHelpSections();
   const { message } = usePreloadStatus();
   return (

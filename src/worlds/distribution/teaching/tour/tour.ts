@@ -189,7 +189,7 @@ const crashedWorker: PoolBeat = {
   until: ({ workers }) => workers.some(({ isOutOfRotation }) => isOutOfRotation),
   lingerMs: 1_500,
   result: (_, { tapped }) =>
-    `${capitalize(name(tapped[0]!))} missed ${MISSED_CHECKS} checks in a row, so it’s **out of rotation**: the {failed:bar} keeps new jobs away. Any jobs that it hadn’t finished are lost.`,
+    `${capitalize(name(tapped[0]!))} missed ${MISSED_CHECKS} checks in a row, so it’s **out of rotation**: the {failed:bar} keeps new jobs away. Until then it still got jobs, and those are lost.`,
 };
 
 const brokenWorker: readonly PoolBeat[] = [
@@ -280,7 +280,7 @@ const overload: readonly PoolBeat[] = [
     until: ({ workers }) => workers.every(({ waiting }) => waiting > 0),
     lingerMs: 200,
     speed: SPIKE_SPEED,
-    result: `Every worker has a queue now, so no policy can help. And these clients wait only ${seconds(CLIENT_TIMEOUT_MS)} for an answer.`,
+    result: `Jobs arrive faster than three workers can finish them, so no policy can help. And these clients wait only ${seconds(CLIENT_TIMEOUT_MS)} for an answer.`,
   },
   {
     id: 'timeouts',
@@ -302,7 +302,7 @@ const overload: readonly PoolBeat[] = [
     until: (now, { before }) => now.timedOut > before.timedOut,
     speed: SPIKE_SPEED,
     result: (now, { before }) =>
-      `Not one more job was in time, and the queues grew from ${before.waiting} jobs to ${now.waiting}. During an overload, retries only add work: that’s a **retry storm**.`,
+      `Not one more job was in time, and the queues grew from ${before.waiting} jobs to ${now.waiting}. Retries only made an overload worse: that’s a **retry storm**.`,
   },
   {
     id: 'limit',
@@ -312,7 +312,7 @@ const overload: readonly PoolBeat[] = [
     until: ({ rejected }) => rejected === 2,
     lingerMs: 200,
     speed: 0.7,
-    result: `Start again without retries, and allow only ${FIRST_LIMIT} jobs in flight. The load balancer {suspect:rejects} the rest immediately. That’s called **load shedding**.`,
+    result: `Start again without retries, and allow only ${FIRST_LIMIT} jobs in flight in total. The load balancer {suspect:rejects} the rest immediately. That’s called **load shedding**.`,
   },
   {
     id: 'choose-limit',

@@ -122,7 +122,7 @@ const heartbeats: readonly ElectionBeat[] = [
     until: ({ inFlight }) => inFlight.includes('heartbeat'),
     lingerMs: 2_200,
     result:
-      'Start again with a **standby**, coordinator 2. Each **heartbeat** from the leader refills the standby’s {suspect:ring}. If the ring runs out, the standby takes over.',
+      'Start again with a **standby**, coordinator 2. The leader keeps saying “I’m alive”. Each such **heartbeat** refills a {suspect:timer}. If that runs out, the standby takes over.',
   },
   {
     id: 'cut',
@@ -297,7 +297,7 @@ const freezes: readonly ElectionBeat[] = [
     id: 'check-then-write',
     formerIds: ['freeze-again'],
     prepare: [{ until: isC1Preparing }, { commands: () => [FREEZE], until: hasC2Assigned }],
-    ask: `Coordinator 1 has frozen again, and coordinator 2 has assigned ${job(1)}. When coordinator 1 wakes, will the check prevent a duplicate?`,
+    ask: `Coordinator 1 checked, heard yes, and froze. Coordinator 2 has assigned ${job(1)}. When coordinator 1 wakes, will the check prevent a duplicate?`,
     bet: {
       options: ['Yes', 'No'],
       commands: () => [WAKE],
@@ -319,7 +319,7 @@ const fencing: readonly ElectionBeat[] = [
     prepare: [prepareJob(1)],
     until: ({ inFlight }) => inFlight.includes('write'),
     lingerMs: 200,
-    result: `So start again, and let storage do the checking. Each new lease gets a higher number, its **fencing token**. Coordinator 1’s is ${FIRST_TOKEN}, and its writes carry it.`,
+    result: `So start again, and let storage do the checking. Each new leader gets a higher number, its **fencing token**. Coordinator 1’s is ${FIRST_TOKEN}, and its writes carry it.`,
   },
   {
     id: 'fence',
@@ -366,7 +366,7 @@ const fencing: readonly ElectionBeat[] = [
     until: ({ ignoredResults }) => ignoredResults > 0,
     lingerMs: 1_000,
     highlight: () => [RESULT_STORE],
-    result: `${capitalize(job(2))} ran twice, but its second result had a known id and was {working:ignored}. That makes the job **idempotent**: safe to repeat.`,
+    result: `${capitalize(job(2))} was assigned twice, so make jobs **idempotent**: safe to repeat. Here, the service that takes the results {working:ignored} an ID that it had seen.`,
   },
 ];
 
@@ -385,7 +385,7 @@ const ending: readonly ElectionBeat[] = [
     lingerMs: 2 * LEASE_MS,
     speed: 1.2,
     result:
-      'Nobody can renew or get the lease, so work stops. That’s why lock services such as etcd run on several servers, which the Raft tour explains.',
+      'Coordinator 1 can’t renew, so it steps down by its own clock, and nobody leads. That’s why lock services such as etcd run on several servers, using Raft.',
     highlight: () => [LOCK_SERVICE],
   },
   {
@@ -399,7 +399,7 @@ const ending: readonly ElectionBeat[] = [
       { address: STORAGE, words: 'checks tokens', tone: 'working' },
     ],
     result:
-      'You’ll meet leases in Kubernetes and in Redis locks. By default, neither has fencing. So check that storage refuses old tokens, and that jobs are idempotent.',
+      'Kubernetes and Redis locks use leases. Unlike here, neither has fencing by default. So check that storage refuses old tokens, and that jobs are idempotent.',
   },
   {
     id: 'end',

@@ -44,11 +44,9 @@ function drawEntry({ price, look, isSubject }: EntryProps, centre: Point, scale:
   if (look === 'dropped') strikeOut(box, scale, painter);
 }
 
-/** A tab on an entry, in the colour that the captions give its term. */
-function drawTerm(term: number, centre: Point, scale: number, painter: Painter): void {
-  const hue = getTermHue(term);
-  painter.box(centredBox(centre, TERM_WIDTH * scale, ENTRY.height * scale), { fill: getSoftColour(hue) }, 3);
-  painter.text(centre, `t${term}`, { px: LABEL_PX * scale, anchor: 'middle', isStrong: true, hue });
+/** It has no box, or it would look like another entry. Its colour is that of the captions' terms. */
+function drawTerm(term: number, start: Point, scale: number, painter: Painter): void {
+  painter.text(start, `t${term}`, { px: LABEL_PX * scale, hue: getTermHue(term) });
 }
 
 function strikeOut({ x, y, width, height }: Box, scale: number, painter: Painter): void {
@@ -105,8 +103,7 @@ export const server: Shape<ServerProps> = {
       const emptyBox = centredBox(getPlace(i, termWidth / 2), (ENTRY.width + termWidth) * scale, ENTRY.height * scale);
       if (entry === undefined) painter.box(emptyBox, { fill: 'none', stroke: 'var(--line)', strokeWidth: 1 }, 3);
       else drawEntry(entry, at, scale, painter);
-      if (hasTerms && entry?.term !== undefined)
-        drawTerm(entry.term, getPlace(i, (ENTRY.width + TERM_WIDTH) / 2), scale, painter);
+      if (hasTerms && entry?.term !== undefined) drawTerm(entry.term, getPlace(i, ENTRY.width / 2 + 1), scale, painter);
     }
   },
 };

@@ -1,4 +1,5 @@
 import { formatMs } from '../../../../format/duration.ts';
+import { formatCounted } from '../../../../format/format.ts';
 import { getStrokeColour } from '../../../../scene/painter.ts';
 import { microsToMs } from '../../../../simulation/kernel/time.ts';
 import type { Address, Command, ParamOverrides } from '../../../../simulation/kernel/types.ts';
@@ -249,7 +250,7 @@ const chooseTimeout: RaftBeat = {
         };
       return {
         isMet: false,
-        text: `Too long: ${goal}. The followers kept waiting for a dead leader, so try shorter timers.`,
+        text: `Too long: ${now.leaders.length > 0 ? '' : 'already '}${goal}. The followers kept waiting for a dead leader, so try shorter timers.`,
       };
     },
   },
@@ -395,7 +396,7 @@ const safety: readonly RaftBeat[] = [
       ...tapped.map((voter) => toVoteTag(now, voter)),
     ],
     result: (now) =>
-      `${name(getCandidate(now))} can’t win, because a server with $6 says no. And {suspect:any three servers} include one of {$6:the three with $6}: two majorities always **overlap**.`,
+      `${name(getCandidate(now))} needs {suspect:three votes}, but only two servers lack $6. So it must ask {$6:one that has $6}, which says no. Any two majorities **overlap**.`,
     patches: (now, { tapped }) => [
       { members: toAddresses(getHolders(now, 6)), colour: getStrokeColour(getPriceHue(6)) },
       { members: [getCandidate(now).address, ...tapped], colour: 'var(--state-suspect)' },
@@ -416,7 +417,7 @@ const safety: readonly RaftBeat[] = [
     speed: 0.09,
     result(now, { before }) {
       const elections = getLeader(now).term - getCandidate(before).term;
-      const delay = elections > 1 ? `, ${elections} terms later` : '';
+      const delay = elections > 1 ? ` after ${formatCounted(elections - 1, 'failed election')}` : '';
       return `Only a server with {solid:$6} could win, and ${name(getLeader(now))} did${delay}. It copied {solid:$6} to the others, so nothing is lost.`;
     },
     highlight: (now) => [getLeader(now).address],
@@ -496,7 +497,7 @@ const partition: readonly RaftBeat[] = [
     watch: 'Keep an eye on {dashed:$2}.',
     until: agree,
     result:
-      'The new leader replaced {dashed:$2} with {solid:$4}. That’s safe, because {dashed:$2} was never committed and got no OK.',
+      'The new leader replaced {dashed:$2} with {solid:$4}. That’s safe, because {dashed:$2} was never committed. A write without an OK may survive, like $9, or vanish.',
   },
 ];
 

@@ -147,7 +147,7 @@ const fixes: readonly AppsBeat[] = [
     until: isQuiet,
     speed: 0.15,
     result:
-      'App 2 wrote 11 again, so a like gets {failed:lost} despite the transactions. The lock delayed the write, but didn’t refresh the old read.',
+      'App 2 wrote 11, so a like gets {failed:lost}. The lock delayed the write, but didn’t refresh the old read. By default, a transaction isn’t enough.',
   },
   {
     id: 'atomic',
@@ -312,7 +312,7 @@ function judgeClaimTimeout(now: Apps, { value }: { readonly value: number }): Ve
     };
   return {
     isMet: true,
-    text: `A claim of ${timeout} outlasts a job, and the crashed app’s claim still expired in time for app 2 to take over.`,
+    text: `A claim of ${timeout} outlasts these jobs, and freed the crashed app’s job in time. A slower job could still repeat, so make that harmless.`,
   };
 }
 
@@ -330,7 +330,7 @@ const ending: readonly AppsBeat[] = [
     start: start({ autoCommit: true, byHand: false, counting: 'atomic' }),
     until: areAllIdle,
     result:
-      'At work, look for code that reads a row and writes it back. Use an atomic update like this one, a conditional UPDATE, or FOR UPDATE.',
+      'At work, look for code that reads a row and writes it back. Use an atomic update like this one, a conditional UPDATE, or FOR UPDATE in a transaction.',
   },
   {
     id: 'end',
@@ -338,7 +338,7 @@ const ending: readonly AppsBeat[] = [
     prepare: [JOBS_ARRIVE],
     until: areAllWorking,
     speed: 0.5,
-    result: 'Now break it yourself. In the playground, add a second app and choose a fix.',
+    result: 'Now break it yourself. In the playground, you choose the number of apps and the fix.',
   },
 ];
 

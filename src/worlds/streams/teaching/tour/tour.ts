@@ -109,7 +109,7 @@ const log: readonly StreamBeat[] = [
     until: ({ album }) => album.length === 3,
     speed: 1,
     result:
-      'A queue deletes finished jobs, but a stream keeps its records, so other services can read them too. The broker doesn’t even know which ones are ticked.',
+      'A queue deletes finished jobs, but a stream keeps its records, so other services can read them too. The ticks are only for you: the broker doesn’t track them.',
   },
   {
     id: 'commit',
@@ -118,7 +118,7 @@ const log: readonly StreamBeat[] = [
     until: ({ log }) => log.committed === 3,
     speed: 0.25,
     result:
-      'After each batch, the consumer **commits** a bookmark: the next offset to read. Earlier records look faded, but they’re still there.',
+      'The consumer reads a few records, a batch. Then it **commits** a bookmark to the broker: the next offset to read. The faded records are still there.',
   },
 ];
 
@@ -281,7 +281,7 @@ const scaling: readonly StreamBeat[] = [
     prepare: [betweenFetches],
     reveal: ['partitions', 'numbers'],
     showAfterQuestion: ['keys'],
-    ask: 'So give each consumer its own log. These **partitions** form a **topic**. Tap the producer to send six customers’ photos.',
+    ask: 'So split the log into **partitions**, together called a **topic**. Two partitions can keep at most two consumers busy. Tap the producer to send six photos.',
     tap: send(submitUpTo(6)),
     until: ({ appended }) => appended === 6,
     speed: BURST_SPEED,
@@ -346,7 +346,7 @@ const ending: readonly StreamBeat[] = [
     until: ({ partitions }) => partitions.every(({ lag }) => lag === 0),
     speed: 1,
     result:
-      'The group catches up. Another service’s group would have its own offsets, though by default it starts at the log’s end.',
+      'The group has caught up. Another service would read the same records as a group with its own bookmarks. By default, a new group starts at the log’s end.',
   },
   {
     id: 'retention',

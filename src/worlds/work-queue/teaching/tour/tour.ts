@@ -152,7 +152,7 @@ const crashes: readonly QueueBeat[] = [
     showAfterQuestion: ['timeout'],
     watch: 'The queue waits for the ack, until its {delayed:ring} runs out.',
     until: ({ busy }) => busy.length > 0,
-    result: `The queue can’t see a crash, so it waits ${VISIBILITY_TIMEOUT_MS / 1_000} s for the ack. After that {delayed:visibility timeout}, it delivered ${job(2)} again, so nothing is lost.`,
+    result: `The queue can’t see a crash, so it waits ${VISIBILITY_TIMEOUT_MS / 1_000} s from each delivery for the ack. After that {delayed:visibility timeout}, the blue ring, it delivered ${job(2)} again.`,
     highlight: ({ busy }) => busy,
   },
 ];
@@ -194,7 +194,7 @@ const chooseTimeout: QueueBeat = {
         };
       return {
         isMet: true,
-        text: `All six are done, once each. ${formatMs(value)} outlasts a job, but soon frees a dead worker’s job. A longer freeze would still cause a duplicate, though.`,
+        text: `All six are done, once each. ${formatMs(value)} outlasts a job, but soon frees a dead worker’s job. But a worker that freezes for longer still causes a duplicate.`,
       };
     },
   },
@@ -250,7 +250,7 @@ const duplicates: readonly QueueBeat[] = [
     until: ({ ignored, isIdle }) => ignored === 1 && isIdle,
     speed: 1.6,
     result:
-      'The job still ran twice, but the album ignored the second result. That makes the job **idempotent**. A payment would need such an ID check of its own.',
+      'The job still ran twice, but the album ignored the second result. That makes the job **idempotent**: safe to repeat. A payment needs an ID check of its own.',
     highlight: () => [RESULT_STORE],
   },
 ];
@@ -345,7 +345,7 @@ const ending: readonly QueueBeat[] = [
   {
     id: 'checks',
     result:
-      'At work, make the timeout outlast your slowest job, or renew it as the job runs: Service Bus caps it at five minutes. And set an alert on dead letters.',
+      'At work, make the timeout outlast your slowest job. Service Bus allows five minutes, so renew it during longer jobs. And set an alert on dead letters.',
   },
   {
     id: 'end',

@@ -216,7 +216,7 @@ testTour<ReplicatedQueue>(tour, {
     result(run) {
       const { address, term } = expectNamedWinner(run);
       const lostTerm = run.inBeat('electionStarted')[0]!.data.term - 1;
-      expect(Number(/(\d+) failed election/.exec(run.text)?.[1] ?? 0)).toBe(term - lostTerm - 1);
+      expect(Number(/(\d+) failed election/.exec(run.text)?.[1] ?? 1)).toBe(term - lostTerm);
       const missed = listAddresses(run.all('restarted').slice(-2));
       expect(missed).not.toContain(address);
       expect(getHolders(run, 6)).toEqual(expect.arrayContaining(missed));

@@ -417,7 +417,7 @@ const safety: readonly RaftBeat[] = [
     speed: 0.09,
     result(now, { before }) {
       const elections = getLeader(now).term - getCandidate(before).term;
-      const delay = elections > 1 ? ` after ${formatCounted(elections - 1, 'failed election')}` : '';
+      const delay = elections > 1 ? ` after ${formatCounted(elections, 'failed election')}` : '';
       return `Only a server with {solid:$6} could win, and ${name(getLeader(now))} did${delay}. It copied {solid:$6} to the others, so nothing is lost.`;
     },
     highlight: (now) => [getLeader(now).address],

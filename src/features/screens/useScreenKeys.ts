@@ -36,7 +36,9 @@ export function useScreenKeys({ next, back, findOtherAction, isInDialog = false 
     const { target } = event;
     const isInOverlay = !isInDialog && target instanceof Element && target.closest('dialog, [role="menu"]') !== null;
     const isModified = event.ctrlKey || event.metaKey || event.altKey;
-    if (event.defaultPrevented || isModified || isInOverlay || isTyping(target)) return;
+    // A slider takes only the keys that move it.
+    const isOnSlider = target instanceof HTMLInputElement && target.type === 'range';
+    if (event.defaultPrevented || isModified || isInOverlay || (isTyping(target) && !isOnSlider)) return;
     const action = findAction(event);
     // A key that is held down would race through the screens, also on a button.
     if (action !== undefined || (event.repeat && event.key === 'Enter')) event.preventDefault();

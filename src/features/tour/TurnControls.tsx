@@ -1,4 +1,4 @@
-import type { KeyboardEvent } from 'react';
+import type { KeyboardEvent, PointerEvent } from 'react';
 import { useStore } from 'zustand';
 import type { Session } from '../../playback/session.ts';
 import type { Turn } from '../../tours/tour.ts';
@@ -15,6 +15,9 @@ type Props = {
   readonly store: TourStore;
 };
 
+/** After a drag, a clicker's arrow keys must turn the page again. */
+const releaseFocus = ({ currentTarget }: PointerEvent): void => currentTarget.querySelector('input')!.blur();
+
 /** A turn's slider, and its figure, which follows the run until the verdict is up. */
 export function TurnControls({ turn: { label, values, format, figure }, state, session, store }: Props) {
   const { trial, isDecided } = state;
@@ -22,7 +25,7 @@ export function TurnControls({ turn: { label, values, format, figure }, state, s
     formatOutcome(figure, isDecided ? trial.amount : readFigure(figure, world, frame)),
   );
 
-  /** A clicker must still work after the presenter has dragged the slider. */
+  /** A slider would take these keys of a clicker for itself. */
   function onKeyDown(event: KeyboardEvent): void {
     const action = { PageDown: store.next, PageUp: store.back }[event.key];
     if (action === undefined) return;
@@ -32,7 +35,7 @@ export function TurnControls({ turn: { label, values, format, figure }, state, s
   }
 
   return (
-    <div className={styles.turn} onKeyDownCapture={onKeyDown}>
+    <div className={styles.turn} onKeyDownCapture={onKeyDown} onPointerUp={releaseFocus}>
       <Slider
         label={label}
         min={0}

@@ -103,7 +103,10 @@ test('on their turn, a reader moves the slider with the keyboard, and a clicker 
   await page.keyboard.press('+');
   await expect.poll(() => slider.inputValue()).toBe('1');
   expect(await findAccessibilityViolations(page)).toEqual([]);
-  await page.keyboard.press('PageDown');
+  // After a click on the slider, an arrow key is a clicker's again.
+  await slider.click({ position: { x: 1, y: 5 } });
+  await expect.poll(() => slider.inputValue()).toBe('0');
+  await page.keyboard.press('ArrowRight');
   await page.getByText('Goal reached').waitFor();
   await page.keyboard.press('PageDown');
   await slider.waitFor({ state: 'detached' });

@@ -242,7 +242,7 @@ const claims: readonly AppsBeat[] = [
     until: (now, { before }) => now.nowMicros - before.nowMicros > FREEZE_WATCH_MICROS && getAwake(now).hasFoundNoJob,
     speed: 1.8,
     result: (now) =>
-      `${capitalize(job(getFrozen(now).job!))} stays locked until the frozen app disconnects, unless you’ve set an **idle transaction timeout**. So long transactions are risky.`,
+      `${capitalize(job(getFrozen(now).job!))} stays locked until the frozen app wakes or disconnects, unless you’ve set an **idle transaction timeout**. So long transactions are risky.`,
     highlight: () => [DATABASE],
   },
 ];

@@ -175,7 +175,7 @@ const chooseBatch: StreamBeat = {
         };
       return {
         isMet: true,
-        text: `In time, with only ${duplicates}. Smaller batches repeat less, but they’re slower, and even a single record can repeat.`,
+        text: `In time, with only ${duplicates}. Tiny batches repeat less, but they waste time on commits, and even a single record can repeat.`,
       };
     },
   },
@@ -346,7 +346,7 @@ const ending: readonly StreamBeat[] = [
     until: ({ partitions }) => partitions.every(({ lag }) => lag === 0),
     speed: 1,
     result:
-      'The group has caught up. Another service would read the same records as a group with its own bookmarks. By default, a new group starts at the log’s end.',
+      'The group catches up. Another service would be a group with its own bookmarks. Unless you say otherwise, a new group starts at the log’s end.',
   },
   {
     id: 'retention',

@@ -21,6 +21,7 @@ const LAYERS = [
   'playback',
   'scene',
   'simulation',
+  'tours',
   'utils',
   'vendors',
   'worlds',

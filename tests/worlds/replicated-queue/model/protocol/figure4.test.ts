@@ -9,9 +9,10 @@ function getArrows(preVote: boolean) {
   return Object.fromEntries(arrows.map(({ from, to, causes }) => [`${from} → ${to}`, causes.toSorted()]));
 }
 
-test('without pre-vote, the server’s chart is Figure 4 of the Raft paper', () => {
+test('without pre-vote, the server’s chart is Figure 4 of the Raft paper, and a follower’s loop', () => {
   expect(getArrows(false)).toEqual({
     'off → follower': ['starts up'],
+    'follower → follower': ['casts a vote', 'gets a heartbeat'],
     'follower → candidate': ['times out, starts election'],
     'candidate → candidate': ['times out, tries again'],
     'candidate → leader': ['wins a majority'],
@@ -23,6 +24,7 @@ test('without pre-vote, the server’s chart is Figure 4 of the Raft paper', () 
 test('with pre-vote, every election goes through pre-candidate', () => {
   expect(getArrows(true)).toEqual({
     'off → follower': ['starts up'],
+    'follower → follower': ['casts a vote', 'gets a heartbeat'],
     'follower → preCandidate': ['times out, starts pre-vote'],
     'preCandidate → preCandidate': ['times out, asks again'],
     'preCandidate → candidate': ['wins the pre-vote'],

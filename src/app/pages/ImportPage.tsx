@@ -58,7 +58,6 @@ export function ImportPage() {
           placeholder="Or paste a log here"
           rows={2}
           spellCheck={false}
-          autoCapitalize="none"
           value={typed}
           onChange={({ target }) => setTyped(target.value)}
           onPaste={(event) => {

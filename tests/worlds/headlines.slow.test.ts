@@ -6,12 +6,14 @@ import { catalogue } from '../../src/worlds/registry/library.ts';
 /** The width available for 16 px text on a 320 px phone. The text width estimate is about a seventh too high. */
 const ROOM_PX = 172 / 0.87;
 
+/** Of the metrics whose label a headline quotes. */
+const LONGEST_LABEL = 'Failed or discarded';
+
 /** Gives every metric this value, and durations a multiple of it. */
 const all = (value: number) =>
-  ({ get: (id: string) => ({ id, value: id.endsWith('Ms') ? value * 100 : value }) }) as unknown as ReadonlyMap<
-    string,
-    MetricValue
-  >;
+  ({
+    get: (id: string) => ({ id, label: LONGEST_LABEL, value: id.endsWith('Ms') ? value * 100 : value }),
+  }) as unknown as ReadonlyMap<string, MetricValue>;
 
 it.each(catalogue.worlds.map((world) => [world.id, world] as const))(
   'in %s each headline has a form that fits the narrowest phone',

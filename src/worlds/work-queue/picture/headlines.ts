@@ -38,8 +38,11 @@ export function formatWorkQueueHeadline(
       return `${isShort ? 'others wait' : `${done} · other tenants waited up to`} ${formatMs(value('quietWaitMs'))}`;
     case 'letters':
       return `${isShort ? '' : `${done} · `}${deadLetterText}`;
-    default:
-      return `${done} · ${count('lost')} ${metrics.get('lost')?.label.toLowerCase() ?? 'lost'}`;
+    default: {
+      const word = metrics.get('lost')?.label.toLowerCase() ?? 'lost';
+      // A phone has no room for “failed or discarded”.
+      return `${done} · ${count('lost')} ${isShort && word.includes(' ') ? 'not done' : word}`;
+    }
   }
 }
 

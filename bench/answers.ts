@@ -1,5 +1,6 @@
 import process from 'node:process';
-import { type RunResult, runScenario } from '../src/analysis/run.ts';
+import { runScenario } from '../src/analysis/run.ts';
+import type { RunResult } from '../src/simulation/scenarios/runResult.ts';
 import { catalogue } from '../src/worlds/registry/library.ts';
 
 /*

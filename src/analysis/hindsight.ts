@@ -1,6 +1,6 @@
-import { getLogFindings } from '../log-parser/jobs/findings/finding.ts';
 import type { Answer, Question } from '../narration/why.ts';
 import { microsToMs } from '../simulation/kernel/time.ts';
+import { getLogFindings } from '../simulation/log-evidence/finding.ts';
 import { hasService } from '../simulation/scenarios/services.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import { explain, findAskedHarm } from './explain.ts';

@@ -1,10 +1,11 @@
 import type { Verdict } from '../simulation/invariants/checker.ts';
 import { createSimulation, type Simulation } from '../simulation/kernel/simulation.ts';
 import { microsToMs, msToMicros } from '../simulation/kernel/time.ts';
-import type { Decider, Json, StopKind, TraceEntry, WorldView } from '../simulation/kernel/types.ts';
+import type { Decider, TraceEntry, WorldView } from '../simulation/kernel/types.ts';
 import type { Band, MetricValue } from '../simulation/metrics/metric.ts';
 import { MAX_EVENTS } from '../simulation/scenarios/eventLimit.ts';
 import { getRecordedDecider } from '../simulation/scenarios/recordedRule.ts';
+import type { FinalProcess, InvariantResult, MetricResults, RunResult } from '../simulation/scenarios/runResult.ts';
 import { toKernelScript } from '../simulation/scenarios/scenario.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
 import type { MetricId } from '../worlds/registry/metricIds.ts';
@@ -19,51 +20,6 @@ export type RunOptions = {
   readonly decider?: Decider | undefined;
   /** Defaults to `MAX_EVENTS`. */
   readonly maxEvents?: number;
-};
-
-/** An invariant's final verdict. `kept` is null if it is undecided, and `because` says why. */
-export type InvariantResult = {
-  readonly id: string;
-  readonly kept: boolean | null;
-  readonly brokenAtMs?: number;
-  readonly because?: string;
-};
-
-/**
- * Final metric values by id. A metric with one window is a plain number (null if nothing was measured); otherwise there
- * is one number per window: `{ "run": 1.9, "sliding": 2.4 }`.
- */
-export type MetricResults = {
-  readonly [id in MetricId]?: number | null | { readonly [window: string]: number | null };
-};
-
-/** A process at the end, as a card's raw data shows it; a crashed one shows no data. */
-type FinalProcess = {
-  readonly kind: string;
-  readonly status: 'up' | 'paused' | 'crashed';
-  /** How a planned stop took it down. */
-  readonly stop?: StopKind;
-  /** Only its process has crashed, and not its machine. */
-  readonly refusesConnections?: true;
-  /** It has been sent SIGTERM, and is still running. */
-  readonly draining?: true;
-  /** Only once a deploy has started. */
-  readonly version?: number;
-  readonly state: string;
-  readonly data: Json;
-};
-
-/** A run's result, as the CLI prints it. Times are in milliseconds. `hash` is null unless requested. */
-export type RunResult = {
-  readonly scenario: Scenario;
-  readonly endedAtMs: number;
-  readonly events: number;
-  readonly hash: string | null;
-  /** Each invariant's verdict. */
-  readonly promises: readonly InvariantResult[];
-  /** Each metric's value. */
-  readonly measures: MetricResults;
-  readonly final: { readonly processes: { readonly [address: string]: FinalProcess } };
 };
 
 /** Creates a simulation at time 0, with the world's checkers and metrics attached. */
@@ -84,14 +40,19 @@ export function startRun(scenario: Scenario, world: World, options: RunOptions =
 }
 
 /** Runs a validated scenario to its end. Deterministic: the same scenario gives a bit-identical result. */
-export function runScenario(scenario: Scenario, world: World, options: RunOptions = {}): RunResult {
+export function runScenario(scenario: Scenario, world: World, options: RunOptions = {}): RunResult<MetricId> {
   const simulation = startRun(scenario, world, options);
   simulation.runUntil(msToMicros(scenario.untilMs));
   return getRunResult(simulation, scenario, world, options);
 }
 
 /** The run's result at the simulation's current time. */
-export function getRunResult(simulation: Simulation, scenario: Scenario, world: World, options: RunOptions): RunResult {
+export function getRunResult(
+  simulation: Simulation,
+  scenario: Scenario,
+  world: World,
+  options: RunOptions,
+): RunResult<MetricId> {
   return {
     scenario,
     ...getRunOutcome(simulation, world, options),
@@ -104,7 +65,7 @@ export function getRunOutcome(
   simulation: Simulation,
   world: World,
   options: RunOptions,
-): Omit<RunResult, 'scenario' | 'final'> {
+): Omit<RunResult<MetricId>, 'scenario' | 'final'> {
   return {
     endedAtMs: microsToMs(simulation.nowMicros),
     events: simulation.eventCount,
@@ -145,7 +106,7 @@ function toInvariantResult(id: string, verdict: Verdict): InvariantResult {
   }
 }
 
-function toMetricResults(metricValues: readonly MetricValue[]): MetricResults {
+function toMetricResults(metricValues: readonly MetricValue[]): MetricResults<MetricId> {
   const byId = new Map<string, MetricValue[]>();
   for (const metric of metricValues) byId.set(metric.id, [...(byId.get(metric.id) ?? []), metric]);
   const results: { [metric: string]: number | null | { [window: string]: number | null } } = {};

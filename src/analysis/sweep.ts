@@ -2,10 +2,12 @@ import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Json, Parameters } from '../simulation/kernel/types.ts';
 import type { Catalogue } from '../simulation/scenarios/catalogue.ts';
 import { getSideScenario, withParameter } from '../simulation/scenarios/compare.ts';
+import type { InvariantResult, MetricResults } from '../simulation/scenarios/runResult.ts';
 import { recheckScenario } from '../simulation/scenarios/schema.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
-import { getRunOutcome, type InvariantResult, type MetricResults, startRun } from './run.ts';
+import type { MetricId } from '../worlds/registry/metricIds.ts';
+import { getRunOutcome, startRun } from './run.ts';
 
 const MAX_RUNS = 1_000_000;
 
@@ -34,7 +36,7 @@ type SweepOutcome = {
   readonly events: number;
   readonly hash: string | null;
   readonly promises: readonly InvariantResult[];
-  readonly measures: MetricResults;
+  readonly measures: MetricResults<MetricId>;
 };
 
 /** One job's line in the sweep output. For a comparison, the top level is the base scenario, without either side's overrides. */

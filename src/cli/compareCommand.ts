@@ -1,4 +1,4 @@
-import { getMetricValues, getRunResult, type InvariantResult, startRun } from '../analysis/run.ts';
+import { getMetricValues, getRunResult, startRun } from '../analysis/run.ts';
 import { formatShare } from '../format/format.ts';
 import { describeCheckers } from '../simulation/invariants/checker.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
@@ -6,6 +6,7 @@ import type { MetricValue } from '../simulation/metrics/metric.ts';
 import { isWorthListing } from '../simulation/metrics/values.ts';
 import { getSideScenario, SIDES } from '../simulation/scenarios/compare.ts';
 import { writeParameterText } from '../simulation/scenarios/parameterText.ts';
+import type { InvariantResult } from '../simulation/scenarios/runResult.ts';
 import type { Checked, Scenario, World } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import { colorVerdict } from './color.ts';

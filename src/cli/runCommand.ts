@@ -1,6 +1,7 @@
 import { isImportedLog } from '../analysis/fixes/simulatedLog.ts';
-import { isBroken, type RunResult, runScenario } from '../analysis/run.ts';
-import { getErrorGroups } from '../log-parser/replay/errorGroups/errorGroup.ts';
+import { isBroken, runScenario } from '../analysis/run.ts';
+import { getErrorGroups } from '../simulation/log-evidence/errorGroup.ts';
+import type { RunResult } from '../simulation/scenarios/runResult.ts';
 import { withLegacyFields } from '../simulation/scenarios/scenario.ts';
 import type { Scenario, SideName } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';

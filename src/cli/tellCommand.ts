@@ -1,12 +1,13 @@
 import { narrate } from '../analysis/narrate.ts';
-import { getMetricValues, getRunResult, type InvariantResult, startRun } from '../analysis/run.ts';
-import { getLogFindings, isRepeatFinding } from '../log-parser/jobs/findings/finding.ts';
+import { getMetricValues, getRunResult, startRun } from '../analysis/run.ts';
 import { describeCheckers } from '../simulation/invariants/checker.ts';
 import { msToMicros } from '../simulation/kernel/time.ts';
 import type { Parameters } from '../simulation/kernel/types.ts';
+import { getLogFindings, isRepeatFinding } from '../simulation/log-evidence/finding.ts';
 import type { MetricValue } from '../simulation/metrics/metric.ts';
 import { isWorthListing } from '../simulation/metrics/values.ts';
 import { withDisplayNames } from '../simulation/scenarios/names.ts';
+import type { InvariantResult } from '../simulation/scenarios/runResult.ts';
 import type { World } from '../simulation/scenarios/types.ts';
 import { accept } from '../simulation/scenarios/validation.ts';
 import { findOutage } from '../worlds/registry/outages.ts';

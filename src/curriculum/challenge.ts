@@ -1,8 +1,7 @@
-import type { RunResult } from '../analysis/run.ts';
 import type { ParamName, ParamOverrides, WorldTypes } from '../simulation/kernel/types.ts';
+import type { RunResult } from '../simulation/scenarios/runResult.ts';
 import { endingAt } from '../simulation/scenarios/scenario.ts';
 import type { Parameters, Scenario, ScenarioEntry } from '../simulation/scenarios/types.ts';
-import type { MetricId } from '../worlds/registry/metricIds.ts';
 
 /** A condition that must hold at the end of a run with the chosen settings. */
 export type Check = { readonly sentence: string; readonly met: (result: RunResult) => boolean };
@@ -75,11 +74,4 @@ export function createTestScenario(
 /** Whether the invariant held; false for an unknown id. */
 export function invariantHeld(result: RunResult, invariantId: string): boolean {
   return result.promises.some(({ id, kept }) => id === invariantId && kept !== false);
-}
-
-/** A metric over the whole run; NaN if it is missing, so that another world's id never passes a check. */
-export function getRunMetric(result: RunResult, id: MetricId): number {
-  const value = result.measures[id];
-  if (typeof value === 'number') return value;
-  return (typeof value === 'object' ? value?.run : undefined) ?? Number.NaN;
 }

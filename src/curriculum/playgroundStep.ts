@@ -1,5 +1,4 @@
 import type { PlaygroundId } from '../simulation/scenarios/playgroundPreset.ts';
-import type { Setup } from '../worlds/shared/picture/setup.ts';
 import { PLAYGROUND_STEP_ID } from './lesson.ts';
 import type { ReadStep } from './step.ts';
 import type { CSharpEstimate } from './workshop.ts';
@@ -8,7 +7,7 @@ import type { CSharpEstimate } from './workshop.ts';
  * A workshop's last step. A learner gets the playground, and only a projector shows this text, above the dares.
  * It is in no section, so custom lessons can't import it.
  */
-export const createPlaygroundStep = ({ preset }: Setup): ReadStep<PlaygroundId> => ({
+export const createPlaygroundStep = (preset: PlaygroundId): ReadStep<PlaygroundId> => ({
   kind: 'read',
   id: PLAYGROUND_STEP_ID,
   title: 'Playground',
@@ -22,8 +21,8 @@ export const createPlaygroundStep = ({ preset }: Setup): ReadStep<PlaygroundId> 
 });
 
 /** For a workshop with a program, whose learners have already tried their own faults. */
-export const createShortPlaygroundStep = (setup: Setup): ReadStep<PlaygroundId> => ({
-  ...createPlaygroundStep(setup),
+export const createShortPlaygroundStep = (preset: PlaygroundId): ReadStep<PlaygroundId> => ({
+  ...createPlaygroundStep(preset),
   minutes: 5,
   notes:
     'There’s time for one dare, so leave the others as homework. Everyone plays on their own phone. After four minutes, ask one person how they did it. To show their solution, press *Play on the screen*. In a live room, the screen counts how many people have solved each dare.',

@@ -1,9 +1,9 @@
 import type { PageId } from '../failures/failureTexts.ts';
 import type { RecipeRef } from '../recipes/index.ts';
+import type { ProgramId } from '../simulation/programs/programId.ts';
 import type { CardSubject } from '../simulation/scenarios/cardSubject.ts';
 import type { JsonObject } from '../simulation/scenarios/json.ts';
 import type { StageView } from '../simulation/scenarios/stageView.ts';
-import type { ProgramId } from '../worlds/registry/programIds.ts';
 import type { Choice } from './choice.ts';
 import type { Goal } from './goal.ts';
 import type { AboutSteps } from './plan.ts';

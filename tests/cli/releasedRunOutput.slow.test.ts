@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { readPins } from '../../scripts/pins/store.ts';
-import type { RunResult } from '../../src/analysis/run.ts';
+import type { RunResult } from '../../src/simulation/scenarios/runResult.ts';
 import { memoize } from '../support/memoize.ts';
 import { findMissingNames } from '../support/releasedNames.ts';
 import { runCli } from '../support/runCli.ts';

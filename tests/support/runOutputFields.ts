@@ -1,9 +1,10 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type RunResult, startRun } from '../../src/analysis/run.ts';
+import { startRun } from '../../src/analysis/run.ts';
 import { msToMicros } from '../../src/simulation/kernel/time.ts';
 import type { TraceEntry } from '../../src/simulation/kernel/types.ts';
+import type { RunResult } from '../../src/simulation/scenarios/runResult.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 import { runCli } from './runCli.ts';

@@ -1,6 +1,7 @@
 import { narrate } from '../../src/analysis/narrate.ts';
-import { type RunResult, runScenario } from '../../src/analysis/run.ts';
+import { runScenario } from '../../src/analysis/run.ts';
 import type { Narration, NarrationOptions } from '../../src/narration/types.ts';
+import type { RunResult } from '../../src/simulation/scenarios/runResult.ts';
 import type { Scenario } from '../../src/simulation/scenarios/types.ts';
 import { getWorld } from '../../src/worlds/registry/worlds.ts';
 

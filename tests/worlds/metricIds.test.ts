@@ -1,8 +1,8 @@
 import { expectTypeOf, test } from 'vitest';
-import type { MetricResults } from '../../src/analysis/run.ts';
-import type { getRunMetric } from '../../src/curriculum/challenge.ts';
+import type { runScenario } from '../../src/analysis/run.ts';
 import type { Frame } from '../../src/playback/types.ts';
 import type { MetricId } from '../../src/worlds/registry/metricIds.ts';
+import type { getRunMetric } from '../../src/worlds/registry/runMetric.ts';
 import type { harmRules } from '../../src/worlds/streams/explanations/harms.ts';
 import type { streamsScenario } from '../../src/worlds/streams/library/define.ts';
 
@@ -28,5 +28,5 @@ test('scenarios and harmRules accept only the ids of their own world', () => {
 test('challenges and the page read metrics by a known id', () => {
   expectTypeOf<Parameters<typeof getRunMetric>[1]>().toEqualTypeOf<MetricId>();
   expectTypeOf<Parameters<Frame['metrics']['get']>[0]>().toEqualTypeOf<MetricId>();
-  expectTypeOf<keyof MetricResults>().toEqualTypeOf<MetricId>();
+  expectTypeOf<keyof ReturnType<typeof runScenario>['measures']>().toEqualTypeOf<MetricId>();
 });

@@ -1,6 +1,6 @@
-import { getLogFindings } from '../../log-parser/jobs/findings/finding.ts';
 import type { Diagnosis, Fix, FixReport } from '../../narration/fix.ts';
 import type { Command } from '../../simulation/kernel/types.ts';
+import { getLogFindings } from '../../simulation/log-evidence/finding.ts';
 import type { Harm } from '../../simulation/scenarios/harm.ts';
 import { getReplayOff } from '../../simulation/scenarios/logReplay.ts';
 import { hasService } from '../../simulation/scenarios/services.ts';

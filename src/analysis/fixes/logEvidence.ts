@@ -1,5 +1,5 @@
-import { findJobEvidence, isRetryUnproven } from '../../log-parser/replay/errorGroups/errorGroup.ts';
 import type { Diagnosis } from '../../narration/fix.ts';
+import { findJobEvidence, isRetryUnproven } from '../../simulation/log-evidence/errorGroup.ts';
 import type { Harm } from '../../simulation/scenarios/harm.ts';
 import { getReplayOff } from '../../simulation/scenarios/logReplay.ts';
 import { getHarmRules } from '../../worlds/registry/harms.ts';

@@ -1,7 +1,7 @@
-import { getLogFindings, isRepeatFinding } from '../../log-parser/jobs/findings/finding.ts';
-import { describeLog, type LogText } from '../../log-parser/replay/describeLog.ts';
-import { getErrorGroups } from '../../log-parser/replay/errorGroups/errorGroup.ts';
 import type { Diagnosis } from '../../narration/fix.ts';
+import { describeLog, type LogText } from '../../simulation/log-evidence/describeLog.ts';
+import { getErrorGroups } from '../../simulation/log-evidence/errorGroup.ts';
+import { getLogFindings, isRepeatFinding } from '../../simulation/log-evidence/finding.ts';
 import { type Harm, SEVERITY } from '../../simulation/scenarios/harm.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { failureNames } from '../../worlds/registry/failureNames.prepared.ts';

@@ -1,10 +1,11 @@
-import type { MetricResults } from '../../analysis/run.ts';
+import type { MetricResults } from '../../simulation/scenarios/runResult.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
+import type { MetricId } from '../../worlds/registry/metricIds.ts';
 import { runBatch } from './runBatch.ts';
 
 /** One dispatch policy's metrics for a scenario. */
-export type PolicyRun = { readonly id: string; readonly label: string; readonly measures: MetricResults };
+export type PolicyRun = { readonly id: string; readonly label: string; readonly measures: MetricResults<MetricId> };
 
 /** Runs the scenario in workers with every dispatch policy except the manual one. */
 export async function runPolicies(scenario: Scenario, isCancelled: () => boolean): Promise<readonly PolicyRun[]> {

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { getPageAddress } from '../../failures/pageId.ts';
-import type { LogFinding } from '../../log-parser/jobs/findings/finding.ts';
-import { describeLog } from '../../log-parser/replay/describeLog.ts';
-import type { ErrorGroup } from '../../log-parser/replay/errorGroups/errorGroup.ts';
+import { describeLog } from '../../simulation/log-evidence/describeLog.ts';
+import type { ErrorGroup } from '../../simulation/log-evidence/errorGroup.ts';
+import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
 import { Button } from '../../ui/index.ts';
 import { failureNames } from '../../worlds/registry/failureNames.prepared.ts';
 import styles from './LogFindings.module.css';

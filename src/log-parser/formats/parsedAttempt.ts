@@ -1,7 +1,7 @@
-import type { LogFinding } from '../jobs/findings/finding.ts';
+import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
+import type { NextRetry } from '../../simulation/log-evidence/nextRetry.ts';
 import type { ClockFormat } from '../values/dates.ts';
 import type { Disposal } from '../values/disposal.ts';
-import type { NextRetry } from '../values/nextRetry.ts';
 import type { ImportReport } from './importReport.ts';
 import type { ErrorLines } from './logEntry.ts';
 import type { Omission } from './omission.ts';

@@ -1,13 +1,13 @@
 import { formatDuration, formatMs } from '../../format/duration.ts';
 import { formatCount, formatCounted, formatShare } from '../../format/format.ts';
+import { describeOutageEvidence } from '../../simulation/log-evidence/burstEvidence.ts';
+import type { ErrorGroup } from '../../simulation/log-evidence/errorGroup.ts';
+import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
 import { describeReport } from '../formats/importReport.ts';
-import type { LogFinding } from '../jobs/findings/finding.ts';
 import type { ParsedLog } from '../readLog.ts';
 import { formatClockTime } from '../values/clock.ts';
 import { describeAssumptions } from './assumptions.ts';
-import type { ErrorGroup } from './errorGroups/errorGroup.ts';
 import type { BurstCause } from './history/burstCause.ts';
-import { describeOutageEvidence } from './history/burstEvidence.ts';
 import type { QueueLog } from './history/log.ts';
 import type { FailureBurst } from './history/outages.ts';
 import { getFirstWaits, getZeroWaitShare } from './settings/firstWaits.ts';

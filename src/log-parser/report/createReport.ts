@@ -1,8 +1,8 @@
+import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
 import { countWhere } from '../collections/lists.ts';
 import { median } from '../collections/median.ts';
 import type { ParsedAttempt, ParsedAttempts } from '../formats/parsedAttempt.ts';
-import { findClass } from '../jobs/findings/detectFindings.ts';
-import type { LogFinding } from '../jobs/findings/finding.ts';
+import { findClass } from '../jobs/detectFindings.ts';
 import type { ParsedJobs } from '../jobs/jobs.ts';
 import { isOverdue } from '../jobs/overdue.ts';
 import { createClock, formatClockTime } from '../values/clock.ts';

@@ -1,10 +1,10 @@
 import { formatMs } from '../../format/duration.ts';
 import { formatCount, formatCounted } from '../../format/format.ts';
+import { describeFinding } from '../../simulation/log-evidence/describeFinding.ts';
+import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
 import { sumBy } from '../../utils/math.ts';
 import { capitalize, formatList } from '../../utils/text.ts';
 import { describeOmission, isOmission } from '../formats/omission.ts';
-import { describeFinding } from '../jobs/findings/describeFinding.ts';
-import type { LogFinding } from '../jobs/findings/finding.ts';
 import { shortenError } from '../values/errorMessages.ts';
 import { PAGE_IDS } from './knownErrors.ts';
 import {

@@ -1,4 +1,4 @@
-import { findClass } from '../jobs/findings/detectFindings.ts';
+import { findClass } from '../jobs/detectFindings.ts';
 import type { ParsedJobs } from '../jobs/jobs.ts';
 import type { TrackedJob } from './jobFates.ts';
 

@@ -1,6 +1,6 @@
+import type { LogFinding } from '../../simulation/log-evidence/finding.ts';
 import { sumBy } from '../../utils/math.ts';
 import type { Omission } from '../formats/omission.ts';
-import type { LogFinding } from '../jobs/findings/finding.ts';
 
 /* What a whole log shows. It is plain JSON, which `--json` prints, so its field names are released. */
 

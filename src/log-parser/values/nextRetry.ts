@@ -1,10 +1,5 @@
+import type { NextRetry } from '../../simulation/log-evidence/nextRetry.ts';
 import { splitIdentifier } from './eventTypes.ts';
-
-/** Whether a retry follows a failed attempt. A log states `announced` and `ruledOut`. Only a replay has `assumed`. */
-export type NextRetry = 'announced' | 'assumed' | 'ruledOut';
-
-export const isRetryPending = (nextRetry: NextRetry | undefined): boolean =>
-  nextRetry === 'announced' || nextRetry === 'assumed';
 
 const MAX_SCANNED_LENGTH = 300;
 const toWords = (text: string): string => splitIdentifier(text.slice(0, MAX_SCANNED_LENGTH)).join(' ');

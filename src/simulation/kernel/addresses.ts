@@ -37,7 +37,7 @@ function intern(text: string): string {
   return Object.keys({ [text]: true })[0]!;
 }
 
-/** The inverse of `getPackageUrl`. */
+/** The inverse of `createAddress`. */
 export function parseAddress(address: Address): AddressParts {
   const cached = parseCache.get(address);
   if (cached !== undefined) return cached;

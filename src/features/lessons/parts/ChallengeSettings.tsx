@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
-import type { RunResult } from '../../../analysis/run.ts';
 import type { Challenge } from '../../../curriculum/challenge.ts';
+import type { RunResult } from '../../../simulation/scenarios/runResult.ts';
 import { getLoadedWorld } from '../../../state/catalogues.ts';
 import { StatusIcon } from '../../../ui/index.ts';
 import { ParameterControl } from '../../details/Controls/ParameterControl.tsx';

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
-import type { RunResult } from '../../../analysis/run.ts';
 import type { Challenge, ChallengeGoal } from '../../../curriculum/challenge.ts';
+import type { RunResult } from '../../../simulation/scenarios/runResult.ts';
 import { Button } from '../../../ui/index.ts';
 import { sumBy } from '../../../utils/math.ts';
 import { getErrorMessage } from '../../../utils/values.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { getLogFindings } from '../../../log-parser/jobs/findings/finding.ts';
+import { getLogFindings } from '../../../simulation/log-evidence/finding.ts';
 import type { AnswerOption, Scenario } from '../../../simulation/scenarios/types.ts';
 import { useAuthoredText } from '../../session/useAuthoredText.ts';
 import { useIsSharedRun, useSession } from '../../session/useSession.ts';

@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import type { Phase } from '../../../curriculum/step.ts';
 import type { VerdictFix } from '../../../curriculum/verdict.ts';
-import { getLogFindings } from '../../../log-parser/jobs/findings/finding.ts';
-import { getErrorGroups } from '../../../log-parser/replay/errorGroups/errorGroup.ts';
+import { getErrorGroups } from '../../../simulation/log-evidence/errorGroup.ts';
+import { getLogFindings } from '../../../simulation/log-evidence/finding.ts';
 import { isOnCall } from '../../../simulation/scenarios/onCall.ts';
 import { getQuestionPreset, hasBet, readBet, saveBet } from '../../../state/bets.ts';
 import { isRound } from '../../../state/gameRound.ts';

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
+import type { ProgramId } from '../../../simulation/programs/programId.ts';
 import { readFileReport } from '../../../state/fileReports.ts';
 import { releaseCode, useIsCodeHeld } from '../../../state/heldCode.ts';
 import { to } from '../../../state/route.ts';
@@ -7,7 +8,6 @@ import { isTextUnsaved, readSavedText } from '../../../state/texts/savedText.ts'
 import { getProgramTextKey } from '../../../state/texts/textKeys.ts';
 import { Button, Lazy, LinkButton, lazyModule } from '../../../ui/index.ts';
 import { formatList } from '../../../utils/text.ts';
-import type { ProgramId } from '../../../worlds/registry/programIds.ts';
 import type { Program } from '../../../worlds/shared/programs/program.ts';
 import { Editor } from '../../exercises/lazyEditor.ts';
 import { usePlan } from '../../lessons/planContext.ts';

@@ -1,5 +1,5 @@
+import type { NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
 import type { Disposal } from '../../values/disposal.ts';
-import type { NextRetry } from '../../values/nextRetry.ts';
 import { getRoundedSpan, type ParsedAttempt } from '../parsedAttempt.ts';
 
 type OpenAttempt = {

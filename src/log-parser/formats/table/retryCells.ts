@@ -1,5 +1,6 @@
+import type { NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
 import { splitIdentifier } from '../../values/eventTypes.ts';
-import { type NextRetry, parseRetryMessage, parseRetryStatus } from '../../values/nextRetry.ts';
+import { parseRetryMessage, parseRetryStatus } from '../../values/nextRetry.ts';
 import { isEmptyCell, hasError as isTruthyCell } from '../../values/outcomes.ts';
 import { type CellReader, isNullTimestamp } from './cells.ts';
 import type { Row, Table } from './table.ts';

@@ -1,6 +1,6 @@
 import type { Json } from '../../../simulation/kernel/types.ts';
+import type { NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
 import type { Disposal } from '../../values/disposal.ts';
-import type { NextRetry } from '../../values/nextRetry.ts';
 import type { LogEntry } from '../logEntry.ts';
 import type { ParsedAttempt } from '../parsedAttempt.ts';
 

@@ -1,9 +1,9 @@
+import type { ErrorCounts, RetryEvidence } from '../../../simulation/log-evidence/errorGroup.ts';
 import { sumBy } from '../../../utils/math.ts';
 import { countWhere } from '../../collections/lists.ts';
 import { MIN_OUTAGE_MS } from '../history/burstCause.ts';
 import { awaitsRetry, countAttempts, isRunning } from '../history/failedJobs.ts';
 import type { RecordedAttempt, RecordedJob } from '../history/log.ts';
-import type { ErrorCounts, RetryEvidence } from './errorGroup.ts';
 
 /* Counts what became of the jobs that had an error, and classifies the error by those counts alone. */
 

@@ -1,10 +1,15 @@
+import {
+  type ErrorGroup,
+  MAX_ERROR_LENGTH,
+  MAX_NAMED_ERRORS,
+  type RetryEvidence,
+} from '../../../simulation/log-evidence/errorGroup.ts';
 import { isShutdownError } from '../../values/errorMessages.ts';
 import { groupBy, groupByTemplate } from '../../values/messageTemplates.ts';
 import { endsInFailure } from '../history/failedJobs.ts';
 import type { RecordedAttempt, RecordedJob } from '../history/log.ts';
 import type { StartedJobs } from '../history/startedJobs.ts';
 import { classifyError, countOutcomes, type FailedJob, isDone, type Successes } from './classifyErrors.ts';
-import { type ErrorGroup, MAX_ERROR_LENGTH, MAX_NAMED_ERRORS, type RetryEvidence } from './errorGroup.ts';
 
 type JobDetails = Pick<StartedJobs, 'jobTypes' | 'unlinkedJobs'>;
 

@@ -1,4 +1,5 @@
 import { formatCounted } from '../../../format/format.ts';
+import type { NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
 import type { Writable } from '../../../utils/values.ts';
 import type { Groups } from '../../collections/groups.ts';
 import { keepWhere } from '../../collections/lists.ts';
@@ -6,7 +7,6 @@ import { LogParseError } from '../../file/logParseError.ts';
 import type { Fate } from '../../report/logReport.ts';
 import { createClock } from '../../values/clock.ts';
 import type { ClockFormat } from '../../values/dates.ts';
-import type { NextRetry } from '../../values/nextRetry.ts';
 import { groupErrors } from '../errorGroups/groupErrors.ts';
 import { endsInFailure } from './failedJobs.ts';
 import type { AttemptOutcome, QueueLog, RecordedAttempt, RecordedJob } from './log.ts';

@@ -1,6 +1,6 @@
+import { isRetryPending } from '../../../simulation/log-evidence/nextRetry.ts';
 import { sumBy } from '../../../utils/math.ts';
 import { isUndone } from '../../report/logReport.ts';
-import { isRetryPending } from '../../values/nextRetry.ts';
 import type { QueueLog, RecordedJob } from './log.ts';
 
 /* What became of the jobs whose last attempt in the log failed. */

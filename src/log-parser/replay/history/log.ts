@@ -1,8 +1,8 @@
-import type { LogFinding } from '../../jobs/findings/finding.ts';
+import type { ErrorGroup, RetryEvidence } from '../../../simulation/log-evidence/errorGroup.ts';
+import type { LogFinding } from '../../../simulation/log-evidence/finding.ts';
+import type { NextRetry } from '../../../simulation/log-evidence/nextRetry.ts';
 import type { Fate } from '../../report/logReport.ts';
 import type { LogClock } from '../../values/clock.ts';
-import type { NextRetry } from '../../values/nextRetry.ts';
-import type { ErrorGroup, RetryEvidence } from '../errorGroups/errorGroup.ts';
 import type { FailureBurst, LoggedOutage } from './outages.ts';
 
 /**

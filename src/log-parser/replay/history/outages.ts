@@ -1,9 +1,9 @@
 import { log } from '../../../simulation/kernel/mathematics.ts';
+import { type BurstEvidence, isSilence, measureBurst } from '../../../simulation/log-evidence/burstEvidence.ts';
 import { clamp, sum, sumBy } from '../../../utils/math.ts';
 import type { Groups } from '../../collections/groups.ts';
 import { median } from '../../collections/median.ts';
 import { type BurstCause, classifyBurst, hasRecovered, listUnrelatedFailures } from './burstCause.ts';
-import { type BurstEvidence, isSilence, measureBurst } from './burstEvidence.ts';
 import { listDurations, type StartedAttempt } from './startedAttempt.ts';
 
 /** An interval in which far more attempts failed than usual, regardless of the job. */

@@ -3,7 +3,7 @@ import { Groups } from '../../collections/groups.ts';
 import { keepWhere } from '../../collections/lists.ts';
 import { LogParseError } from '../../file/logParseError.ts';
 import { hasStarted, type ParsedAttempt } from '../../formats/parsedAttempt.ts';
-import { type DetectedFindings, detectFindings, findClass, isInterrupted } from '../../jobs/findings/detectFindings.ts';
+import { type DetectedFindings, detectFindings, findClass, isInterrupted } from '../../jobs/detectFindings.ts';
 import type { ParsedJobs } from '../../jobs/jobs.ts';
 import { type Fate, isUndone } from '../../report/logReport.ts';
 import { shortenError } from '../../values/errorMessages.ts';

@@ -1,5 +1,6 @@
-import { type Challenge, type Check, getRunMetric } from '../../../curriculum/challenge.ts';
+import type { Challenge, Check } from '../../../curriculum/challenge.ts';
 import { formatExactMs } from '../../../format/duration.ts';
+import { getRunMetric } from '../../registry/runMetric.ts';
 import type { DistributionPresetId } from '../library/index.ts';
 import type { Distribution } from '../model/types.ts';
 

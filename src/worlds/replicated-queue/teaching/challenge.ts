@@ -1,5 +1,6 @@
-import { type Challenge, type Check, getRunMetric, invariantHeld } from '../../../curriculum/challenge.ts';
+import { type Challenge, type Check, invariantHeld } from '../../../curriculum/challenge.ts';
 import { formatExactMs } from '../../../format/duration.ts';
+import { getRunMetric } from '../../registry/runMetric.ts';
 import type { ReplicatedQueuePresetId } from '../library/index.ts';
 import type { ReplicatedQueue } from '../model/types.ts';
 

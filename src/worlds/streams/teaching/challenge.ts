@@ -1,5 +1,6 @@
-import { type Challenge, type Check, getRunMetric, invariantHeld } from '../../../curriculum/challenge.ts';
+import { type Challenge, type Check, invariantHeld } from '../../../curriculum/challenge.ts';
 import { formatExactMs } from '../../../format/duration.ts';
+import { getRunMetric } from '../../registry/runMetric.ts';
 import { RUSH } from '../library/commitModes.ts';
 import type { StreamsPresetId } from '../library/index.ts';
 import type { Streams } from '../model/types.ts';

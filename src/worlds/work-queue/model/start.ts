@@ -1,7 +1,7 @@
-import { getLogFindings, isLogFinding, isRepeatFinding } from '../../../log-parser/jobs/findings/finding.ts';
-import { isErrorGroup, MAX_ERROR_GROUPS } from '../../../log-parser/replay/errorGroups/errorGroup.ts';
 import { createAddress } from '../../../simulation/kernel/addresses.ts';
 import type { Address, Json } from '../../../simulation/kernel/types.ts';
+import { isErrorGroup, MAX_ERROR_GROUPS } from '../../../simulation/log-evidence/errorGroup.ts';
+import { getLogFindings, isLogFinding, isRepeatFinding } from '../../../simulation/log-evidence/finding.ts';
 import { isJsonObject } from '../../../simulation/scenarios/json.ts';
 import { describeValue } from '../../../simulation/scenarios/validation.ts';
 import { sumBy } from '../../../utils/math.ts';

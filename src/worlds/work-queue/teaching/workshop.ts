@@ -11,7 +11,7 @@ import { reflect } from './steps/reflect.ts';
 import { test } from './steps/test.ts';
 import { verdicts } from './verdicts.ts';
 
-const playground = createShortPlaygroundStep(playgrounds[0]!);
+const playground = createShortPlaygroundStep(playgrounds[0]!.preset);
 
 export const workshop: WorkshopContent<WorkQueuePresetId> = {
   stages: { context, observe, discuss, implement, test, reflect: [...reflect, playground] },

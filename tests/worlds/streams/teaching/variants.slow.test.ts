@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { runScenario } from '../../../../src/analysis/run.ts';
-import { type ChosenSettings, createGoalScenario, getRunMetric } from '../../../../src/curriculum/challenge.ts';
+import { type ChosenSettings, createGoalScenario } from '../../../../src/curriculum/challenge.ts';
 import type { Parameters, ScenarioEntry } from '../../../../src/simulation/scenarios/types.ts';
 import type { MetricId } from '../../../../src/worlds/registry/metricIds.ts';
+import { getRunMetric } from '../../../../src/worlds/registry/runMetric.ts';
 import { challenge } from '../../../../src/worlds/streams/teaching/challenge.ts';
 import { getPreset, getPresetWorld } from '../../../curriculum/support/library.ts';
 

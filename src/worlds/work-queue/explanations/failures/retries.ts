@@ -1,9 +1,9 @@
 import { MINUTE_MS, roundUp, SECOND_MS } from '../../../../failures/formulas.ts';
 import { formatExactMs, formatMs } from '../../../../format/duration.ts';
 import { formatCount, formatCounted, formatShare } from '../../../../format/format.ts';
-import { isRetryUnproven } from '../../../../log-parser/replay/errorGroups/errorGroup.ts';
 import { getEntryMs } from '../../../../narration/runEvents.ts';
 import { formatJobs } from '../../../../narration/wording.ts';
+import { isRetryUnproven } from '../../../../simulation/log-evidence/errorGroup.ts';
 import { maxOf, sum } from '../../../../utils/math.ts';
 import { capitalize } from '../../../../utils/text.ts';
 import type { Params } from '../../model/parameters.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { runScenario } from '../../../../../src/analysis/run.ts';
-import { getRunMetric } from '../../../../../src/curriculum/challenge.ts';
 import { gradeVersion } from '../../../../../src/grader/gradeVersion.ts';
 import type { Json } from '../../../../../src/simulation/kernel/types.ts';
+import { getRunMetric } from '../../../../../src/worlds/registry/runMetric.ts';
 import { catalogue } from '../../../../../src/worlds/shared-state/play.ts';
 import { save } from '../../../../../src/worlds/shared-state/teaching/exercises/save/index.ts';
 import {

@@ -1,5 +1,5 @@
-import type { Json } from '../../../simulation/kernel/types.ts';
-import { isJsonObject } from '../../../simulation/scenarios/json.ts';
+import type { Json } from '../kernel/types.ts';
+import { isJsonObject } from '../scenarios/json.ts';
 
 /* A log's failures, grouped by error. A scenario stores the groups as `start.errorGroups`. */
 
@@ -81,7 +81,7 @@ export function isErrorGroup(value: Json): boolean {
 type WithStart = { readonly start?: Json | undefined };
 type Start = { readonly errorGroups?: readonly ErrorGroup[]; readonly record?: { readonly evidence?: string } };
 
-/** The scenario must be valid. Empty if nothing failed, and in links from releases up to 1.9. */
+/** The scenario must be valid. Empty if it names no errors. */
 export const getErrorGroups = ({ start }: WithStart): readonly ErrorGroup[] =>
   (start as Start | undefined)?.errorGroups ?? [];
 

@@ -1,7 +1,7 @@
 import { formatCount, formatCounted } from '../../format/format.ts';
-import { describeFinding, type FindingText, quote } from '../jobs/findings/describeFinding.ts';
-import type { LogFinding } from '../jobs/findings/finding.ts';
-import type { ErrorGroup, RetryEvidence } from './errorGroups/errorGroup.ts';
+import { describeFinding, type FindingText, quote } from './describeFinding.ts';
+import type { ErrorGroup, RetryEvidence } from './errorGroup.ts';
+import type { LogFinding } from './finding.ts';
 
 /** The counts of a group of errors, which has `evidence`, or a finding, which has a cause and advice. */
 export type LogText = Partial<FindingText> & { readonly fact: string; readonly evidence?: RetryEvidence };

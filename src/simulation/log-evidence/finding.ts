@@ -1,5 +1,5 @@
-import type { Json } from '../../../simulation/kernel/types.ts';
-import { isJsonObject } from '../../../simulation/scenarios/json.ts';
+import type { Json } from '../kernel/types.ts';
+import { isJsonObject } from '../scenarios/json.ts';
 
 /* What a log itself shows. A scenario stores these as `start.findings`. Every text field but `kind` quotes the file. */
 

@@ -1,10 +1,15 @@
-import { power } from '../../../simulation/kernel/mathematics.ts';
-import { maxOf } from '../../../utils/math.ts';
-import type { Groups } from '../../collections/groups.ts';
-import { countWhere, keepWhere } from '../../collections/lists.ts';
-import { hasStarted, type ParsedAttempt } from '../../formats/parsedAttempt.ts';
-import { hasExpiredLock, isShutdownError, shortenError } from '../../values/errorMessages.ts';
-import type { ClassFinding, LogFinding, RepeatFinding, ShutdownFinding } from './finding.ts';
+import { power } from '../../simulation/kernel/mathematics.ts';
+import type {
+  ClassFinding,
+  LogFinding,
+  RepeatFinding,
+  ShutdownFinding,
+} from '../../simulation/log-evidence/finding.ts';
+import { maxOf } from '../../utils/math.ts';
+import type { Groups } from '../collections/groups.ts';
+import { countWhere, keepWhere } from '../collections/lists.ts';
+import { hasStarted, type ParsedAttempt } from '../formats/parsedAttempt.ts';
+import { hasExpiredLock, isShutdownError, shortenError } from '../values/errorMessages.ts';
 
 /* Reads the findings from the attempts as they were parsed, before anything is changed for the replay. */
 

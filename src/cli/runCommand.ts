@@ -2,7 +2,6 @@ import { isImportedLog } from '../analysis/fixes/simulatedLog.ts';
 import { isBroken, runScenario } from '../analysis/run.ts';
 import { getErrorGroups } from '../simulation/log-evidence/errorGroup.ts';
 import type { RunResult } from '../simulation/scenarios/runResult.ts';
-import { withLegacyFields } from '../simulation/scenarios/scenario.ts';
 import type { Scenario, SideName } from '../simulation/scenarios/types.ts';
 import { accept, refuse } from '../simulation/scenarios/validation.ts';
 import type { CliCommand } from './context.ts';
@@ -48,7 +47,6 @@ export const runCommand: CliCommand = async (context) => {
   const [first, second] = results.map((result) => ({
     ...(isImportedLog(result) && { report: log?.report, errorGroups, findings }),
     ...result,
-    scenario: withLegacyFields(result.scenario),
   }));
   await write(context.stdout, `${JSON.stringify(second ? { first, second } : first, null, 2)}\n`);
   return accept(failsOnLog || (flags.has('--fail-on-broken') && results.some(isBroken)) ? 1 : 0);

@@ -46,7 +46,7 @@ describe('the bundled command', () => {
       sim(['run', 'naive', '--hash']),
       sim(['run', '-', '--hash'], { stdin: JSON.stringify(naive) }),
     ]);
-    const expected = asJson({ ...runScenario(naive, workQueue, { hash: true }), scenario: { ...naive, panels: [] } });
+    const expected = asJson(runScenario(naive, workQueue, { hash: true }));
     expect([byName.status, byName.stderr]).toEqual([0, '']);
     expect(JSON.parse(byName.stdout)).toEqual(expected);
     expect(JSON.parse(byInput.stdout)).toEqual(expected);

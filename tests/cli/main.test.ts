@@ -64,7 +64,7 @@ describe('shrink', () => {
 });
 
 const getRunJson = (scenario: ReturnType<typeof evening>, hash = false) =>
-  asJson({ ...runScenario(scenario, belfry, { hash }), scenario: { ...scenario, panels: [] } });
+  asJson(runScenario(scenario, belfry, { hash }));
 
 describe('run', () => {
   test('prints the result as one JSON object', async () => {

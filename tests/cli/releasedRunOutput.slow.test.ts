@@ -72,26 +72,10 @@ test('a comparison prints its sides as first and second, and names the side in e
   expect(new Set(trace.map(({ side }) => side))).toEqual(new Set(['first', 'second']));
 });
 
-describe('`panels`', () => {
-  const print = async (args: readonly string[], input?: object) =>
-    (await runCli([...args], JSON.stringify(input))).stdout;
-
-  test.each(['naive', 'one-queue-or-four'])('`open` prints it for %s, and it stays out of the link', async (id) => {
-    const link = await print(['link', id]);
-    const opened = JSON.parse(await print(['open', link.trim()]));
-    expect(opened.panels).toEqual([]);
-    expect(await print(['link', '-'], opened)).toBe(link);
-  });
-
-  test('`run` prints it empty, in a scenario that runs again', async () => {
-    const output = JSON.parse(await print(['run', '-'], { format: 1, preset: 'naive', panels: ['log'] }));
-    expect(output.scenario.panels).toEqual([]);
-    expect(JSON.parse(await print(['run', '-'], output.scenario))).toEqual(output);
-    expect(await print(['link', '-'], output.scenario)).toBe(await print(['link', 'naive']));
-  });
-
-  test('`run` prints it for both sides of a comparison', async () => {
-    const { first, second } = JSON.parse(await print(['run', 'one-queue-or-four']));
-    expect([first.scenario.panels, second.scenario.panels]).toEqual([[], []]);
-  });
+test.each(['run', 'open', 'link'])('`%s` reads a file that has `panels`, and leaves the field out', async (command) => {
+  const scenario = { format: 1, preset: 'naive' };
+  const { status, stdout } = await runCli([command, '-'], JSON.stringify({ ...scenario, panels: ['log'] }));
+  expect(status).toBe(0);
+  expect(stdout).not.toContain('"panels"');
+  expect(stdout).toBe((await runCli([command, '-'], JSON.stringify(scenario))).stdout);
 });

@@ -64,16 +64,13 @@ export function withRemovedFields(scenario: Scenario, preset: Scenario | undefin
   return { ...scenario, ...Object.fromEntries(removed.map((key) => [key, null])) };
 }
 
-/** Adds the field that released commands printed, and scripts may therefore read. Reading a scenario drops it again. */
-export const withLegacyFields = (scenario: object): object => ({ ...scenario, panels: [] });
-
 /**
  * A scenario as file contents: indented, in canonical order, and complete, so that it does not depend on defaults that
  * may change.
  */
 export function exportScenario(scenario: Scenario, world: World, preset?: Scenario): string {
   const fields = withRemovedFields(canonicalScenario(scenario, world), preset);
-  return `${JSON.stringify(withLegacyFields(fields), null, 2)}\n`;
+  return `${JSON.stringify(fields, null, 2)}\n`;
 }
 
 /** Changes the end of a run, dropping everything scheduled after it. */

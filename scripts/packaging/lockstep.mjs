@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { detectCommandPrefix } from '../../src/cli/commandPrefix.ts';
-import { findCommandName } from '../../src/cli/commandTable.ts';
+import { isCommandName } from '../../src/cli/commandTable.ts';
 import { main as live } from '../../src/cli/live/main.ts';
 import { main as openPage } from '../../src/cli/live/page.ts';
 import { toSiteBaseUrl } from '../../src/cli/live/site.ts';
@@ -24,7 +24,7 @@ const getPackage = packOnDemand(async () => fileURLToPath(resolveUrl('..')));
 /** @param {string[]} args */
 function dispatch(args) {
   const [name] = args;
-  const hasCommand = args.some((arg) => findCommandName(arg) !== undefined);
+  const hasCommand = args.some(isCommandName);
   // The page's own options may follow `--help`, and so may a command.
   const isHelpRequest = name === '--help' && !args[1]?.startsWith('--');
   if (name === undefined || (name.startsWith('--') && name !== '--version' && !isHelpRequest && !hasCommand))

@@ -34,7 +34,7 @@ const RELEASED = [
 ];
 
 /** The released commands' flags, exit statuses and JSON fields, beyond the pinned cases. */
-const COMMANDS = ['build', 'check', 'comparisons', 'exercise', 'export', 'saved', 'weak', 'why'].map(
+const COMMANDS = ['build', 'check', 'comparisons', 'exercise', 'export', 'fixes', 'weak', 'why'].map(
   (name) => `tests/cli/${name}.`,
 );
 

@@ -1,5 +1,4 @@
 import { COMMAND_TABLE, COMMANDS_BY_TASK, type CommandName, type CommandSpec, PAGE_OPTIONS } from './commandTable.ts';
-import { ALIASES, getOptionNames } from './options.ts';
 import { indent, wrap } from './output.ts';
 
 const WIDTH = 80;
@@ -52,17 +51,10 @@ export const formatOverview = (commandPrefix: string, { servesPage }: { readonly
 
 export function formatHelpPage(spec: Omit<CommandSpec, 'summary'>, shown: string, typed = shown): string {
   const toCommandLine = (args: string) => `${shown} ${args}`.trimEnd();
-  const optionNames = getOptionNames(spec.options);
   return joinSections([
     ...spec.purpose.map((paragraph) => wrap(paragraph, WIDTH)),
     section('Usage', spec.usage.map(toCommandLine)),
     section('Options', formatDefinitions({ ...spec.options, ...HELP_OPTION })),
-    section('Aliases', [
-      ...(spec.aliases ?? []).map((alias) => `${alias} is another name for this command`),
-      ...Object.entries(ALIASES).flatMap(([alias, name]) =>
-        optionNames.includes(name) ? `${alias} is another name for ${name}` : [],
-      ),
-    ]),
     section('Exit status', formatDefinitions({ 2: 'The input is invalid', ...spec.exitStatuses })),
     section(spec.examples.length === 1 ? 'Example' : 'Examples', spec.examples.map(toCommandLine)),
     explainInvocation(shown, typed),

@@ -26,9 +26,6 @@ export const isHelpOption = (arg: string): boolean => arg === '--help' || arg ==
 /** A negative number and `-` are values. */
 const isOption = (arg: string): boolean => arg.startsWith('--') || isHelpOption(arg);
 
-/** Released spellings of options, each with the name that the commands know. */
-export const ALIASES: { readonly [spelling: string]: string } = { '--promise': '--guarantee' };
-
 /** A command's positional operands and named options. */
 export type ParsedArgs = {
   readonly operands: readonly string[];
@@ -60,13 +57,12 @@ export function parseCommandArgs(
       continue;
     }
     const equals = arg.indexOf('=');
-    const spelling = equals < 0 ? arg : arg.slice(0, equals);
-    const name = ALIASES[spelling] ?? spelling;
+    const name = equals < 0 ? arg : arg.slice(0, equals);
     const inlineValue = equals < 0 ? undefined : arg.slice(equals + 1);
     const kind = kinds.get(name);
     if (kind === undefined) {
-      const guess = didYouMean(spelling, allowed) || `: expected ${formatAlternatives(allowed) || 'none'}`;
-      return refuse(spelling, `${command} has no option ${describeValue(spelling)}${guess}`);
+      const guess = didYouMean(name, allowed) || `: expected ${formatAlternatives(allowed) || 'none'}`;
+      return refuse(name, `${command} has no option ${describeValue(name)}${guess}`);
     }
     if (kind === 'flag') {
       if (inlineValue !== undefined)

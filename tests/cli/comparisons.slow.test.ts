@@ -141,7 +141,7 @@ describe('--json for a healthy run', () => {
     ['why - --side first --at 1s', 2, noAnswer],
     ['why - --side first --about noJobLost', 2, noAnswer],
     ['why - --set failureProbability=0', 2, { ...noAnswer, second: noAnswer }],
-    ['saved - --side first', 1, { failures: [] }],
+    ['fixes - --side first', 1, { failures: [] }],
   ])('%s prints no failures, and exits with %i', async (line, expected, output) => {
     const { status, stdout } = await sim(`${line} --json`);
     expect([status, JSON.parse(stdout)]).toEqual([expected, output]);

@@ -41,7 +41,6 @@ test('--version prints the version of the package', async () => {
 });
 
 test.each([
-  ['saved -h', 'fixes -h'],
   ['run naive --json', 'run naive'],
   ['open naive --json', 'open naive'],
 ])('%s is the same as %s', async (line, other) => {

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { runCli } from '../support/runCli.ts';
 
-/* What `why` and `saved` must say about scenarios that were rebuilt from public incident reports. */
+/* What `why` and `fixes` must say about scenarios that were rebuilt from public incident reports. */
 
 const getPath = (report: string) => fileURLToPath(new URL(`../cases/reports/${report}.json`, import.meta.url));
 
@@ -18,14 +18,14 @@ const getFirstFix = (stdout: string) => /^ {2}1\. (.*\n.*)$/m.exec(stdout)?.[1];
 const getCause = (stdout: string) => /\([a-z-]+\)\n +(.*)$/m.exec(stdout)?.[1];
 
 test('lease-not-released: releasing the lease on shutdown is the first fix', async () => {
-  expect(getFirstFix(await ask('saved', 'lease-not-released'))).toMatch(
+  expect(getFirstFix(await ask('fixes', 'lease-not-released'))).toMatch(
     /“Release on shutdown”\.\s+10\.8 s without a leader \(was 2 min 43 s\)/,
   );
 });
 
 describe('throttle-burns-receives', () => {
   test('four workers are the first fix', async () => {
-    const fix = getFirstFix(await ask('saved', 'throttle-burns-receives'));
+    const fix = getFirstFix(await ask('fixes', 'throttle-burns-receives'));
     for (const fact of [/“Workers” from 12 to 4\./, /No dead letters/, /40 finished jobs/]) expect(fix).toMatch(fact);
   });
 
@@ -48,14 +48,14 @@ test('long-handler: the cause is a poll interval that is shorter than one record
 test.each(['l1-one-try-to-renew', 'h2-liveness-one-replica', 'q2-fifo-thousand-deliveries', 'r2-dead-voters'])(
   '%s: a harm is not played down because it violates no guarantee',
   async (report) => {
-    const { status, stdout, stderr } = await runCli(['saved', getPath(report)]);
+    const { status, stdout, stderr } = await runCli(['fixes', getPath(report)]);
     expect(status).toBe(1);
     expect(stdout + stderr).not.toContain('violates no guarantee');
   },
 );
 
 test('k2-random-key: the backlog is explained, and order matters only to those who need it', async () => {
-  const stdout = await ask('saved', 'k2-random-key');
+  const stdout = await ask('fixes', 'k2-random-key');
   expect(getCause(stdout)).toMatch(/no consumer was running for 10 min\. Only 2 of the 4 consumers/);
   expect(stdout).toMatch(/stay in order: violated .* if you need order/);
 });

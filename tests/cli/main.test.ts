@@ -310,14 +310,15 @@ describe('search', () => {
     expect(stderr).toContain('3 runs');
   });
 
-  test('takes the released --promise as another name for --guarantee', async () => {
-    const search = (...options: string[]) => sim(['search', 'evening', '--seeds', '1..50', ...options]);
-    const { status, stdout } = await search('--guarantee', 'noBellCracks');
-    expect(status).toBe(1);
-    expect(await search('--promise', 'noBellCracks')).toMatchObject({ status, stdout });
-    expect(await search('--promise=noBell')).toMatchObject({ status: 2, stdout: '' });
-    const both = await search('--promise', 'noBellCracks', '--guarantee', 'noBellCracks');
-    expect(both.stderr).toContain('--guarantee appears twice');
+  test.each([
+    ['saved evening', 'no command "saved"'],
+    ['search evening --promise noBellCracks', 'no option "--promise"'],
+  ])('refuses the removed name in `%s`', async (line, problem) => {
+    expect(await sim(line.split(' '))).toMatchObject({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringContaining(problem),
+    });
   });
 
   test('includes the last seed of the range', async () => {

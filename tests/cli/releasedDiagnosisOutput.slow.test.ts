@@ -8,7 +8,7 @@ import { findMissingNames } from '../support/releasedNames.ts';
 import { runCli } from '../support/runCli.ts';
 
 /*
- * Programs read the exit status and the JSON of `why` and `fixes` (or `saved`), and the findings that `run` prints for a log. Statuses and
+ * Programs read the exit status and the JSON of `why` and `fixes`, and the findings that `run` prints for a log. Statuses and
  * the fields' names and types stay. Texts, diagnoses and fixes may change, and fields may be added.
  */
 

@@ -38,16 +38,16 @@ test.each([
   expect(result).toEqual({ status: 2, stdout: '', stderr: `${message}\n` });
 });
 
-test('--json adds the question and the steps to the failures that saved prints', async () => {
-  const [why, saved] = await Promise.all(['why', 'saved'].map((command) => runCli([command, 'naive', '--json'])));
+test('--json adds the question and the steps to the failures that fixes prints', async () => {
+  const [why, fixes] = await Promise.all(['why', 'fixes'].map((command) => runCli([command, 'naive', '--json'])));
   expect(JSON.parse(why!.stdout)).toEqual({
     question: 'Why is “No job is lost” violated?',
     steps: expect.arrayContaining([expect.stringMatching(/^[^{}]+\.$/)]),
-    failures: JSON.parse(saved!.stdout).failures,
+    failures: JSON.parse(fixes!.stdout).failures,
   });
 });
 
-test.each(['why', 'saved'])('%s prints the address of the page that the failure is merged into', async (command) => {
+test.each(['why', 'fixes'])('%s prints the address of the page that the failure is merged into', async (command) => {
   const { stdout } = await runCli([command, 'no-ready-worker', '--base', 'https://example.org/lockstep/']);
   expect(stdout).toContain('in your own system: https://example.org/lockstep/#/failures/distribution/probe-cascade\n');
 });

@@ -28,7 +28,7 @@ test.each(catalogue.worlds.map((world) => [world.id, world] as const))(
 );
 
 test('a fix’s purpose is not its price', async () => {
-  const { stdout } = await runCli(['saved', '#/play?s=dead-worker&set=healthCheckMs:0']);
+  const { stdout } = await runCli(['fixes', '#/play?s=dead-worker&set=healthCheckMs:0']);
   expect(stdout).toContain('1 worker taken out');
   expect(stdout).not.toMatch(/But [^.]*taken out/);
 });
@@ -41,7 +41,7 @@ test('“Why?” doesn’t say that nobody leads while a server that is cut off 
 });
 
 test('“Why?” blames neither the jobs nor chance in a log in which nothing succeeded', async () => {
-  const { stdout } = await runCli(['saved', 'tests/log-parser/logs/sidekiq-backoff-a.log']);
+  const { stdout } = await runCli(['fixes', 'tests/log-parser/logs/sidekiq-backoff-a.log']);
   expect(stdout).toContain('3 jobs: 3 failed.');
   expect(stdout).not.toMatch(/poison|transient/i);
 });

@@ -1,6 +1,6 @@
 // Compares the wait for a program's picture and grades with a commit: npm run bench -- grading HEAD~1 [PROGRAM …]
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, existsSync, readFileSync } from 'node:fs';
+import { copyFileSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
@@ -64,9 +64,13 @@ async function openProgram(browser, url, program) {
  */
 async function buildSide(tree, folder) {
   const page = await servePage(tree, join(folder, 'dist'));
-  // Up to 1.8.0, the configuration is directly in `scripts`.
-  const scripts = existsSync(join(tree, 'scripts/packaging')) ? 'scripts/packaging' : 'scripts';
-  const options = ['--config', `${scripts}/terminal.config.ts`, '--outDir', join(folder, 'terminal'), '--emptyOutDir'];
+  const options = [
+    '--config',
+    'scripts/packaging/terminal.config.ts',
+    '--outDir',
+    join(folder, 'terminal'),
+    '--emptyOutDir',
+  ];
   execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', ...options], { cwd: tree });
   copyFileSync(join(tree, 'package.json'), join(folder, 'package.json'));
   return { ...page, folder };

@@ -17,8 +17,7 @@ const SAMPLERS: { readonly [kind: string]: (seed: number, index: number) => Prom
 
 export async function main(args: readonly string[]): Promise<number> {
   const [kind = '', seed, count] = args;
-  // Up to 1.5.0, the kinds were `desk` and `long-desk`.
-  const sample = SAMPLERS[kind.replace('desk', 'playground')];
+  const sample = SAMPLERS[kind];
   const total = sample === undefined ? args.length : Number(count);
   if (!(total > 0)) {
     console.error(USAGE);

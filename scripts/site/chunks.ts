@@ -240,7 +240,7 @@ export const chunkGroups: Rolldown.CodeSplittingGroup[] = Object.entries(CHUNKS)
 }));
 
 /**
- * Cached copies of 1.4.0 and 1.5.0 notice a new version only if its HTML lacks `assets/rolldown-runtime-XKyaHtl9.js`. The
+ * Some cached copies of the site notice a new version only if its HTML lacks `assets/rolldown-runtime-XKyaHtl9.js`. The
  * runtime's hash rarely changes, so that chunk must never get its default name again.
  */
 export const getChunkFileName = ({ name }: Rolldown.PreRenderedChunk): string =>

@@ -12,7 +12,7 @@ const SCOPE = self.registration.scope;
 const CACHE_PREFIX = `lockstep@${SCOPE} `;
 const CACHE = CACHE_PREFIX + VERSION;
 
-/** Releases up to 1.2.0 name a cache after its version alone. Their workers delete any cache with this prefix. */
+/** A browser may still have a legacy cache, named after its version alone. Its worker deletes any cache with this prefix. */
 const LEGACY_PREFIX = 'lockstep ';
 
 const PAGE = 'index.html';
@@ -64,7 +64,7 @@ async function activate() {
   await reloadBlankStaticPages();
 }
 
-/** Workers up to 1.2.0 answer every navigation with the app, which stays blank at a static page's address. */
+/** A legacy cache's worker answers every navigation with the app, which stays blank at a static page's address. */
 async function reloadBlankStaticPages() {
   const followsLegacyWorker = (await caches.keys()).some((name) => name.startsWith(LEGACY_PREFIX));
   if (!followsLegacyWorker) return;

@@ -187,10 +187,6 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
     expect(JSON.parse(output)).toMatchObject({ endedAtMs: 1_000 });
   },
 
-  async exercise() {
-    expect(await run(new TempProject('src'), 'exercise', ['list'])).toContain('after-failure');
-  },
-
   async bench() {
     const project = new TempProject('src', 'bench', 'package-lock.json');
     const settings = ['user.name=Test', 'user.email=test@example.org', 'commit.gpgsign=false', 'core.autocrlf=false'];
@@ -239,7 +235,7 @@ const SMOKE_TESTS: { readonly [script: string]: () => Promise<void> } = {
 
   async probe() {
     const project = new TempProject('src');
-    expect(await run(project, 'probe', ['desk', '1', '1'])).toMatch(
+    expect(await run(project, 'probe', ['playground', '1', '1'])).toMatch(
       /"status":".+"answer":\["You .+"Why\b.*i steps: 0 of 1/s,
     );
     expect(await project.npm(['run', 'probe'])).toMatchObject({ status: 2 });

@@ -76,8 +76,8 @@ async function measure(sessionCount: number, participantsPerSession: number): Pr
     return { key, name: deriveSessionName(key) };
   });
   const sendUpdate = (message: object) => (presenter: (typeof presenters)[number]) =>
-    clients.post(presenter.name, 'lead', presenter.key, { sinceMs: 1, ...message });
-  const clock = () => ({ viewMicros: 1_000_000, atMs: Date.now(), speed: 0.5 });
+    clients.post(presenter.name, 'lead', presenter.key, { sinceMs: 1, tab: 'screen', ...message });
+  const clock = () => ({ viewMicros: 1_000_000, atMs: Date.now(), speed: 0.5, speedSetting: 0.5 });
   await Promise.all(presenters.map(sendUpdate({ run: { opened: '#/play?s=naive' }, ask: 'naive' })));
 
   const participants = presenters.flatMap(({ name }) =>
@@ -85,8 +85,8 @@ async function measure(sessionCount: number, participantsPerSession: number): Pr
   );
   for (const { name, key } of participants) clients.listen(name, key);
   while (clients.heard < participants.length) await sleep(50);
-  const bet = { ask: 'naive', place: 1 };
-  await Promise.all(participants.map(({ name, key }) => clients.post(name, 'say', key, { bet })));
+  const update = { name: '', bets: { naive: 1 }, sentences: {}, results: [] };
+  await Promise.all(participants.map(({ name, key }) => clients.post(name, 'say', key, update)));
   await sleep(1000);
 
   clients.delaysMs.length = 0;

@@ -14,14 +14,7 @@ import type {
   Submission,
   Submissions,
 } from './messages.ts';
-import {
-  applyUpdate,
-  collectSentences,
-  countBets,
-  EMPTY_SUBMISSION,
-  isEmptySubmission,
-  mergeSubmissions,
-} from './submissions.ts';
+import { collectSentences, countBets, EMPTY_SUBMISSION, isEmptySubmission, mergeSubmissions } from './submissions.ts';
 
 /** A participant, identified by a hash of a key that only their own page knows. */
 type Participant = {
@@ -90,6 +83,7 @@ export class LiveSession {
   /** The listeners that are presenter pages. */
   private readonly projectors = new Set<Listener>();
   private presenterSinceMs = 0;
+  /** Undefined until a page presents, and empty once it is gone. */
   private presenterTab: string | undefined;
   private presenterAbsentSinceMs: number | undefined;
   private betQuestion = '';
@@ -129,7 +123,7 @@ export class LiveSession {
     if (sinceMs === this.presenterSinceMs && tab !== this.presenterTab) return false;
     // Tell the page that is being replaced.
     if (this.presenterSinceMs !== 0 && sinceMs > this.presenterSinceMs) this.set('presenterSinceMs', sinceMs);
-    if (tab !== undefined && tab !== this.presenterTab) this.set('presenterTab', tab);
+    if (tab !== this.presenterTab) this.set('presenterTab', tab);
     this.presenterSinceMs = sinceMs;
     this.presenterTab = tab;
     this.presenterAbsentSinceMs = undefined;
@@ -179,10 +173,10 @@ export class LiveSession {
   updateParticipant(id: string, update: ParticipantUpdate, nowMs: number): ParticipantReply | undefined {
     const participant = this.takeToken(id, nowMs);
     if (participant === undefined) return undefined;
-    const { name } = update;
+    const { name, ...submission } = update;
     if (name && name !== participant.name) participant.name = this.pickName(participant, name);
     this.ensureName(participant);
-    this.setSubmission(participant, applyUpdate(participant.submission, update), nowMs);
+    this.setSubmission(participant, mergeSubmissions(participant.submission, submission), nowMs);
     this.areAggregatesCurrent = false;
     // The presenter's record is the durable copy, so it doesn't wait for the next tick.
     for (const listener of this.projectors) this.notify(listener);

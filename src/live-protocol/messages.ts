@@ -5,7 +5,7 @@ import { LIVE_LIMITS } from './limits.ts';
 
 /*
  * The messages between presenter, participants and server. All network input is validated here, and an invalid message
- * is rejected whole. Field names are part of the released wire format and must not change.
+ * is rejected whole. Browsers also store submissions, polls and changes, so those schemas must accept what they once did.
  */
 
 const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -42,7 +42,7 @@ const clock = v.strictObject({
   /** As `event`, for the second side of a comparison. */
   secondEvent: v.optional(nonNegativeInteger),
   /** The choice in the presenter's speed menu. `speed` differs from it in a slowdown. */
-  speedSetting: v.optional(v.union([nonNegativeNumber, v.literal('auto')])),
+  speedSetting: v.union([nonNegativeNumber, v.literal('auto')]),
 });
 
 /** The current bet question; empty if there is none. */
@@ -121,8 +121,8 @@ const refusal = v.strictObject({ number: nonNegativeInteger, by: v.string(), not
 /** The presenter's state. `sinceMs` is when it began presenting: of two presenter pages, the newer one wins. */
 const presenterUpdate = v.strictObject({
   sinceMs: nonNegativeNumber,
-  /** Identifies the page, which sends the same id with its update stream. Releases up to 1.2.0 send neither. */
-  tab: v.optional(name),
+  /** Identifies the page, which sends the same id with its update stream. */
+  tab: name,
   run: v.optional(run),
   place: v.optional(lessonLocation),
   view: v.optional(view),
@@ -205,7 +205,7 @@ const submission = v.strictObject({
   sentences: textAnswers,
   /** One result for each exercise, the latest last. */
   results: v.array(exerciseResult),
-  /** One entry for each program, the latest last. Absent if there are none, as in releases up to 1.6.0. */
+  /** One entry for each program, the latest last. Absent if there are none. */
   programs: v.optional(v.pipe(v.array(submittedProgram), v.maxLength(LIVE_LIMITS.maxPrograms))),
   /** The solved dares. Absent if there are none. */
   dares: v.optional(
@@ -218,12 +218,14 @@ const submission = v.strictObject({
 /** Submissions by participant id, without names. */
 export const submissionsSchema = v.record(v.pipe(v.string(), v.maxLength(40)), submission);
 
-/** A participant's update. */
-const participantUpdate = v.strictObject({
-  name: v.optional(sanitizedText(LIVE_LIMITS.maxNameLength)),
+/** A participant always sends their whole submission. With an empty name, the server assigns one. */
+const participantUpdate = v.strictObject({ name: sanitizedText(LIVE_LIMITS.maxNameLength), ...submission.entries });
+
+/** What a participant's page merges into its submission, and stores. It is never sent in this shape. */
+const submissionChange = v.strictObject({
+  ...v.partial(participantUpdate).entries,
   /** The question, and the index of the chosen answer. */
   bet: v.optional(v.strictObject({ ask: betQuestion, place: answerIndex })),
-  ...v.partial(submission).entries,
   /** Their latest exercise result. */
   tried: v.optional(exerciseResult),
 });
@@ -260,6 +262,7 @@ export type PresenterClock = v.InferOutput<typeof clock>;
 export type PresenterVotes = v.InferOutput<typeof votes>;
 export type PresenterUpdate = v.InferOutput<typeof presenterUpdate>;
 export type ParticipantUpdate = v.InferOutput<typeof participantUpdate>;
+export type SubmissionChange = v.InferOutput<typeof submissionChange>;
 export type Submission = v.InferOutput<typeof submission>;
 export type Submissions = { readonly [id: string]: Submission };
 export type ExerciseScore = v.InferOutput<typeof exerciseResult>;
@@ -345,5 +348,6 @@ const createParser =
 /** These parsers return undefined for an invalid message. */
 export const parsePresenterUpdate = createParser<PresenterUpdate>(presenterUpdate);
 export const parseParticipantUpdate = createParser<ParticipantUpdate>(participantUpdate);
+export const parseSubmissionChange = createParser<SubmissionChange>(submissionChange);
 export const parseSubmissions = createParser<Submissions>(submissionsSchema);
 export const parseRemoteAction = createParser<RemoteAction>(remoteAction);

@@ -1,8 +1,8 @@
 import { LIVE_LIMITS } from './limits.ts';
 import type {
   ExerciseScore,
-  ParticipantUpdate,
   Submission,
+  SubmissionChange,
   Submissions,
   SubmittedProgram,
   TextAnswers,
@@ -83,8 +83,8 @@ export const collectPrograms = (submissions: readonly Submission[]): SubmittedPr
 export const countPassed = (programs: readonly SubmittedProgram[], programId: string, levelId: string): number =>
   programs.filter(({ program, passed }) => program === programId && passed.includes(levelId)).length;
 
-/** Merges a participant's message, which may also name a single bet or result. */
-export function applyUpdate(submission: Submission, { bet, tried, ...lists }: ParticipantUpdate): Submission {
+/** Merges a participant's change, which may also name a single bet or result. */
+export function applyChange(submission: Submission, { bet, tried, ...lists }: SubmissionChange): Submission {
   return mergeSubmissions(mergeSubmissions(submission, lists), {
     bets: bet?.ask ? { [bet.ask]: bet.place } : {},
     results: tried ? [tried] : [],

@@ -16,9 +16,10 @@ export type PlaybackAnchor = {
   readonly event?: number | undefined;
   /** As `event`, for the second side of a comparison. */
   readonly secondEvent?: number | undefined;
-  /** The presenter's choice in the speed menu. Captions depend on it. */
-  readonly speedSetting?: number | 'auto' | undefined;
 };
+
+/** With the presenter's choice in the speed menu. Captions depend on it. */
+type PresenterPlayback = PlaybackAnchor & { readonly speedSetting: number | 'auto' };
 
 /** Participants lag the presenter by this much, as a jitter buffer for late updates. */
 export const FOLLOWER_LAG_MS = 120;
@@ -90,7 +91,7 @@ export type Follower = {
   /** Lets the player move the view according to the presenter's clock. */
   readonly playable: Playable;
   /** Applies the presenter's current run and latest anchor. */
-  update(run: EditableScenario, anchor: PlaybackAnchor | undefined): void;
+  update(run: EditableScenario, anchor: PresenterPlayback | undefined): void;
 };
 
 export function followPresenter(session: Session, comparison: ComparisonStore, nowMs: () => number): Follower {
@@ -135,7 +136,7 @@ export function followPresenter(session: Session, comparison: ComparisonStore, n
       run = next;
       if (anchor !== undefined && anchor !== lastAnchor) clock.update(anchor, nowMs());
       lastAnchor = anchor;
-      if (anchor?.speedSetting !== undefined) session.setState(toSpeedState(anchor.speedSetting, run.scenario));
+      if (anchor !== undefined) session.setState(toSpeedState(anchor.speedSetting, run.scenario));
       move(0, ACTION_BUDGET_MS);
     },
   };

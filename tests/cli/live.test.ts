@@ -12,6 +12,7 @@ import {
   SECRET,
   startTestLiveServer,
 } from '../support/liveServer.ts';
+import { toUpdate } from '../support/participantUpdates.ts';
 
 const NAME = deriveSessionName(SECRET);
 const ADDRESSES = ['http://192.168.1.20:4321', 'http://127.0.0.1:1'];
@@ -43,7 +44,7 @@ const test = base.extend('live', async ({}, { onCleanup }) => {
   };
 });
 
-const clock = { viewMicros: 5, atMs: 1, speed: 0 };
+const clock = { viewMicros: 5, atMs: 1, speed: 0, speedSetting: 0 };
 
 describe('a live server', () => {
   test('serves the page with the session name injected, and without the service worker', async ({ live }) => {
@@ -69,10 +70,10 @@ describe('a live server', () => {
   });
 
   test('requires the secret to present', async ({ live }) => {
-    expect((await live.lead({ sinceMs: 1, clock })).status).toBe(204);
-    expect((await live.lead({ sinceMs: 2, clock: { ...clock, viewMicros: 9 } }, {})).status).toBe(403);
+    expect((await live.lead({ sinceMs: 1, tab: 'screen', clock })).status).toBe(204);
+    expect((await live.lead({ sinceMs: 2, tab: 'screen', clock: { ...clock, viewMicros: 9 } }, {})).status).toBe(403);
     // The session name is in every participant's page, so it must not work as a key.
-    expect((await live.lead({ sinceMs: 2, clock }, { 'x-lockstep': NAME })).status).toBe(403);
+    expect((await live.lead({ sinceMs: 2, tab: 'screen', clock }, { 'x-lockstep': NAME })).status).toBe(403);
     expect((await live.news()).clock).toEqual(clock);
   });
 
@@ -84,16 +85,16 @@ describe('a live server', () => {
     expect((await post('restore', SECRET)).status).toBe(204);
     const [, secret = ''] = (await post('fresh', SECRET)).location!.split('#lead=');
     expect((await live.ask('/')).text).toContain(deriveSessionName(secret));
-    expect((await live.lead({ sinceMs: 1 })).status).toBe(410);
+    expect((await live.lead({ sinceMs: 1, tab: 'screen' })).status).toBe(410);
   });
 
   test('rejects an older presenter once a newer one has taken over', async ({ live }) => {
-    expect((await live.lead({ sinceMs: 5, clock })).status).toBe(204);
-    expect((await live.lead({ sinceMs: 4, clock })).status).toBe(409);
+    expect((await live.lead({ sinceMs: 5, tab: 'screen', clock })).status).toBe(204);
+    expect((await live.lead({ sinceMs: 4, tab: 'screen', clock })).status).toBe(409);
   });
 
   test('rejects other origins, invalid keys and malformed messages', async ({ live }) => {
-    const bet = { bet: { ask: 'q', place: 1 } };
+    const bet = toUpdate({ bet: { ask: 'q', place: 1 } });
     expect((await live.say(bet)).status).toBe(200);
     expect((await live.say(bet, { origin: `http://127.0.0.1:${live.port}` })).status).toBe(200);
     expect((await live.say(bet, { origin: 'https://stranger.example' })).status).toBe(403);
@@ -110,15 +111,15 @@ describe('a live server', () => {
 
   test('rate-limits one participant after a burst, without affecting others', async ({ live }) => {
     const statuses = [];
-    for (let count = 0; count < 40; count++) statuses.push((await live.say({})).status);
+    for (let count = 0; count < 40; count++) statuses.push((await live.say(toUpdate())).status);
     expect(statuses.slice(0, 20)).toEqual(Array(20).fill(200));
     expect(statuses).toContain(429);
-    expect((await live.say({}, { 'x-lockstep': 'the-key-of-another-phone' })).status).toBe(200);
+    expect((await live.say(toUpdate(), { 'x-lockstep': 'the-key-of-another-phone' })).status).toBe(200);
   });
 
   test('sends join URLs and bets only to the presenter', async ({ live }) => {
-    await live.lead({ sinceMs: 1, clock, ask: 'q' });
-    await live.say({ bet: { ask: 'q', place: 1 } });
+    await live.lead({ sinceMs: 1, tab: 'screen', clock, ask: 'q' });
+    await live.say(toUpdate({ bet: { ask: 'q', place: 1 } }));
     expect(Object.keys(await live.news())).toEqual(['heard', 'clock']);
     expect((await live.news(SECRET)).ways).toEqual({ addresses: ADDRESSES, notesKey: deriveNotesKey(SECRET) });
   });
@@ -128,7 +129,7 @@ describe('a live server', () => {
   }) => {
     const crash = { do: 'crash', target: 'server-1' };
     expect((await live.act(crash)).status).toBe(403);
-    await live.lead({ sinceMs: 1, isOpen: true });
+    await live.lead({ sinceMs: 1, tab: 'screen', isOpen: true });
     const { status, text } = await live.act(crash);
     expect({ status, ...JSON.parse(text) }).toEqual({
       status: 200,
@@ -149,8 +150,8 @@ describe('a live server', () => {
     const next = { do: 'step', by: 1 };
     expect((await live.steer(next, PARTICIPANT_KEY)).status).toBe(403);
     expect((await live.steer(next, notesKey)).status).toBe(204);
-    expect((await live.lead({ sinceMs: 9, clock }, { 'x-lockstep': notesKey })).status).toBe(403);
-    await live.lead({ sinceMs: 1, clock, notes: { answer: 2 } });
+    expect((await live.lead({ sinceMs: 9, tab: 'screen', clock }, { 'x-lockstep': notesKey })).status).toBe(403);
+    await live.lead({ sinceMs: 1, tab: 'screen', clock, notes: { answer: 2 } });
     expect((await live.news(notesKey)).notes).toEqual({ answer: 2 });
     expect((await live.news(SECRET)).presses).toEqual([{ number: 1, press: next }]);
   });

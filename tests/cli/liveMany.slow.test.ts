@@ -33,7 +33,11 @@ const test = base.extend('host', async ({}, { onCleanup }) => {
       return { name, secret };
     },
     lead: (name: string, key: string, body: object = {}) =>
-      ask(`/live/${name}/lead`, { method: 'POST', headers: { 'x-lockstep': key }, body: { sinceMs: 1, ...body } }),
+      ask(`/live/${name}/lead`, {
+        method: 'POST',
+        headers: { 'x-lockstep': key },
+        body: { sinceMs: 1, tab: 'screen', ...body },
+      }),
     listen: (name: string, key = PARTICIPANT_KEY) =>
       ask(`/live/${name}/news?heard=`, { headers: { 'x-lockstep': key } }),
     /** A participant that keeps its update stream open. */
@@ -46,7 +50,7 @@ const test = base.extend('host', async ({}, { onCleanup }) => {
   };
 });
 
-const clock = { viewMicros: 5, atMs: 1, speed: 0 };
+const clock = { viewMicros: 5, atMs: 1, speed: 0, speedSetting: 0 };
 const parseUpdate = ({ text }: { readonly text: string }): SessionUpdate => JSON.parse(text);
 
 test('each presenter gets a session URL that participants can join', async ({ host }) => {

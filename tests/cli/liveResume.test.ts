@@ -45,7 +45,7 @@ const test = base.extend('laptop', async ({}, { onCleanup }) => {
       ask(`/live/${deriveSessionName(secret)}/${verb}`, {
         method: 'POST',
         headers: { 'x-lockstep': secret },
-        body: { sinceMs: 1 },
+        body: { sinceMs: 1, tab: 'screen' },
       }),
   };
 });

@@ -127,7 +127,7 @@ describe.each(workshops)('workshop %#', ({ content }) => {
     const { content: everything, plan } = resolvePlan(content, { steps: ids.toReversed() });
     expect(listMain(everything).map(({ id }) => id)).toEqual(ids);
     const place = { lesson: 'id', stage: 'context', step: ids[0], plan };
-    expect(parsePresenterUpdate(JSON.stringify({ sinceMs: 0, place }))).toMatchObject({ place });
+    expect(parsePresenterUpdate(JSON.stringify({ sinceMs: 0, tab: 'screen', place }))).toMatchObject({ place });
   });
 
   it('gives each step alone what it needs, and no id twice', () => {

@@ -3,8 +3,9 @@ import { LIVE_LIMITS } from '../../src/live-protocol/limits.ts';
 import { type Listener, LiveSession, type Role } from '../../src/live-protocol/liveSession.ts';
 import { parseParticipantUpdate, parsePresenterUpdate, type SessionUpdate } from '../../src/live-protocol/messages.ts';
 import { countSolvedDares } from '../../src/live-protocol/submissions.ts';
+import { parseUpdateWith, toUpdate } from '../support/participantUpdates.ts';
 
-const clockAt = (viewMicros: number) => ({ viewMicros, atMs: 0, speed: 1 });
+const clockAt = (viewMicros: number) => ({ viewMicros, atMs: 0, speed: 1, speedSetting: 1 });
 const run = { opened: '#/play?s=naive' };
 
 /** A listener that records its updates. */
@@ -18,43 +19,43 @@ const createSession = () => new LiveSession('first', 0);
 describe('LiveSession', () => {
   test('sends a late joiner the latest value of each topic, once', () => {
     const session = createSession();
-    for (const at of [1, 2, 3]) session.updateFromPresenter({ sinceMs: 1, run, clock: clockAt(at) });
+    for (const at of [1, 2, 3]) session.updateFromPresenter({ sinceMs: 1, tab: 'screen', run, clock: clockAt(at) });
     const late = createListener();
     session.subscribe(late, 'a', 0);
-    expect(late.news).toEqual([{ heard: 'first.6', run, clock: clockAt(3) }]);
+    expect(late.news).toEqual([{ heard: 'first.7', run, clock: clockAt(3) }]);
   });
 
   test('sends a late joiner the latest view of the presenter', () => {
     const session = createSession();
     const view = { stageView: 'states', selected: 'worker-2' } as const;
-    session.updateFromPresenter({ sinceMs: 1, run, view: { stageView: 'messages' } });
-    session.updateFromPresenter({ sinceMs: 1, view });
-    session.updateFromPresenter({ sinceMs: 1, clock: clockAt(1) });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', run, view: { stageView: 'messages' } });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', view });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', clock: clockAt(1) });
     const late = createListener();
     session.subscribe(late, 'a', 0);
     expect(late.news).toMatchObject([{ run, view }]);
   });
 
   test('accepts a message with a known view or none, and refuses an unknown view', () => {
-    const withView = (view?: object) => parsePresenterUpdate(JSON.stringify({ sinceMs: 1, run, view }));
-    expect(withView()).toEqual({ sinceMs: 1, run });
+    const withView = (view?: object) => parsePresenterUpdate(JSON.stringify({ sinceMs: 1, tab: 'screen', run, view }));
+    expect(withView()).toEqual({ sinceMs: 1, tab: 'screen', run });
     expect(withView({ stageView: 'states' })?.view).toEqual({ stageView: 'states' });
     expect(withView({ stageView: 'chart' })).toBeUndefined();
   });
 
   test('resumes from a cursor, and ignores a cursor from before a server restart', () => {
     const session = createSession();
-    session.updateFromPresenter({ sinceMs: 1, run, clock: clockAt(1) });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', run, clock: clockAt(1) });
     const first = createListener();
     session.subscribe(first, 'a', 0)!(0);
     const { heard } = first.news[0]!;
-    session.updateFromPresenter({ sinceMs: 1, clock: clockAt(2) });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', clock: clockAt(2) });
     const again = createListener('phone', session.parseCursor(heard));
     session.subscribe(again, 'a', 0);
-    expect(again.news).toEqual([{ heard: 'first.3', clock: clockAt(2) }]);
+    expect(again.news).toEqual([{ heard: 'first.4', clock: clockAt(2) }]);
 
     const next = new LiveSession('second', 0);
-    next.updateFromPresenter({ sinceMs: 1, run, clock: clockAt(3) });
+    next.updateFromPresenter({ sinceMs: 1, tab: 'screen', run, clock: clockAt(3) });
     expect(next.parseCursor(heard)).toBe(0);
   });
 
@@ -64,11 +65,11 @@ describe('LiveSession', () => {
     let isWritable = false;
     const blocked: Listener = { ...phone, send: (line) => isWritable && phone.send(line) };
     session.subscribe(blocked, 'a', 0);
-    for (const at of [1, 2, 3]) session.updateFromPresenter({ sinceMs: 1, run, clock: clockAt(at) });
+    for (const at of [1, 2, 3]) session.updateFromPresenter({ sinceMs: 1, tab: 'screen', run, clock: clockAt(at) });
     isWritable = true;
     session.notify(blocked);
     session.notify(blocked);
-    expect(phone.news).toEqual([{ heard: 'first.6', run, clock: clockAt(3) }]);
+    expect(phone.news).toEqual([{ heard: 'first.7', run, clock: clockAt(3) }]);
   });
 
   test('counts a phone between its long polls, until the grace period has passed', () => {
@@ -89,21 +90,21 @@ describe('LiveSession', () => {
     const session = createSession();
     const projector = createListener('projector');
     session.subscribe(projector, '', 0);
-    session.updateFromPresenter({ sinceMs: 1, ask: 'q' });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', ask: 'q' });
     const leave = ['a', 'b', 'c'].map((id) => session.subscribe(createListener(), id, 0)!);
-    session.updateParticipant('a', { bet: { ask: 'q', place: 2 } }, 0);
-    session.updateParticipant('b', { bet: { ask: 'q', place: 0 } }, 0);
-    session.updateParticipant('c', { bet: { ask: 'another', place: 0 } }, 0);
+    session.updateParticipant('a', toUpdate({ bet: { ask: 'q', place: 2 } }), 0);
+    session.updateParticipant('b', toUpdate({ bet: { ask: 'q', place: 0 } }), 0);
+    session.updateParticipant('c', toUpdate({ bet: { ask: 'another', place: 0 } }), 0);
     session.tick(0);
     expect(projector.news.at(-1)!.counts).toEqual({ here: 3, ask: 'q', bets: [1, 0, 1] });
-    session.updateParticipant('a', { bet: { ask: 'q', place: 0 } }, 0);
+    session.updateParticipant('a', toUpdate({ bet: { ask: 'q', place: 0 } }), 0);
     leave[1]!(0);
     session.tick(LIVE_LIMITS.participantGraceMs);
     expect(projector.news.at(-1)!.counts).toEqual({ here: 2, ask: 'q', bets: [2] });
-    session.updateFromPresenter({ sinceMs: 1, ask: 'another' });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', ask: 'another' });
     session.tick(0);
     expect(projector.news.at(-1)!.counts).toEqual({ here: 2, ask: 'another', bets: [1] });
-    session.updateFromPresenter({ sinceMs: 1, ask: '' });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', ask: '' });
     session.tick(0);
     expect(projector.news.at(-1)!.counts).toEqual({ here: 2, ask: '', bets: [] });
   });
@@ -114,14 +115,14 @@ describe('LiveSession', () => {
     session.subscribe(notes, '', 0);
     session.subscribe(phone, 'a', 0);
     const tried = { exercise: 'after-failure', kept: 2, checks: 3, link: '#/play?s=naive' };
-    session.updateParticipant('a', { name: 'Pair 3', sentences: { where: 'In a table.' }, tried }, 7);
-    session.updateParticipant('b', { sentences: { where: 'In a queue.' } }, 8);
+    session.updateParticipant('a', toUpdate({ name: 'Pair 3', sentences: { where: 'In a table.' }, tried }), 7);
+    session.updateParticipant('b', toUpdate({ sentences: { where: 'In a queue.' } }), 8);
     session.tick(0);
     const { sentences, board } = notes.news.at(-1)!;
     expect(sentences).toEqual({ where: ['In a table.', 'In a queue.'] });
     expect(board).toEqual([{ ...tried, name: 'Pair 3', atMs: 7 }]);
     // An emptied answer is removed.
-    session.updateParticipant('a', { sentences: { where: '' } }, 9);
+    session.updateParticipant('a', toUpdate({ sentences: { where: '' } }), 9);
     session.tick(0);
     expect(notes.news.at(-1)).toEqual({ heard: expect.any(String), sentences: { where: ['In a queue.'] } });
     expect(phone.news).toEqual([]);
@@ -132,8 +133,8 @@ describe('LiveSession', () => {
     const projector = createListener('projector');
     session.subscribe(projector, '', 0);
     for (const id of ['a', 'b']) session.subscribe(createListener(), id, 0);
-    session.updateParticipant('a', { name: 'Ada' }, 0);
-    session.updateParticipant('b', { name: 'Bob' }, 0);
+    session.updateParticipant('a', toUpdate({ name: 'Ada' }), 0);
+    session.updateParticipant('b', toUpdate({ name: 'Bob' }), 0);
     session.tick(0);
     expect(projector.news.at(-1)!.people).toEqual(['Ada', 'Bob']);
 
@@ -142,13 +143,14 @@ describe('LiveSession', () => {
     expect(session.vote('b', vote, 0)).toBeUndefined();
     session.updateFromPresenter({
       sinceMs: 1,
+      tab: 'screen',
       votes: { servers, asked: { voter: 'server-2', number: 3, question: {} } },
     });
     expect(session.vote('a', vote, 0)).toBeUndefined();
     // Votes have no cooldown, and work while other actions are disabled.
     expect(session.vote('b', vote, 0)).toEqual({ id: 'b', name: 'Bob', waitMs: 0 });
     expect(projector.news.at(-1)!.presses).toEqual([{ number: 1, press: vote, by: 'Bob' }]);
-    session.updateFromPresenter({ sinceMs: 1, votes: { servers } });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', votes: { servers } });
     expect(session.vote('b', vote, 0)).toBeUndefined();
   });
 
@@ -156,9 +158,9 @@ describe('LiveSession', () => {
     const session = createSession();
     const phone = createListener();
     session.setJoinAddresses({ addresses: ['http://192.168.1.20:4321'], notesKey: 'secret' });
-    session.updateFromPresenter({ sinceMs: 1, ask: 'q', run, notes: { answer: 2 } });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', ask: 'q', run, notes: { answer: 2 } });
     session.subscribe(phone, 'a', 0);
-    session.updateParticipant('a', { bet: { ask: 'q', place: 1 } }, 0);
+    session.updateParticipant('a', toUpdate({ bet: { ask: 'q', place: 1 } }), 0);
     session.remoteControl({ do: 'playOrPause' }, 0);
     session.tick(0);
     expect(phone.news.map((news) => Object.keys(news))).toEqual([['heard', 'run']]);
@@ -168,39 +170,41 @@ describe('LiveSession', () => {
     const session = createSession();
     const phone = createListener();
     session.subscribe(phone, 'a', 0);
-    expect(session.updateFromPresenter({ sinceMs: 5, clock: clockAt(1) })).toBe(true);
-    expect(session.updateFromPresenter({ sinceMs: 4, clock: clockAt(9) })).toBe(false);
-    expect(session.updateFromPresenter({ sinceMs: 6, clock: clockAt(2) })).toBe(true);
+    expect(session.updateFromPresenter({ sinceMs: 5, tab: 'screen', clock: clockAt(1) })).toBe(true);
+    expect(session.updateFromPresenter({ sinceMs: 4, tab: 'screen', clock: clockAt(9) })).toBe(false);
+    expect(session.updateFromPresenter({ sinceMs: 6, tab: 'screen', clock: clockAt(2) })).toBe(true);
     expect(phone.news.map(({ clock }) => clock?.viewMicros)).toEqual([1, 2]);
   });
 
   test('rate-limits each participant separately, allowing a burst', () => {
     const session = createSession();
     const bet = { ask: 'q', place: 0 };
-    const taken = Array.from({ length: 40 }, () => session.updateParticipant('a', { bet }, 0)).filter(Boolean);
+    const taken = Array.from({ length: 40 }, () => session.updateParticipant('a', toUpdate({ bet }), 0)).filter(
+      Boolean,
+    );
     expect(taken).toHaveLength(LIVE_LIMITS.rateLimitBurst);
-    expect(session.updateParticipant('b', { bet }, 0)).toBeDefined();
-    expect(session.updateParticipant('a', { bet }, 1000)).toBeDefined();
+    expect(session.updateParticipant('b', toUpdate({ bet }), 0)).toBeDefined();
+    expect(session.updateParticipant('a', toUpdate({ bet }), 1000)).toBeDefined();
     // A clock that jumps back costs no tokens.
-    expect(session.updateParticipant('a', { bet }, 0)).toBeDefined();
+    expect(session.updateParticipant('a', toUpdate({ bet }), 0)).toBeDefined();
   });
 
   test('preserves names after a restart, whoever reconnects first', () => {
     const session = createSession();
-    const { name } = createSession().updateParticipant('a', {}, 0)!;
+    const { name } = createSession().updateParticipant('a', toUpdate(), 0)!;
     session.subscribe(createListener(), 'b', 0);
-    expect(session.updateParticipant('a', { name }, 0)!.name).toBe(name);
-    expect(session.updateParticipant('b', {}, 0)!.name).not.toBe(name);
+    expect(session.updateParticipant('a', toUpdate({ name }), 0)!.name).toBe(name);
+    expect(session.updateParticipant('b', toUpdate(), 0)!.name).not.toBe(name);
   });
 
   test('gives every participant a unique name', () => {
     const session = createSession();
-    const names = Array.from({ length: 130 }, (_, id) => session.updateParticipant(`${id}`, {}, 0)!.name);
+    const names = Array.from({ length: 130 }, (_, id) => session.updateParticipant(`${id}`, toUpdate(), 0)!.name);
     expect(new Set(names).size).toBe(130);
-    expect(session.updateParticipant('0', { name: 'Pair 3' }, 0)!.name).toBe('Pair 3');
-    expect(session.updateParticipant('1', { name: 'Pair 3' }, 0)!.name).toBe('Pair 3 (2)');
+    expect(session.updateParticipant('0', toUpdate({ name: 'Pair 3' }), 0)!.name).toBe('Pair 3');
+    expect(session.updateParticipant('1', toUpdate({ name: 'Pair 3' }), 0)!.name).toBe('Pair 3 (2)');
     // Re-sending one's own name keeps it.
-    expect(session.updateParticipant('0', { name: 'Pair 3' }, 0)!.name).toBe('Pair 3');
+    expect(session.updateParticipant('0', toUpdate({ name: 'Pair 3' }), 0)!.name).toBe('Pair 3');
   });
 
   test('queues actions while they are enabled, until the presenter acknowledges them', () => {
@@ -209,7 +213,7 @@ describe('LiveSession', () => {
     session.subscribe(projector, '', 0);
     const press = { do: 'crash', target: 'server-1' };
     expect(session.act('a', press, 0)).toBeUndefined();
-    session.updateFromPresenter({ sinceMs: 1, isOpen: true });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', isOpen: true });
     const { name, isTaken } = session.act('a', press, 0)!;
     expect(isTaken).toBe(true);
     session.remoteControl({ do: 'playOrPause' }, 0);
@@ -218,19 +222,19 @@ describe('LiveSession', () => {
     expect(second).toEqual({ number: 2, press: { do: 'playOrPause' } });
 
     // A reloaded presenter page receives only unacknowledged actions.
-    session.updateFromPresenter({ sinceMs: 1, done: 1 });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', done: 1 });
     const again = createListener('projector');
     session.subscribe(again, '', 0);
     expect(again.news[0]!.presses).toEqual([second]);
     session.tick(LIVE_LIMITS.maxActionAgeMs + 1);
     expect(again.news.at(-1)!.presses).toEqual([]);
-    session.updateFromPresenter({ sinceMs: 1, isOpen: false });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', isOpen: false });
     expect(session.act('b', press, 0)).toBeUndefined();
   });
 
   test('applies an action cooldown that grows with the number of participants', () => {
     const session = createSession();
-    session.updateFromPresenter({ sinceMs: 1, isOpen: true });
+    session.updateFromPresenter({ sinceMs: 1, tab: 'screen', isOpen: true });
     const press = { do: 'heal' };
     const isTakenAt = (nowMs: number) => session.act('a', press, nowMs)!.isTaken;
     expect([0, LIVE_LIMITS.minCooldownMs - 1, LIVE_LIMITS.minCooldownMs].map(isTakenAt)).toEqual([true, false, true]);
@@ -247,7 +251,7 @@ describe('LiveSession', () => {
       (_, id) => session.subscribe(createListener(), `${id}`, 0)!,
     );
     expect(session.subscribe(createListener(), 'one more', 0)).toBeUndefined();
-    expect(session.updateParticipant('one more', {}, 0)).toBeUndefined();
+    expect(session.updateParticipant('one more', toUpdate(), 0)).toBeUndefined();
     leave[7]!(0);
     session.tick(LIVE_LIMITS.participantGraceMs);
     expect(session.subscribe(createListener(), 'one more', 0)).toBeDefined();
@@ -255,9 +259,10 @@ describe('LiveSession', () => {
 
   test('evicts nobody who has bet, and gives recorded people their place back in a full session', () => {
     const session = createSession();
-    for (let id = 0; id < LIVE_LIMITS.maxParticipants; id++) session.updateParticipant(`${id}`, { bets: { q: 0 } }, 0);
+    for (let id = 0; id < LIVE_LIMITS.maxParticipants; id++)
+      session.updateParticipant(`${id}`, toUpdate({ bets: { q: 0 } }), 0);
     expect(session.hasPlaceFor('stranger')).toBe(false);
-    expect(session.updateParticipant('stranger', {}, 0)).toBeUndefined();
+    expect(session.updateParticipant('stranger', toUpdate(), 0)).toBeUndefined();
     session.restore({ asleep: { bets: { q: 1 }, sentences: {}, results: [] } }, 0);
     expect(session.hasPlaceFor('asleep')).toBe(true);
     expect(session.hasParticipants).toBe(true);
@@ -278,13 +283,15 @@ test.each([
   'null',
   '[]',
   '{}',
-  '{"sinceMs":1,"more":1}',
-  '{"sinceMs":1,"place":{"lesson":"05-streams","stage":"test"}}',
-  '{"sinceMs":1,"place":{"lesson":"05-streams","stage":"test","step":"zombie","phase":"later"}}',
-  '{"sinceMs":1,"run":{"opened":"https://example.org"}}',
-  '{"sinceMs":1,"clock":{"viewMicros":-1,"atMs":0,"speed":1}}',
-  '{"sinceMs":1,"clock":{"viewMicros":0.5,"atMs":0,"speed":1}}',
-  '{"sinceMs":1,"clock":{"viewMicros":1e999,"atMs":0,"speed":1}}',
+  '{"sinceMs":1}',
+  '{"sinceMs":1,"tab":"screen","clock":{"viewMicros":0,"atMs":0,"speed":1}}',
+  '{"sinceMs":1,"tab":"screen","more":1}',
+  '{"sinceMs":1,"tab":"screen","place":{"lesson":"05-streams","stage":"test"}}',
+  '{"sinceMs":1,"tab":"screen","place":{"lesson":"05-streams","stage":"test","step":"zombie","phase":"later"}}',
+  '{"sinceMs":1,"tab":"screen","run":{"opened":"https://example.org"}}',
+  '{"sinceMs":1,"tab":"screen","clock":{"viewMicros":-1,"atMs":0,"speed":1,"speedSetting":1}}',
+  '{"sinceMs":1,"tab":"screen","clock":{"viewMicros":0.5,"atMs":0,"speed":1,"speedSetting":1}}',
+  '{"sinceMs":1,"tab":"screen","clock":{"viewMicros":1e999,"atMs":0,"speed":1,"speedSetting":1}}',
 ])('rejects the presenter update %s', (text) => {
   expect(parsePresenterUpdate(text)).toBeUndefined();
 });
@@ -292,21 +299,33 @@ test.each([
 test.each([
   '',
   '"bet"',
-  '{"run":{"opened":"#/play"}}',
-  '{"bet":{"ask":"q"}}',
-  '{"bet":{"ask":"q","place":"<b>"}}',
-  '{"bet":{"ask":"q","place":99}}',
-  `{"bet":{"ask":"${'q'.repeat(501)}","place":1}}`,
-  '{"__proto__":{"place":1}}',
-  '{"sentences":{"<b>":"x"}}',
-  `{"sentences":{${Array.from({ length: LIVE_LIMITS.maxTextAnswers + 1 }, (_, at) => `"${'a'.repeat(at + 1)}":""`)}}}`,
-  '{"tried":{"exercise":"after-failure","kept":1,"checks":2,"link":"javascript:alert(1)"}}',
+  '{}',
+  '{"name":"Ada"}',
+  '{"name":"","bets":{},"sentences":{},"results":[],"__proto__":{"place":1}}',
 ])('rejects the participant update %s', (text) => {
   expect(parseParticipantUpdate(text)).toBeUndefined();
 });
 
+test.each([
+  { run: { opened: '#/play' } },
+  { bet: { ask: 'q', place: 1 } },
+  { bets: { q: null } },
+  { bets: { q: '<b>' } },
+  { bets: { q: 99 } },
+  { bets: { ['q'.repeat(501)]: 1 } },
+  { sentences: { '<b>': 'x' } },
+  {
+    sentences: Object.fromEntries(
+      Array.from({ length: LIVE_LIMITS.maxTextAnswers + 1 }, (_, at) => ['a'.repeat(at + 1), '']),
+    ),
+  },
+  { results: [{ exercise: 'after-failure', kept: 1, checks: 2, link: 'javascript:alert(1)' }] },
+])('rejects a participant update with %j', (fields) => {
+  expect(parseUpdateWith(fields)).toBeUndefined();
+});
+
 test('sanitises a name to one short line', () => {
-  const nameOf = (name: string) => parseParticipantUpdate(JSON.stringify({ name }))?.name;
+  const nameOf = (name: string) => parseUpdateWith({ name })?.name;
   expect(nameOf('  Pair\n 3\u0000\u202e ')).toBe('Pair 3');
   expect(nameOf('<b>Jörg</b> 👩‍💻')).toBe('<b>Jörg</b> 👩‍💻');
   expect(nameOf('x'.repeat(99))).toHaveLength(LIVE_LIMITS.maxNameLength);
@@ -314,18 +333,26 @@ test('sanitises a name to one short line', () => {
 
 test('parses valid updates unchanged', () => {
   const place = { lesson: '05-streams', stage: 'test', step: 'zombie', phase: 'bet' };
-  const led = { sinceMs: 1, place, run: { ...run, now: '#/play?x=1' }, clock: { ...clockAt(3), event: 2 }, ask: 'q' };
+  const led = {
+    sinceMs: 1,
+    tab: 'screen',
+    place,
+    run: { ...run, now: '#/play?x=1' },
+    clock: { ...clockAt(3), event: 2 },
+    ask: 'q',
+  };
   expect(parsePresenterUpdate(JSON.stringify(led))).toEqual(led);
-  expect(parseParticipantUpdate('{"bet":{"ask":"q","place":1}}')).toEqual({ bet: { ask: 'q', place: 1 } });
+  const said = { name: 'Ada', bets: { q: 1 }, sentences: {}, results: [] };
+  expect(parseParticipantUpdate(JSON.stringify(said))).toEqual(said);
 });
 
 test('truncates a long name to fit its numeric suffix', () => {
   const session = createSession();
   const name = 'Alexandra von Humboldt';
-  session.updateParticipant('a', { name }, 0);
-  const second = session.updateParticipant('b', { name }, 0)!.name;
+  session.updateParticipant('a', toUpdate({ name }), 0);
+  const second = session.updateParticipant('b', toUpdate({ name }), 0)!.name;
   expect(second).toBe('Alexandra von Humbol (2)');
-  expect(parseParticipantUpdate(JSON.stringify({ name: second }))?.name).toBe(second);
+  expect(parseUpdateWith({ name: second })?.name).toBe(second);
 });
 
 describe('two presenter pages', () => {
@@ -375,9 +402,10 @@ describe('solved dares', () => {
 
   test('count once for each participant, also after a server restart', () => {
     const session = createSession();
-    for (const id of ['a', 'a', 'b']) session.updateParticipant(id, { dares: ['raft/storm', 'raft/storm'] }, 0);
+    for (const id of ['a', 'a', 'b'])
+      session.updateParticipant(id, toUpdate({ dares: ['raft/storm', 'raft/storm'] }), 0);
     const restarted = createSession();
-    restarted.updateParticipant('a', { dares: ['reads/cap'] }, 0);
+    restarted.updateParticipant('a', toUpdate({ dares: ['reads/cap'] }), 0);
     restarted.restore(getSubmissions(session), 0);
     const counts = countSolvedDares(Object.values(getSubmissions(restarted)));
     expect(Object.fromEntries(counts)).toEqual({ 'raft/storm': 2, 'reads/cap': 1 });
@@ -386,10 +414,10 @@ describe('solved dares', () => {
   test('are validated, and bounded across messages', () => {
     const { maxSolvedDares } = LIVE_LIMITS;
     for (const dares of [['free text'], [1], createIds('raft', maxSolvedDares + 1)])
-      expect(parseParticipantUpdate(JSON.stringify({ dares }))).toBeUndefined();
+      expect(parseUpdateWith({ dares })).toBeUndefined();
     const session = createSession();
     for (const preset of ['raft', 'reads'])
-      session.updateParticipant('a', { dares: createIds(preset, maxSolvedDares) }, 0);
+      session.updateParticipant('a', toUpdate({ dares: createIds(preset, maxSolvedDares) }), 0);
     expect(getSubmissions(session).a!.dares).toHaveLength(maxSolvedDares);
   });
 });

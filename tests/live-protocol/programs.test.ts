@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { LiveSession } from '../../src/live-protocol/liveSession.ts';
-import { type ParticipantUpdate, parseParticipantUpdate } from '../../src/live-protocol/messages.ts';
-import { applyUpdate, EMPTY_SUBMISSION } from '../../src/live-protocol/submissions.ts';
+import type { SubmissionChange } from '../../src/live-protocol/messages.ts';
+import { applyChange, EMPTY_SUBMISSION } from '../../src/live-protocol/submissions.ts';
+import { parseUpdateWith, toUpdate } from '../support/participantUpdates.ts';
 
-const merge = (...updates: ParticipantUpdate[]) => updates.reduce(applyUpdate, EMPTY_SUBMISSION);
+const merge = (...changes: SubmissionChange[]) => changes.reduce(applyChange, EMPTY_SUBMISSION);
 const run = (code: string, passed: string[], program = 'worker') => ({ programs: [{ program, passed, code }] });
 const rule = { exercise: 'rule', kept: 1, checks: 3, link: '#/play?s=naive' };
 
@@ -17,7 +18,7 @@ test.each([
   ['past the limit', 'x'.repeat(10_001), false],
   ['too long as JSON', '\u0001'.repeat(10_000), false],
 ])('a program that is %s counts, in a valid message', (_, code, hasCode) => {
-  const sent = parseParticipantUpdate(JSON.stringify(merge(run('old', []), run(code, ['a']))));
+  const sent = parseUpdateWith(merge(run('old', []), run(code, ['a'])));
   expect(sent?.programs).toEqual([{ program: 'worker', passed: ['a'], code: hasCode ? code : undefined }]);
 });
 
@@ -34,8 +35,8 @@ test('a full submission drops the oldest code, and no rule', () => {
 
 test('only the projector gets the code, and the notes get its score beside the rule’s', () => {
   const session = new LiveSession('boot', 0);
-  session.updateParticipant('ada', { name: 'Ada', tried: rule }, 0);
-  session.updateParticipant('ada', run('her code', ['a']), 0);
+  session.updateParticipant('ada', toUpdate({ name: 'Ada', tried: rule }), 0);
+  session.updateParticipant('ada', toUpdate(run('her code', ['a'])), 0);
   session.tick(0);
   const [projector, notes, phone] = (['projector', 'notes', 'phone'] as const).map((role) => {
     const lines: string[] = [];
@@ -51,7 +52,7 @@ test('only the projector gets the code, and the notes get its score beside the r
 const failing = { program: 'worker', passed: [], code: 'mine', failure: { level: 'a', sentence: 'Job 3 is lost.' } };
 const link = '#/build/worker?d=';
 
-test('newer code, as from 1.8.0, takes the older code’s failure and recording away', () => {
+test('newer code takes the older code’s failure and recording away', () => {
   const recorded = { programs: [{ ...failing, link }] };
   expect(merge(recorded).programs).toEqual(recorded.programs);
   expect(merge(recorded, run('fixed', ['a'])).programs).toEqual(run('fixed', ['a']).programs);
@@ -65,6 +66,6 @@ test('a full submission drops a recording before any code', () => {
 test.each([{ link: 'https://example.com/' }, { link: rule.link }, { failure: { sentence: {} } }])(
   'refuses a program with %j',
   (fields) => {
-    expect(parseParticipantUpdate(JSON.stringify({ programs: [{ ...failing, ...fields }] }))).toBeUndefined();
+    expect(parseUpdateWith({ programs: [{ ...failing, ...fields }] })).toBeUndefined();
   },
 );

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { LIVE_LIMITS } from '../../src/live-protocol/limits.ts';
-import { parseParticipantUpdate } from '../../src/live-protocol/messages.ts';
 import {
-  applyUpdate,
+  applyChange,
   collectScores,
   countTries,
   EMPTY_SUBMISSION,
   isEmptySubmission,
 } from '../../src/live-protocol/submissions.ts';
+import { parseUpdateWith } from '../support/participantUpdates.ts';
 
 const withKeys = <Value>(count: number, value: Value, prefix = '') =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => [`${prefix}${index}`, value]));
@@ -15,11 +15,11 @@ const withKeys = <Value>(count: number, value: Value, prefix = '') =>
 test('the best score and each tried value count once, however often they are sent', () => {
   const first = { scores: { one: 50 }, triedValues: { limit: [4] } };
   const second = { scores: { one: 70 }, triedValues: { limit: [4, 8] } };
-  const all = [[first, second, second].reduce(applyUpdate, EMPTY_SUBMISSION), applyUpdate(EMPTY_SUBMISSION, second)];
+  const all = [[first, second, second].reduce(applyChange, EMPTY_SUBMISSION), applyChange(EMPTY_SUBMISSION, second)];
   expect(collectScores(all, 'one')).toEqual([50, 70]);
   expect(collectScores(all, 'constructor')).toEqual([]);
   expect([4, 8, 16].map((value) => countTries(all, 'limit', value))).toEqual([2, 2, 0]);
-  expect(isEmptySubmission(applyUpdate(EMPTY_SUBMISSION, { scores: { one: 50 } }))).toBe(false);
+  expect(isEmptySubmission(applyChange(EMPTY_SUBMISSION, { scores: { one: 50 } }))).toBe(false);
 });
 
 test.each([
@@ -33,7 +33,7 @@ test.each([
   { triedValues: { limit: Array(LIVE_LIMITS.maxTriedValues + 1).fill(1) } },
   { triedValues: withKeys(LIVE_LIMITS.maxSettings + 1, [1]) },
 ])('invalid scores and values are refused (%#)', (update) => {
-  expect(parseParticipantUpdate(JSON.stringify(update))).toBeUndefined();
+  expect(parseUpdateWith(update)).toBeUndefined();
 });
 
 test('many messages together stay within the limits', () => {
@@ -41,5 +41,5 @@ test('many messages together stay within the limits', () => {
     scores: withKeys(LIVE_LIMITS.maxScores, 1, `${index} `),
     triedValues: { ...withKeys(5, [1], `${index} `), limit: [index] },
   }));
-  expect(parseParticipantUpdate(JSON.stringify(updates.reduce(applyUpdate, EMPTY_SUBMISSION)))).toBeDefined();
+  expect(parseUpdateWith(updates.reduce(applyChange, EMPTY_SUBMISSION))).toBeDefined();
 });

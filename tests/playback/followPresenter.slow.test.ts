@@ -110,7 +110,13 @@ describe('a session that follows the presenter', () => {
     const sendUpdate = () => {
       const { viewMicros, playing, speed } = projector.getState();
       const event = projector.getViewEventCount();
-      follower.update(projector.getEditableScenario(), { viewMicros, atMs: nowMs, speed: playing ? speed : 0, event });
+      follower.update(projector.getEditableScenario(), {
+        viewMicros,
+        atMs: nowMs,
+        speed: playing ? speed : 0,
+        speedSetting: speed,
+        event,
+      });
     };
     /** Advances both sessions. The participant gets only one in `every` anchors. */
     const pass = (ms: number, every: number) => {

@@ -221,7 +221,7 @@ describe('under the frame rate cap', () => {
     const follower = mode === 'a follower' ? followPresenter(session, comparison, () => host.atMs) : undefined;
     startFrameLoop((follower ?? comparison).playable, host);
     session.getState().play();
-    follower?.update(session.getEditableScenario(), { viewMicros: 200_000_000, atMs: 0, speed });
+    follower?.update(session.getEditableScenario(), { viewMicros: 200_000_000, atMs: 0, speed, speedSetting: 'auto' });
     for (let frame = 0; frame <= hz; frame++) host.frame(1_000 / hz);
     return session.history().frontierMicros / 1_000;
   }

@@ -57,7 +57,10 @@ describe.each([
     let wallMs = 0;
     const follower = followPresenter(session, comparison, () => wallMs);
     const run = session.getEditableScenario();
-    follower.update({ ...run, scenario: { ...run.scenario, untilMs: 5_000 } }, { viewMicros: TARGET, atMs: 0, speed });
+    follower.update(
+      { ...run, scenario: { ...run.scenario, untilMs: 5_000 } },
+      { viewMicros: TARGET, atMs: 0, speed, speedSetting: 'auto' },
+    );
     const moments = sides.map(recordMoments);
     wallMs = 200;
     finishSeek(follower.playable, () => (wallMs += 0.1));

@@ -6,7 +6,6 @@ import type {
   Actors,
   ArmedButtons,
   ClosedBets,
-  ParticipantUpdate,
   Poll,
   PresenterClock,
   PresenterLocation,
@@ -17,10 +16,11 @@ import type {
   RemoteAction,
   SessionUpdate,
   Submission,
+  SubmissionChange,
   SubmittedProgram,
 } from '../../live-protocol/messages.ts';
 import { DARE_ID_PATTERN, packGesture } from '../../live-protocol/messages.ts';
-import { applyUpdate, EMPTY_SUBMISSION, findSubmittedProgram } from '../../live-protocol/submissions.ts';
+import { applyChange, EMPTY_SUBMISSION, findSubmittedProgram } from '../../live-protocol/submissions.ts';
 import { getComparison } from '../../playback/comparison.ts';
 import { type EditableScenario, getEntryMicros } from '../../playback/editableScenario.ts';
 import { followPresenter } from '../../playback/followPresenter.ts';
@@ -94,9 +94,9 @@ type ParticipantState = {
   /** The presenter's goal or choice, while it takes answers. */
   readonly openPoll: Poll | undefined;
   /** What the participant has sent to the presenter, by text field. */
-  readonly sentences: NonNullable<ParticipantUpdate['sentences']>;
+  readonly sentences: Submission['sentences'];
   /** The result of the participant's latest exercise. */
-  readonly tried: ParticipantUpdate['tried'];
+  readonly tried: SubmissionChange['tried'];
   /** The programs as they were sent, so without code that was too long. */
   readonly programs: Submission['programs'];
   /** Empty until the server has assigned one. */
@@ -191,7 +191,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
     },
   });
   const { name: savedName, sentences = {}, tried, programs } = submitter.read();
-  const { bets } = applyUpdate(EMPTY_SUBMISSION, submitter.read());
+  const { bets } = applyChange(EMPTY_SUBMISSION, submitter.read());
   const detachment = takeDetachment();
   const store = createStore<ParticipantState>(() => ({
     ...INITIAL_STATE,
@@ -376,7 +376,7 @@ export function createParticipantClient(name: string, key: string): ParticipantC
   }
 
   function showBets(): void {
-    const own = applyUpdate(EMPTY_SUBMISSION, submitter.read()).bets;
+    const own = applyChange(EMPTY_SUBMISSION, submitter.read()).bets;
     const counted = participantId === undefined ? own : getCountedBets(own, closedBets, participantId);
     const { ask, answers } = closedBets;
     if (!shallow(counted, store.getState().bets)) store.setState({ bets: counted });

@@ -4,7 +4,11 @@ import { isUnanswered, openLiveConnection } from './connection.ts';
 /** Connects the notes on the presenter's phone to the projected page, through the live server. */
 export function createRemoteNotes(name: string, key: string): ConnectNotes {
   let latest: NotesUpdate | undefined;
-  let longFields: Pick<LiveSessionStatus, 'sentences' | 'board' | 'programBoard'> = { sentences: {}, board: [] };
+  let longFields: Pick<LiveSessionStatus, 'sentences' | 'board' | 'programBoard'> = {
+    sentences: {},
+    board: [],
+    programBoard: [],
+  };
   let listener = (_: NotesUpdate) => {};
   const emit = () => {
     if (latest === undefined) return;

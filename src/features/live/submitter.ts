@@ -1,15 +1,20 @@
-import { type ParticipantUpdate, parseParticipantUpdate, type Submission } from '../../live-protocol/messages.ts';
-import { applyUpdate, EMPTY_SUBMISSION } from '../../live-protocol/submissions.ts';
+import {
+  type ParticipantUpdate,
+  parseSubmissionChange,
+  type Submission,
+  type SubmissionChange,
+} from '../../live-protocol/messages.ts';
+import { applyChange, EMPTY_SUBMISSION } from '../../live-protocol/submissions.ts';
 import { type DeviceStorage, readRoomValue, readTabJson, writeRoomValue } from './browserStorage.ts';
 import { type LiveConnection, postUntilAnswered } from './connection.ts';
 
 /** The participant's name and submission. `bet` and `tried` repeat the latest entries. */
-type SavedSubmission = ParticipantUpdate & { readonly name: string };
+type SavedSubmission = SubmissionChange & { readonly name: string };
 
 export type Submitter = {
   readonly read: () => SavedSubmission;
   /** Saves a change on this device, and sends it until the server has it. */
-  readonly submit: (change: ParticipantUpdate) => void;
+  readonly submit: (change: SubmissionChange) => void;
   /** Sends everything again. Call it whenever the server is a new one. */
   readonly resend: () => void;
 };
@@ -30,10 +35,10 @@ export const SUBMISSION_KEY = 'lockstep.said';
 
 /** Keeps what a participant hands in, and delivers it. All tabs of a browser are one participant. */
 export function createSubmitter({ workshop, storage, post, onName, onDelivered }: SubmitterOptions): Submitter {
-  const parse = (stored: Stored) => parseParticipantUpdate(JSON.stringify(stored?.news ?? {})) ?? {};
+  const parse = (stored: Stored) => parseSubmissionChange(JSON.stringify(stored?.news ?? {})) ?? {};
   const initial = (storage.read(SUBMISSION_KEY) ?? readTabJson(SUBMISSION_KEY)) as Stored;
   // From an earlier live session, only the name is kept.
-  let latest: ParticipantUpdate = initial?.workshop === workshop ? parse(initial) : { name: parse(initial).name };
+  let latest: SubmissionChange = initial?.workshop === workshop ? parse(initial) : { name: parse(initial).name };
   let isDirty = false;
   let isSending = false;
 
@@ -44,9 +49,9 @@ export function createSubmitter({ workshop, storage, post, onName, onDelivered }
     return { ...latest, name: latest.name ?? '' };
   }
 
-  function save(change: ParticipantUpdate): void {
+  function save(change: SubmissionChange): void {
     const before = read();
-    const submission = applyUpdate(applyUpdate(EMPTY_SUBMISSION, before), change);
+    const submission = applyChange(applyChange(EMPTY_SUBMISSION, before), change);
     latest = { ...before, ...change, ...submission };
     writeRoomValue(storage, SUBMISSION_KEY, { workshop, news: latest });
   }
@@ -62,7 +67,7 @@ export function createSubmitter({ workshop, storage, post, onName, onDelivered }
         isDirty = false;
         const saved = read();
         sentName = saved.name;
-        sent = applyUpdate(EMPTY_SUBMISSION, saved);
+        sent = applyChange(EMPTY_SUBMISSION, saved);
         return post('say', { name: sentName, ...sent } satisfies ParticipantUpdate);
       });
       if (reply !== undefined) onDelivered?.(sent, reply.id);

@@ -18,7 +18,7 @@ type ScoreboardProps = {
 
 /** Each participant's progress with the program and the exercises, for the notes. */
 export function Scoreboard({
-  liveStatus: { board, programBoard = [], programInNotes },
+  liveStatus: { board, programBoard, programInNotes },
   program,
   sendCommand,
 }: ScoreboardProps) {

@@ -49,8 +49,8 @@ export type LiveSessionStatus = {
   readonly shown: readonly string[];
   /** The scoreboard of the participants' exercise results. */
   readonly board: readonly ScoreboardEntry[];
-  /** The participants' progress with their programs. A projector of 1.6.0 sends none. */
-  readonly programBoard?: readonly ProgramBoardEntry[] | undefined;
+  /** The participants' progress with their programs. */
+  readonly programBoard: readonly ProgramBoardEntry[];
   /** The one program that the trainer is reading. */
   readonly programInNotes?: ProgramInNotes | undefined;
   /** The custom lessons saved in the presenter's browser. */

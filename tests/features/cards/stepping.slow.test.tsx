@@ -196,7 +196,13 @@ describe('Step', () => {
       reader.getState().seek(viewMicros);
       showLinkedCard(reader, keys);
       expect(readSecond(reader)).toEqual(readSecond(trainer));
-      follower.update(trainer.getEditableScenario(), { viewMicros, atMs: 0, speed: 0, secondEvent: keys.event });
+      follower.update(trainer.getEditableScenario(), {
+        viewMicros,
+        atMs: 0,
+        speed: 0,
+        speedSetting: 'auto',
+        secondEvent: keys.event,
+      });
       expect(readSecond(phone)).toEqual(readSecond(trainer));
       discardCard();
     }

@@ -86,9 +86,14 @@ test('another target, or a swipe that only overlaps, is no conflict', () => {
 
 test('a refusal gives its sender the turn back, once', () => {
   const server = new LiveSession('boot', 0);
-  server.updateFromPresenter({ sinceMs: 1, isOpen: true });
+  server.updateFromPresenter({ sinceMs: 1, tab: 'screen', isOpen: true });
   const { name } = server.act('id', restart, 0)!;
-  const update = JSON.stringify({ sinceMs: 1, done: 1, refusals: [{ number: 1, by: name, notice: 'Too late.' }] });
+  const update = JSON.stringify({
+    sinceMs: 1,
+    tab: 'screen',
+    done: 1,
+    refusals: [{ number: 1, by: name, notice: 'Too late.' }],
+  });
   for (const isTaken of [true, false]) {
     server.updateFromPresenter(parsePresenterUpdate(update)!);
     expect(server.act('id', crash, 1)).toMatchObject({ isTaken });
@@ -165,7 +170,7 @@ describe('a waiting button that a participant has armed', () => {
 
   test('is disarmed only by that participant', () => {
     const { state, send, button } = openArmedRoom();
-    const { armed } = parsePresenterUpdate(JSON.stringify({ sinceMs: 1, armed: packArmed(state()) }))!;
+    const { armed } = parsePresenterUpdate(JSON.stringify({ sinceMs: 1, tab: 'screen', armed: packArmed(state()) }))!;
     const getRequest = (name: string) =>
       createArmRequest({ ...state(), armed: unpackArmed(state(), armed!, name) }, button);
     expect(['Otter', 'Heron'].map(getRequest)).toEqual([disarm, arm]);

@@ -46,6 +46,7 @@ function join() {
       // The presenter refuses before the server's reply has arrived.
       server.updateFromPresenter({
         sinceMs: 1,
+        tab: 'screen',
         done: 1,
         refusals: [{ number: 1, by: reply.name, notice: 'Too late.' }],
       });
@@ -75,7 +76,7 @@ function join() {
   async function present(changes: Partial<PresenterLocation>): Promise<void> {
     const place = { lesson: '04-consensus', stage: 'observe', step: step.id, ...changes };
     const deed = `${++updateCount}`;
-    const update = { sinceMs: 1, place, deed, run: { opened: `#/play?s=${step.preset}` } };
+    const update = { sinceMs: 1, tab: 'screen', place, deed, run: { opened: `#/play?s=${step.preset}` } };
     server.updateFromPresenter(parsePresenterUpdate(JSON.stringify(update))!);
     await expect.poll(() => client.store.getState().lastAction, { interval: 1 }).toBe(deed);
   }
@@ -85,7 +86,12 @@ function join() {
 
 test('a refused participant gets the notice, and may act again at once', async () => {
   const { server, session, present, getState } = join();
-  server.updateFromPresenter({ sinceMs: 1, isOpen: true, clock: { viewMicros: 0, atMs: 0, speed: 0.01 } });
+  server.updateFromPresenter({
+    sinceMs: 1,
+    tab: 'screen',
+    isOpen: true,
+    clock: { viewMicros: 0, atMs: 0, speed: 0.01, speedSetting: 0.01 },
+  });
   await present({});
   await expect.poll(() => getState().name).not.toBe('');
   session.getState().perform({ do: 'cut', from: 'server-1', to: 'server-2' });
@@ -95,7 +101,12 @@ test('a refused participant gets the notice, and may act again at once', async (
 
 test('a participant is told when a proxy has lost their action, and may act again immediately', async () => {
   const { server, session, present, getState } = join();
-  server.updateFromPresenter({ sinceMs: 1, isOpen: true, clock: { viewMicros: 0, atMs: 0, speed: 0.01 } });
+  server.updateFromPresenter({
+    sinceMs: 1,
+    tab: 'screen',
+    isOpen: true,
+    clock: { viewMicros: 0, atMs: 0, speed: 0.01, speedSetting: 0.01 },
+  });
   await present({});
   await expect.poll(() => getState().name).not.toBe('');
   vi.stubGlobal('fetch', async () => new Response('', { status: 502 }));

@@ -11,10 +11,10 @@ import { getQuestionKey } from '../../../src/features/room/questionKey.ts';
 import { renderSessionSummary } from '../../../src/features/room/sessionSummary.ts';
 import { LiveSession } from '../../../src/live-protocol/liveSession.ts';
 import {
-  type ParticipantUpdate,
   parseParticipantUpdate,
   parseSubmissions,
   type SessionUpdate,
+  type SubmissionChange,
 } from '../../../src/live-protocol/messages.ts';
 import { exercises } from '../../../src/worlds/registry/exercises.ts';
 import { textFields } from '../../../src/worlds/registry/workshops/textFields.prepared.ts';
@@ -121,7 +121,7 @@ function createRoom() {
     },
     /** Lets everyone who is awake reconnect and retry. */
     async settle() {
-      if (projector.isAwake) server?.updateFromPresenter({ sinceMs: 1, deed: '' });
+      if (projector.isAwake) server?.updateFromPresenter({ sinceMs: 1, tab: 'screen', deed: '' });
       for (const device of devices) device.connect();
       await vi.advanceTimersByTimeAsync(3_000);
       server?.tick(Date.now());
@@ -131,7 +131,7 @@ function createRoom() {
 }
 
 const phone = fc.constantFrom(...PHONES);
-const change: fc.Arbitrary<ParticipantUpdate> = fc.oneof(
+const change: fc.Arbitrary<SubmissionChange> = fc.oneof(
   fc.record({ bet: fc.record({ ask: fc.constantFrom(...RUNS.map(getQuestionKey)), place: fc.nat(1) }) }),
   fc
     .tuple(fc.constantFrom(...Object.keys(textFields).slice(0, 2)), fc.constantFrom('', 'A table.', 'A queue.'))

@@ -6,14 +6,13 @@ import { summarizeRecord } from '../../../src/features/live/presenterSummary.ts'
 import { createSubmitter } from '../../../src/features/live/submitter.ts';
 import { readRecord } from '../../../src/features/live/workshopRecord.ts';
 import { findLinkedStep } from '../../../src/features/player/lesson/findStep.ts';
-import { parseParticipantUpdate, parsePresenterUpdate } from '../../../src/live-protocol/messages.ts';
 import { parseLessonQuery } from '../../../src/state/lessonQuery.ts';
 import { workshop as content } from '../../../src/worlds/work-queue/teaching/workshop.ts';
 import released from './room-1.6.0.json' with { type: 'json' };
 
 /* Captured from the pages of 1.6.0: the projector is at Workshop 1's rule, and a phone has passed 2 of its 3 checks. */
 
-const { presenterMessages, participantMessage, stored } = released;
+const { participantMessage, stored } = released;
 const { workshop } = stored['lockstep.said'];
 
 beforeEach(() => {
@@ -23,11 +22,6 @@ afterEach(() => {
   localStorage.clear();
   resetPosition();
   history.replaceState(null, '', location.pathname);
-});
-
-test('reads the messages of 1.6.0 unchanged', () => {
-  for (const message of presenterMessages) expect(parsePresenterUpdate(JSON.stringify(message))).toEqual(message);
-  expect(parseParticipantUpdate(JSON.stringify(participantMessage))).toEqual(participantMessage);
 });
 
 test('reopens its saved room at the rule, which is now optional, with the rule’s score', () => {

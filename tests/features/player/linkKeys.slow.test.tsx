@@ -166,7 +166,7 @@ describe('hasDesk, as 1.5.0 wrote it', () => {
 
   it('opens a presenter’s scenario as a playground on a phone', async () => {
     const message =
-      '{"sinceMs":1,"run":{"opened":"#/play?s=naive&r=3&e=5","hasDesk":true},"place":{"lesson":"","stage":"","step":"","phase":"run"}}';
+      '{"sinceMs":1,"tab":"screen","run":{"opened":"#/play?s=naive&r=3&e=5","hasDesk":true},"place":{"lesson":"","stage":"","step":"","phase":"run"}}';
     const server = new LiveSession('boot', 0);
     server.updateFromPresenter(parsePresenterUpdate(message)!);
     const start = (stream: ReadableStreamDefaultController) => {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { countBets, isPossibleScore } from '../../../src/features/presenter/scores.ts';
-import { parseParticipantUpdate } from '../../../src/live-protocol/messages.ts';
+import { parseUpdateWith } from '../../support/participantUpdates.ts';
 
 const SCORE = { exercise: 'after-failure', kept: 2, checks: 3, link: '#/play?s=naive' };
 
 function reachesBoard(change: object): boolean {
-  const tried = parseParticipantUpdate(JSON.stringify({ tried: { ...SCORE, ...change } }))?.tried;
+  const tried = parseUpdateWith({ results: [{ ...SCORE, ...change }] })?.results[0];
   return tried !== undefined && isPossibleScore(tried);
 }
 

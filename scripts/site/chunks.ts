@@ -229,7 +229,9 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
 
 const isAt = (id: string, path: string) =>
   normalizePath(id).includes(path.startsWith('node_modules/') ? `/${path}` : `/src/${path}`);
-const NAMED_PATHS = Object.values(CHUNKS).flat();
+/** No chunk takes this folder whole, so each of its files loads with the reader that imports it. */
+const MIGRATIONS_PATH = 'simulation/scenarios/migrations/';
+const NAMED_PATHS = [...Object.values(CHUNKS).flat(), MIGRATIONS_PATH];
 const isClosestPath = (id: string, path: string) =>
   isAt(id, path) && !NAMED_PATHS.some((other) => other.length > path.length && isAt(id, other));
 

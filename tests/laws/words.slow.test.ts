@@ -40,7 +40,7 @@ const texts = collectProse('src').filter(
     !recipeCode.has(toLetters(text)) &&
     text !== TRANSIENT_REASON &&
     text !== STORE_NO_ANSWER_REASON &&
-    !where.startsWith('src/features/room/formerQuestions.ts') &&
+    !where.startsWith('src/state/migrations/formerQuestions.ts') &&
     !where.startsWith('src/curriculum/glossary.ts'),
 );
 const findMatches = (phrase: RegExp, candidates: readonly SourceText[]) =>

@@ -1,7 +1,7 @@
 import { getLessonState, setLessonState } from '../../state/lessonPosition.ts';
+import { RELEASED_CARD_STEPS } from '../../state/migrations/releasedCards.ts';
 import { sum } from '../../utils/math.ts';
 import type { LessonClock } from './lessonClock.ts';
-import { RELEASED_CARD_STEPS } from './releasedCards.ts';
 
 /** The projector's position as releases up to 1.2.0 stored it. */
 export type CardPosition = {

@@ -1,9 +1,9 @@
 import type { Scenario } from '../../simulation/scenarios/types.ts';
 import { getQuestionPreset, hasBet, hashQuestion } from '../../state/bets.ts';
 import { getLoadedPreset } from '../../state/catalogues.ts';
+import { FORMER_QUESTIONS } from '../../state/migrations/formerQuestions.ts';
 import { usePollStore } from '../../state/pollStore.ts';
 import { isProgramShown } from '../lessons/panelStore.ts';
-import { FORMER_QUESTIONS } from './formerQuestions.ts';
 
 /** A key for the run's question, so that a bet counts only for the question being presented. Empty if there is none. */
 export function getQuestionKey(opened: Scenario): string {

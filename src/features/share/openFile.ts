@@ -9,6 +9,7 @@ import {
 import type { Catalogue } from '../../simulation/scenarios/catalogue.ts';
 import { checkLesson, linkToLesson, withoutPresenterNotes } from '../../simulation/scenarios/customLesson.ts';
 import { isJsonObject } from '../../simulation/scenarios/json.ts';
+import { withCurrentLibraryTexts } from '../../simulation/scenarios/migrations/libraryTexts.ts';
 import {
   MAX_SCENARIO_FILE_BYTES,
   parseScenarioText,
@@ -31,7 +32,6 @@ import { getWorldIdFromInput } from '../../worlds/registry/inputWorld.ts';
 import { readLogFile } from '../log-import/readLogFile.ts';
 import { holdsWork, openWorkFile } from '../work/lazyWork.ts';
 import type { InputFile } from '../work/workFile.ts';
-import { withCurrentLibraryTexts } from './libraryTexts.ts';
 import { extractLinkFromPng, isPng } from './pictureLink.ts';
 
 /** Parses a file as JSON, without validating it as a scenario or lesson. */

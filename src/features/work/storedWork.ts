@@ -1,10 +1,10 @@
 import type { Checked } from '../../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../../simulation/scenarios/validation.ts';
 import { HELD_CODE_KEY, readHeldCode } from '../../state/heldCode.ts';
+import { listKeysToMigrate, withoutLegacyTexts } from '../../state/migrations/legacyTexts.ts';
 import { requestPersistentStorage } from '../../state/persistentStorage.ts';
 import { getProgramKey, readDraft } from '../../state/programProgress.ts';
 import { batchStorageChanges, listStoredKeys, readStored, writeStored } from '../../state/storage.ts';
-import { listKeysToMigrate, withoutLegacyTexts } from '../../state/texts/legacyTexts.ts';
 import { listTextKeys, readSavedText } from '../../state/texts/savedText.ts';
 import { findTextKey, getProgramTextKey } from '../../state/texts/textKeys.ts';
 import { programLoaders } from '../../worlds/registry/programLoaders.ts';

@@ -3,7 +3,7 @@ import { MAX_SCENARIO_FILE_CHARACTERS, parseScenarioText } from '../../simulatio
 import type { Checked } from '../../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../../simulation/scenarios/validation.ts';
 import { isWorkFile, WORK_FORMAT } from '../../simulation/scenarios/workFileFormat.ts';
-import { listLegacyTexts, withoutLegacyTexts } from '../../state/texts/legacyTexts.ts';
+import { listLegacyTexts, withoutLegacyTexts } from '../../state/migrations/legacyTexts.ts';
 import { isObject, tryParseJson } from '../../utils/values.ts';
 import { ENTRY_KINDS, type Entry, type EntryKind, findEntryKind, parseEntry, toTextValues } from './entries.ts';
 import { extractWorkFile } from './workPage.ts';

@@ -1,6 +1,6 @@
 import { isObject, isSameList } from '../../utils/values.ts';
+import { listLegacyTextKeys, readLegacyText, removeLegacyText } from '../migrations/legacyTexts.ts';
 import { batchStorageChanges, isString, listStoredKeys, readStored, tryWriteStored } from '../storage.ts';
-import { listLegacyTextKeys, readLegacyText, removeLegacyText } from './legacyTexts.ts';
 import { listBackupKeys, readBackup, writeBackup } from './tabBackup.ts';
 import { findTextKey, getCodeKey } from './textKeys.ts';
 import type { SavedText, Version } from './types.ts';

@@ -2,15 +2,15 @@ import { File } from 'node:buffer';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
-import { listTextHashes } from '../../../src/features/share/libraryTexts.ts';
 import { openFile } from '../../../src/features/share/openFile.ts';
 import { getScenarioAuthor } from '../../../src/features/share/scenarioAuthor.ts';
 import { readLink } from '../../../src/simulation/scenarios/link.ts';
+import { listTextHashes } from '../../../src/simulation/scenarios/migrations/libraryTexts.ts';
 import { getQuestionPreset, hasBet, readBet } from '../../../src/state/bets.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
 
 const FOLDER = 'tests/released/files';
-const HASHES_FILE = 'src/features/share/releasedTexts.json';
+const HASHES_FILE = 'src/simulation/scenarios/migrations/releasedTexts.json';
 
 const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
 

@@ -1,7 +1,7 @@
-import { fnv1a } from '../../simulation/scenarios/blob.ts';
-import { SIDES } from '../../simulation/scenarios/compare.ts';
-import { sortedJson } from '../../simulation/scenarios/json.ts';
-import type { Json, Scenario } from '../../simulation/scenarios/types.ts';
+import { fnv1a } from '../blob.ts';
+import { SIDES } from '../compare.ts';
+import { sortedJson } from '../json.ts';
+import type { Json, Scenario } from '../types.ts';
 import releasedTexts from './releasedTexts.json' with { type: 'json' };
 
 /*

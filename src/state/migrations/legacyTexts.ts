@@ -1,8 +1,8 @@
 import { isObject } from '../../utils/values.ts';
 import { isOwnLessonKey } from '../lessonPosition.ts';
 import { isString, listStoredKeys, readStored, writeStored } from '../storage.ts';
-import { findTextKey, getLessonTextKey, LESSON_PREFIX, RULE_PREFIX } from './textKeys.ts';
-import type { SavedText } from './types.ts';
+import { findTextKey, getLessonTextKey, LESSON_PREFIX, RULE_PREFIX } from '../texts/textKeys.ts';
+import type { SavedText } from '../texts/types.ts';
 
 /*
  * Up to 1.11.0, a rule's code was stored among its results, with one backup, and the user's own lessons were in the list

@@ -1,15 +1,15 @@
 import { renderHook } from '@testing-library/react';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { findStep, getLessonPath } from '../../src/curriculum/lessonPath.ts';
-import { getSections } from '../../src/curriculum/stepSections.ts';
-import { restorePosition } from '../../src/features/live/presenterPosition.ts';
-import { findLinkedStep } from '../../src/features/player/lesson/findStep.ts';
-import { parseLessonQuery } from '../../src/state/lessonQuery.ts';
-import { getProgramTextKey } from '../../src/state/texts/textKeys.ts';
-import { getResumeStep, useWorkshopPlaces } from '../../src/state/workshopProgress.ts';
-import { workshopContents } from '../../src/worlds/registry/workshops/contents.ts';
-import { workshops } from '../../src/worlds/registry/workshops/workshops.prepared.ts';
-import { workshop as content } from '../../src/worlds/replicated-queue/teaching/workshop.ts';
+import { findStep, getLessonPath } from '../../../src/curriculum/lessonPath.ts';
+import { getSections } from '../../../src/curriculum/stepSections.ts';
+import { restorePosition } from '../../../src/features/live/presenterPosition.ts';
+import { findLinkedStep } from '../../../src/features/player/lesson/findStep.ts';
+import { parseLessonQuery } from '../../../src/state/lessonQuery.ts';
+import { getProgramTextKey } from '../../../src/state/texts/textKeys.ts';
+import { getResumeStep, useWorkshopPlaces } from '../../../src/state/workshopProgress.ts';
+import { workshopContents } from '../../../src/worlds/registry/workshops/contents.ts';
+import { workshops } from '../../../src/worlds/registry/workshops/workshops.prepared.ts';
+import { workshop as content } from '../../../src/worlds/replicated-queue/teaching/workshop.ts';
 
 /* Version 1.5.0 taught Workshop 4's retries before the vote exercise, and 1.6.0 in Test. Neither had programs. */
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { findStep, getLessonPath } from '../../../src/curriculum/lessonPath.ts';
-import { RELEASED_CARD_STEPS } from '../../../src/features/presenter/releasedCards.ts';
+import { RELEASED_CARD_STEPS } from '../../../src/state/migrations/releasedCards.ts';
 import { lessons } from '../../../src/worlds/registry/lessons.ts';
 import { getLoaders } from '../../../src/worlds/registry/loaders.ts';
 

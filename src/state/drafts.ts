@@ -1,5 +1,5 @@
-import { isPlaygroundId } from '../simulation/scenarios/playgroundPreset.ts';
 import { isObject } from '../utils/values.ts';
+import { splitDraftList } from './migrations/draftList.ts';
 import { listStoredKeys, readStored, tryWriteStored } from './storage.ts';
 
 /** A run in browser storage: an automatic draft, or a copy that the user saved. The link contains all of it. */
@@ -8,27 +8,30 @@ export type SavedRun = {
   readonly title: string;
   readonly link: string;
   readonly savedAtMs: number;
+  /** Marks a draft. */
   readonly isAutomatic?: true;
 };
 
 const DRAFTS_KEY = 'lockstep.drafts';
-/** Each copy has its own storage key, so that no write from another tab or an older release can drop it. */
+/** Each copy has its own storage key, so that no write from another tab can drop it. */
 const COPY_PREFIX = 'lockstep.copy.';
 export const MAX_DRAFTS = 20;
 
 const isSavedRun = (value: unknown): value is SavedRun =>
   isObject(value) && [value.key, value.title, value.link].every((field) => typeof field === 'string');
 
-/** Releases up to 1.5.0 listed drafts and copies together, unmarked. Only a playground's key proves a draft there. */
-export const isDraft = ({ key, isAutomatic }: SavedRun): boolean => isAutomatic === true || isPlaygroundId(key);
+export const isDraft = ({ isAutomatic }: SavedRun): boolean => isAutomatic === true;
 
-/** Returns the list of drafts, newest first. It may hold an older release's copies too. */
-export const readDrafts = (): readonly SavedRun[] => (readStored(DRAFTS_KEY, Array.isArray) ?? []).filter(isSavedRun);
+const readList = (): readonly SavedRun[] => (readStored(DRAFTS_KEY, Array.isArray) ?? []).filter(isSavedRun);
+
+/** Returns the drafts, newest first. */
+export const readDrafts = (): readonly SavedRun[] => splitDraftList(readList()).drafts;
 
 /** Returns the copies and then the drafts, each newest first. */
 export function readSavedRuns(): readonly SavedRun[] {
   const copies = listStoredKeys(COPY_PREFIX).flatMap((key) => readStored(key, isSavedRun) ?? []);
-  const byKey = new Map([...copies, ...readDrafts()].map((run) => [run.key, run]));
+  const listed = splitDraftList(readList());
+  const byKey = new Map([...copies, ...listed.copies, ...listed.drafts].map((run) => [run.key, run]));
   return [...byKey.values()].sort((a, b) => Number(isDraft(a)) - Number(isDraft(b)) || b.savedAtMs - a.savedAtMs);
 }
 
@@ -40,21 +43,18 @@ export const saveCopy = (run: SavedRun): boolean => tryWriteStored(COPY_PREFIX +
  * stored.
  */
 export function saveDraft(draft: SavedRun): boolean {
-  const drafts: SavedRun[] = [{ ...draft, isAutomatic: true }];
-  // An older release's copy leaves the list only once it is stored under its own key.
-  const unmovedCopies: SavedRun[] = [];
-  for (const run of readDrafts().filter(({ key }) => key !== draft.key)) {
-    if (isDraft(run)) drafts.push(run);
-    else if (!saveCopy(run)) unmovedCopies.push(run);
-  }
-  return tryWriteStored(DRAFTS_KEY, [...drafts.slice(0, MAX_DRAFTS), ...unmovedCopies]);
+  const { drafts, copies } = splitDraftList(readList().filter(({ key }) => key !== draft.key));
+  // A copy leaves the list only once it is stored under its own key.
+  const unmovedCopies = copies.filter((copy) => !saveCopy(copy));
+  const newest = [{ ...draft, isAutomatic: true }, ...drafts].slice(0, MAX_DRAFTS);
+  return tryWriteStored(DRAFTS_KEY, [...newest, ...unmovedCopies]);
 }
 
 export function deleteSavedRun(key: string): void {
   tryWriteStored(COPY_PREFIX + key, undefined);
-  const drafts = readDrafts();
-  const others = drafts.filter((draft) => draft.key !== key);
-  if (others.length < drafts.length) tryWriteStored(DRAFTS_KEY, others);
+  const list = readList();
+  const others = list.filter((run) => run.key !== key);
+  if (others.length < list.length) tryWriteStored(DRAFTS_KEY, others);
 }
 
 /** Creates a unique key for a copy, or for one visit's edits, so that two tabs never share a draft. */

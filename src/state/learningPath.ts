@@ -20,7 +20,7 @@ export function useLearningPath(world: string) {
   const solvedIds = useSolvedDares();
   const setups = getForWorld(PLAYGROUNDS, world).setups.map((setup) => ({
     ...setup,
-    // A dare that a release has replaced stays in the list.
+    // The stored list may name dares that don't exist.
     solvedCount: Math.min(DARES_PER_SETUP, solvedIds.filter((id) => id.startsWith(`${setup.preset}/`)).length),
   }));
   const solvedCount = sumBy(setups, (setup) => setup.solvedCount);

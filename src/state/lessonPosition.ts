@@ -55,7 +55,6 @@ export type StepState = {
 /** What a history entry knows about its lesson, besides its URL. */
 export type LessonState = { readonly lesson?: LessonPosition | undefined; readonly step?: StepState | undefined };
 
-/** Entries of version 1.2.0 have a step without an id, and open at their URL's. */
 const getStepState = (): StepState | undefined =>
   typeof history.state?.step?.id === 'string' ? history.state.step : undefined;
 

@@ -12,13 +12,14 @@ import {
 } from '../simulation/scenarios/linkFormat.ts';
 import { unpackLink } from '../simulation/scenarios/linkPacking.ts';
 import { openSplitLink } from '../simulation/scenarios/linkReading.ts';
+import { CARD_PANEL_ID, resolvePanelAlias } from '../simulation/scenarios/migrations/panels.ts';
 import type { Checked } from '../simulation/scenarios/types.ts';
 import { accept, describeValue, formatAlternatives, refuse } from '../simulation/scenarios/validation.ts';
 import { getWorldIdFromInput } from '../worlds/registry/inputWorld.ts';
 import { ALL_PRESET_IDS, resolveWorldId } from '../worlds/registry/resolveWorldId.ts';
 import { getLoadedWorld } from './catalogues.ts';
 import { LONG_RUN_KEY, longRuns } from './longRuns.ts';
-import { CARD_PANEL_ID, EDITOR_PANEL_ID, getPanelIds, PLAYGROUND_PANEL_ID, resolvePanelAlias } from './panelIds.ts';
+import { EDITOR_PANEL_ID, getPanelIds, PLAYGROUND_PANEL_ID } from './panelIds.ts';
 import { getWorldModule, type WorldModule } from './worldModules.ts';
 
 /** The opened link, or the world that must be loaded before it can be opened. */

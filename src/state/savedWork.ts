@@ -1,16 +1,5 @@
-import { isString, readStored, writeStored } from './storage.ts';
-
-/*
- * A learner's rules, sliders and written answers have the same storage keys in a workshop, a custom lesson and a
- * scenario. Early releases saved no place in a workshop, so `workshopProgress.ts` infers one from those keys. It must
- * not do that for work that began elsewhere.
- */
-
-const OUTSIDE_KEYS_KEY = 'lockstep.outsideWorkshops';
-
-const isKeyList = (value: unknown): value is readonly string[] => Array.isArray(value) && value.every(isString);
-const isPresent = (value: unknown): value is unknown => value !== undefined && value !== '';
-const readOutsideKeys = (): readonly string[] => readStored(OUTSIDE_KEYS_KEY, isKeyList) ?? [];
+import { noteOutsideWork } from './migrations/outsideWork.ts';
+import { writeStored } from './storage.ts';
 
 let onWorkshopWork: (() => void) | undefined;
 
@@ -27,8 +16,7 @@ export const reportWork = (): void => onWorkshopWork?.();
 
 /** Call it before saving a rule's results, a slider or a written answer under this key. */
 export function noteWork(key: string): void {
-  const beginsOutside = onWorkshopWork === undefined && readStored(key, isPresent) === undefined;
-  if (beginsOutside) writeStored(OUTSIDE_KEYS_KEY, [...new Set([...readOutsideKeys(), key])]);
+  if (onWorkshopWork === undefined) noteOutsideWork(key);
   reportWork();
 }
 
@@ -37,7 +25,3 @@ export function saveWork(key: string, value: unknown): void {
   noteWork(key);
   writeStored(key, value);
 }
-
-/** Whether this key has work that, as far as we know, began in a workshop. */
-export const hasWorkshopWork = (key: string): boolean =>
-  readStored(key, isPresent) !== undefined && !readOutsideKeys().includes(key);

@@ -1,11 +1,10 @@
 import type { EditableScenario } from '../playback/editableScenario.ts';
 import type { Session, UndoHistory } from '../playback/session.ts';
 import type { UndoStep } from '../playback/undoStack.ts';
-import { IGNORED_SCENARIO_KEYS } from '../simulation/scenarios/keys.ts';
-import { getDefaultParameters } from '../simulation/scenarios/parameters.ts';
 import { isSameScenario } from '../simulation/scenarios/scenario.ts';
 import { checkChange } from '../simulation/scenarios/scriptValidation.ts';
 import type { Scenario, World } from '../simulation/scenarios/types.ts';
+import { migrateScenario, migrateUndoStep } from './migrations/undoHistory.ts';
 import { writeTabValue } from './tabStorage.ts';
 
 /*
@@ -20,7 +19,7 @@ type Script = Scenario['script'];
 /** A script as the first `sharedCount` entries of the previous step's, and then `rest`. */
 type ScriptDelta = { readonly sharedCount: number; readonly rest: Script };
 
-/** The stored format, released in 1.5.0, has its own name for `isPlayground`. */
+/** The stored format has its own name for `isPlayground`. */
 export type SavedEditState = Omit<EditableScenario, 'isPlayground'> & { readonly hasDesk: boolean | undefined };
 
 export const encodeEditState = ({ isPlayground, ...state }: EditableScenario): SavedEditState => ({
@@ -28,15 +27,15 @@ export const encodeEditState = ({ isPlayground, ...state }: EditableScenario): S
   hasDesk: isPlayground,
 });
 
-/** Steps that earlier releases saved have their whole script, and no `delta`. */
-type SavedStep = Omit<UndoStep, 'state'> & { readonly state: SavedEditState; readonly delta?: ScriptDelta };
+type EncodedStep = Omit<UndoStep, 'state'> & { readonly state: SavedEditState };
+type SavedStep = EncodedStep & { readonly delta: ScriptDelta };
 
 export type SavedHistory = {
   readonly scenario: Scenario;
   readonly steps: { readonly undone: readonly SavedStep[]; readonly redone: readonly SavedStep[] };
 };
 
-const withScript = (step: SavedStep, script: Script): SavedStep => ({
+const withScript = (step: EncodedStep, script: Script): EncodedStep => ({
   ...step,
   state: { ...step.state, scenario: { ...step.state.scenario, script } },
 });
@@ -52,10 +51,9 @@ const encodeSteps = (steps: readonly UndoStep[]): readonly SavedStep[] =>
     return { ...withScript(saved, []), delta: { sharedCount, rest: script.slice(sharedCount) } };
   });
 
-function applyDeltas(saved: readonly SavedStep[]): readonly SavedStep[] {
+function applyDeltas(saved: readonly SavedStep[]): readonly EncodedStep[] {
   let script: Script = [];
-  return saved.map(({ delta, ...step }) => {
-    if (delta === undefined) return step;
+  return saved.map(migrateUndoStep).map(({ delta, ...step }) => {
     script = [...script.slice(0, delta.sharedCount), ...delta.rest];
     return withScript(step, script);
   });
@@ -66,23 +64,16 @@ export const encodeUndoHistory = ({ undone, redone }: UndoHistory): SavedHistory
   redone: encodeSteps(redone),
 });
 
-/** What an earlier release saved lacks the parameters that were added since, and may have fields that links now drop. */
-function upgradeScenario(world: World, saved: Scenario): Scenario {
-  const fields = Object.entries(saved).filter(([key]) => !IGNORED_SCENARIO_KEYS.includes(key));
-  const parameters = { ...getDefaultParameters(world), ...saved.parameters };
-  return { ...(Object.fromEntries(fields) as Scenario), parameters };
-}
-
 export const decodeEditState = (world: World, { hasDesk, ...state }: SavedEditState): EditableScenario => ({
   ...state,
   isPlayground: hasDesk,
-  scenario: upgradeScenario(world, state.scenario),
+  scenario: migrateScenario(world, state.scenario),
 });
 
-const decodeStep = (world: World, step: SavedStep): UndoStep => ({
+const decodeStep = (world: World, step: EncodedStep): UndoStep => ({
   ...step,
   state: decodeEditState(world, step.state),
-  ...(step.opened && { opened: upgradeScenario(world, step.opened) }),
+  ...(step.opened && { opened: migrateScenario(world, step.opened) }),
 });
 
 export const isValidEditState = (world: World, { scenario, own, off }: EditableScenario): boolean =>
@@ -106,7 +97,7 @@ export function saveUndoHistory(session: Session): void {
 export function loadUndoHistory(world: World, scenario: Scenario): UndoHistory | undefined {
   try {
     const saved: SavedHistory | null = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? 'null');
-    if (saved === null || !isSameScenario(upgradeScenario(world, saved.scenario), scenario)) return undefined;
+    if (saved === null || !isSameScenario(migrateScenario(world, saved.scenario), scenario)) return undefined;
     return decodeUndoHistory(world, saved.steps);
   } catch {
     return undefined;

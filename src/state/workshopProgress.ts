@@ -3,14 +3,14 @@ import { type StageId, stageIds } from '../curriculum/lesson.ts';
 import type { Plan } from '../curriculum/plan.ts';
 import { isObject } from '../utils/values.ts';
 import { workshops as allWorkshops, type Workshop } from '../worlds/registry/workshops/workshops.prepared.ts';
+import { getResumeStep, inferPlace } from './migrations/workshopPlace.ts';
 import { to } from './route.ts';
-import { hasWorkshopWork } from './savedWork.ts';
 import { isString, readStored, useStored, writeStored } from './storage.ts';
 
 /** Where the learner left a workshop. */
 export type WorkshopPlace = {
   readonly stage: StageId;
-  /** Releases up to 1.3.0 stored only a stage. */
+  /** Undefined for the start of the stage. */
   readonly step?: string;
   /** Undefined for the whole workshop in TypeScript. */
   readonly plan?: Plan | undefined;
@@ -45,15 +45,8 @@ export function saveWorkshopPlace(
   writeStored(getStorageKey(lesson), { ...place, ...(hasPlan && { plan }), isFinished, savedAtMs: Date.now() });
 }
 
-/** The furthest stage that a release up to 1.3.0 has recorded, or that has work from the workshop. */
-function readFurthestStage({ lesson, stages }: Workshop): WorkshopPlace | undefined {
-  const recorded = readStored(`lockstep.progress.${lesson}`, isStageId);
-  const stage = stages.findLast(({ id, storageKeys }) => id === recorded || storageKeys.some(hasWorkshopWork));
-  return stage && { stage: stage.id, isFinished: stage === stages.at(-1), savedAtMs: 0 };
-}
-
 export const readPlace = (workshop: Workshop): WorkshopPlace | undefined =>
-  readStored(getStorageKey(workshop.lesson), isPlace) ?? readFurthestStage(workshop);
+  readStored(getStorageKey(workshop.lesson), isPlace) ?? inferPlace(workshop);
 
 /** The places by lesson id. A workshop that the learner has not begun has none. */
 export function useWorkshopPlaces(workshops: readonly Workshop[]): { readonly [lesson: string]: WorkshopPlace } {
@@ -62,25 +55,6 @@ export function useWorkshopPlaces(workshops: readonly Workshop[]): { readonly [l
     JSON.stringify(Object.fromEntries(workshops.map((workshop) => [workshop.lesson, readPlace(workshop)]))),
   );
   return useMemo(() => JSON.parse(json), [json]);
-}
-
-/**
- * The step at which a learner continues. Undefined for the start of their stage: following a step that a release has
- * since moved to another stage, or to the workshop's end, would skip the steps between, or repeat them.
- */
-export function getResumeStep(
-  { stages, finalStepIds, buildStepIds }: Workshop,
-  place: WorkshopPlace | undefined,
-): string | undefined {
-  if (place?.step === undefined) return undefined;
-  const { stage, step, isFinished, plan } = place;
-  // A plan may have the step in another stage, or end with it.
-  if (plan !== undefined) return step;
-  // This step has moved back to the program, and its old stage would test code that the learner hasn't written.
-  if (stage === 'test' && buildStepIds.includes(step)) return step;
-  const isInStage = stages.some(({ id, stepIds }) => id === stage && stepIds.includes(step));
-  const hasMovedToEnd = !isFinished && finalStepIds.includes(step);
-  return isInStage && !hasMovedToEnd ? step : undefined;
 }
 
 /** The link that continues a workshop in the plan that the learner left, or else begins it. */

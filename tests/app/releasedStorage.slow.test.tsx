@@ -13,7 +13,6 @@ import { joinLiveSession } from '../../src/features/live/join.tsx';
 import { createParticipantClient } from '../../src/features/live/participantClient.ts';
 import { ParticipantClientContext, WaitingScreen } from '../../src/features/live/participantComponents.tsx';
 import { restorePosition } from '../../src/features/live/presenterPosition.ts';
-import { readReleasedSessionLog } from '../../src/features/live/releasedSessionLog.ts';
 import { isStandaloneTab } from '../../src/features/live/standaloneTab.ts';
 import { getRecordedPolls, getRecordedRuns, listRecords } from '../../src/features/live/workshopRecord.ts';
 import { getLessonClock } from '../../src/features/presenter/projectorStore.ts';
@@ -36,17 +35,18 @@ import { getAnswerKey } from '../../src/state/answerKeys.ts';
 import { readBet } from '../../src/state/bets.ts';
 import { getLoadedPreset, loadCatalogue } from '../../src/state/catalogues.ts';
 import { readChoice } from '../../src/state/choices.ts';
-import { isDraft, readDrafts, readSavedRuns } from '../../src/state/drafts.ts';
+import { isDraft, readSavedRuns } from '../../src/state/drafts.ts';
 import { readFileReport } from '../../src/state/fileReports.ts';
 import { readFileTabOrigin } from '../../src/state/fileTabOrigin.ts';
 import { useFinishedTours } from '../../src/state/finishedTours.ts';
 import { readHeldCode } from '../../src/state/heldCode.ts';
 import { getSavedViewMs } from '../../src/state/historyEntries.ts';
 import { getLessonPosition, useIsParticipantRun, useStepState } from '../../src/state/lessonPosition.ts';
+import { hasWorkshopWork } from '../../src/state/migrations/outsideWork.ts';
+import { readReleasedSessionLog } from '../../src/state/migrations/room.ts';
 import { readOwnTests } from '../../src/state/ownTests.ts';
 import { readOpenLevel, readPassedLevels, readRevealedLevels } from '../../src/state/programProgress.ts';
 import { isFromLink, readLessons } from '../../src/state/savedLessons.ts';
-import { hasWorkshopWork } from '../../src/state/savedWork.ts';
 import { getSolvedDares } from '../../src/state/solvedDares.ts';
 import { claimTabId, getTabId } from '../../src/state/tabId.ts';
 import { readSavedText } from '../../src/state/texts/savedText.ts';
@@ -104,7 +104,8 @@ const LOCAL_READERS: { readonly [name: string]: (id: string, part: string) => un
   theme: readThemeChoice,
   singleKeys: areSingleKeysEnabled,
   author: getAuthorName,
-  drafts: readDrafts,
+  // Up to 1.5.0 the list holds copies too.
+  drafts: () => readSavedRuns().toSorted((a, b) => b.savedAtMs - a.savedAtMs),
   copy: (id) => readSavedRuns().find((run) => run.key === id && !isDraft(run)),
   dares: getSolvedDares,
   tours: () => renderHook(useFinishedTours).result.current,

@@ -1,5 +1,5 @@
 import { type Bookmark, readBookmark, type WorkId } from '../../state/bookmarks.ts';
-import { isDraft, readDrafts } from '../../state/drafts.ts';
+import { readDrafts } from '../../state/drafts.ts';
 import { readFinishedTours } from '../../state/finishedTours.ts';
 import { readPassedLevels } from '../../state/programProgress.ts';
 import { splitFragment, to } from '../../state/route.ts';
@@ -14,7 +14,7 @@ import { programList } from '../../worlds/registry/workshops/programList.prepare
 import { workshops } from '../../worlds/registry/workshops/workshops.prepared.ts';
 import { dareList } from './dareList.prepared.ts';
 
-/* Each kind lists what the stored work says, which is all that an earlier release or a work file leaves. A bookmark adds the rest. */
+/* Each kind lists what the stored work says, which is all that a work file brings. A bookmark adds the rest. */
 
 type Work = Partial<Bookmark> & { readonly id: WorkId; readonly kind: string };
 
@@ -67,7 +67,7 @@ const listDares = (): readonly Work[] =>
   dareList.flatMap(({ preset, id, name }) => {
     const solvedId = toSolvedId(preset, id);
     const draft = readDrafts().find(
-      (run) => isDraft(run) && run.key.startsWith(`${preset}.`) && splitFragment(run.link).query.get('dare') === id,
+      (run) => run.key.startsWith(`${preset}.`) && splitFragment(run.link).query.get('dare') === id,
     );
     if (draft === undefined && readChosenDare(preset) !== solvedId) return [];
     return {

@@ -1,4 +1,4 @@
-/** Terms that the page used in earlier releases, each with the term or title that replaced it. */
+/** Terms that users may remember from the page, each with the term or title that replaced it. */
 const FORMER_TERMS: readonly (readonly [former: RegExp, current: string])[] = [
   [/\bsharing the work\b/gi, 'load balancing'],
   [/\bdispatchers?\b/gi, 'load balancer'],

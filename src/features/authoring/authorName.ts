@@ -9,6 +9,3 @@ export const getAuthorName = (): string => readStored(STORAGE_KEY, isName) ?? ''
 export const saveAuthorName = (name: string): boolean => writeStored(STORAGE_KEY, name === '' ? undefined : name);
 
 export const getAttribution = (): { readonly by: string | undefined } => ({ by: getAuthorName() || undefined });
-
-/** Released links and lessons are by “somebody” if their author gave no name. */
-export const findAuthorName = (by: string | undefined): string | undefined => (by === 'somebody' ? undefined : by);

@@ -34,7 +34,7 @@ export type Room = {
     readonly Fields: ComponentType<{ readonly answerCount: number }>;
     readonly setCounts: (counts: readonly number[]) => void;
     /** What the trainer has typed for the room, by text field. */
-    readonly texts: { readonly [field: string]: string } | undefined;
+    readonly texts: { readonly [field: string]: string };
     readonly setText: (field: string, text: string) => void;
     /** Where the browser stores the numbers and the texts. */
     readonly storageKey: string;

@@ -33,15 +33,6 @@ export function writeTabText(key: string, text: string | undefined): boolean {
   }
 }
 
-/** Reads JSON that earlier releases stored for each tab. */
-export function readTabJson(key: string): unknown {
-  try {
-    return JSON.parse(readTabText(key) ?? '');
-  } catch {
-    return undefined;
-  }
-}
-
 type RoomValue = { readonly workshop: string };
 
 /** Reads what `writeRoomValue` stored for a live session. */

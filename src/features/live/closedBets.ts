@@ -35,16 +35,16 @@ export const closedBetsSchema = v.array(
   v.object({ ask: v.string(), answers: countedAnswersSchema, isFinal: v.boolean() }),
 );
 
-type AllClosedBets = v.InferOutput<typeof closedBetsSchema> | undefined;
+type AllClosedBets = v.InferOutput<typeof closedBetsSchema>;
 
 /** The part of a workshop's record that holds bets. */
-type BetRecord = { readonly submissions: Submissions; readonly closedBets?: AllClosedBets };
+type BetRecord = { readonly submissions: Submissions; readonly closedBets: AllClosedBets };
 
 export const reopenBets = ({ closedBets }: BetRecord, ask: string): AllClosedBets =>
-  closedBets?.filter((closed) => closed.ask !== ask);
+  closedBets.filter((closed) => closed.ask !== ask);
 
 export const findClosedBets = ({ closedBets }: BetRecord, ask: string) =>
-  closedBets?.find((closed) => closed.ask === ask);
+  closedBets.find((closed) => closed.ask === ask);
 
 /** Going back to a question opens it again, unless the room has bet on it and seen the answer. */
 export function applyBettingStatus(record: BetRecord, ask: string, status: BettingStatus): AllClosedBets {
@@ -53,7 +53,7 @@ export function applyBettingStatus(record: BetRecord, ask: string, status: Betti
   if (status === 'open') return reopenBets(record, ask);
   const answers = closed?.answers ?? collectAnswers(record, ask);
   const isFinal = status === 'answered' && Object.keys(answers).length > 0;
-  return [...(reopenBets(record, ask) ?? []), { ask, answers, isFinal }];
+  return [...reopenBets(record, ask), { ask, answers, isFinal }];
 }
 
 function collectAnswers({ submissions }: BetRecord, ask: string): Record<string, number> {

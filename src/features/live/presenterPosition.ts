@@ -1,27 +1,19 @@
 import * as v from 'valibot';
+import { migratePresenterPosition } from '../../state/migrations/projectorPosition.ts';
 import { NO_CLOCK } from '../presenter/lessonClock.ts';
 import { getLessonClock, setLessonClock } from '../presenter/projectorStore.ts';
-import { restoreCardPosition } from '../presenter/releasedPosition.ts';
 import { browserStorage } from './browserStorage.ts';
 
 /* What a reload restores from the tab (URL, history state and lesson clock), saved for a new tab. */
 
-const entry = { hash: v.string(), historyState: v.unknown() };
 const time = v.optional(v.number());
-const byStage = v.record(v.string(), v.number());
 
-const positionSchema = v.variant('version', [
-  v.object({
-    version: v.literal(1),
-    ...entry,
-    card: v.object({ lesson: v.string(), stage: v.string(), cards: byStage, spentMs: byStage, sinceMs: time }),
-  }),
-  v.object({
-    version: v.literal(2),
-    ...entry,
-    clock: v.object({ lesson: v.string(), step: v.string(), startedAtMs: time, stepSinceMs: time }),
-  }),
-]);
+const positionSchema = v.object({
+  version: v.literal(2),
+  hash: v.string(),
+  historyState: v.unknown(),
+  clock: v.object({ lesson: v.string(), step: v.string(), startedAtMs: time, stepSinceMs: time }),
+});
 
 /** Polled, because `history.replaceState` fires no event. */
 const SAVE_INTERVAL_MS = 250;
@@ -30,12 +22,11 @@ export const getPositionKey = (workshop: string): string => `lockstep.position.$
 
 /** Moves this tab to where the presenter was. A link to something else keeps its URL. Returns whether there was a position. */
 export function restorePosition(workshop: string): boolean {
-  const saved = v.safeParse(positionSchema, browserStorage.read(getPositionKey(workshop)));
+  const saved = v.safeParse(positionSchema, migratePresenterPosition(browserStorage.read(getPositionKey(workshop))));
   if (!saved.success) return false;
-  const position = saved.output;
-  const { hash, historyState } = position;
+  const { hash, historyState, clock } = saved.output;
   if (location.hash === '' || location.hash === hash) history.replaceState(historyState, '', hash || undefined);
-  setLessonClock(position.version === 1 ? restoreCardPosition(position.card) : position.clock);
+  setLessonClock(clock);
   return hash !== '';
 }
 

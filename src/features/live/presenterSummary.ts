@@ -44,7 +44,7 @@ function summarizePrograms(submissions: readonly Submission[]): SessionSummary['
   });
 }
 
-function summarizeGames({ games = [] }: WorkshopRecord, submissions: readonly Submission[]): SessionSummary['games'] {
+function summarizeGames({ games }: WorkshopRecord, submissions: readonly Submission[]): SessionSummary['games'] {
   return games.flatMap(({ title, policies, rounds }) => {
     const played = rounds
       .map(({ key, label }) => ({ label, scores: collectScores(submissions, key) }))
@@ -53,10 +53,7 @@ function summarizeGames({ games = [] }: WorkshopRecord, submissions: readonly Su
   });
 }
 
-function summarizeTries(
-  { settings = [] }: WorkshopRecord,
-  submissions: readonly Submission[],
-): SessionSummary['tries'] {
+function summarizeTries({ settings }: WorkshopRecord, submissions: readonly Submission[]): SessionSummary['tries'] {
   return settings.flatMap(({ key, goal, label, values }) => {
     const tried = values
       .map(({ value, text }) => ({ text, count: countTries(submissions, key, value) }))

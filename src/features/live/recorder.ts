@@ -2,12 +2,12 @@ import * as v from 'valibot';
 import type { Poll, PresenterRun, SessionUpdate } from '../../live-protocol/messages.ts';
 import { EMPTY_SUBMISSION, mergeSubmissions, splitIntoBatches } from '../../live-protocol/submissions.ts';
 import type { Scenario } from '../../simulation/scenarios/types.ts';
+import { readReleasedSessionLog } from '../../state/migrations/room.ts';
 import type { ShownGame, ShownSetting } from '../lessons/tallies.ts';
 import { addPoll, addQuestion, createRunTracker, runSchema } from '../room/recordedRuns.ts';
 import type { DeviceStorage } from './browserStorage.ts';
 import { applyBettingStatus, type BettingStatus } from './closedBets.ts';
 import { getServerId, type LiveConnection, postUntilAnswered } from './connection.ts';
-import { readReleasedSessionLog } from './releasedSessionLog.ts';
 import { EMPTY_RECORD, getRecordKey, readRecord, type WorkshopRecord } from './workshopRecord.ts';
 
 export type Recorder = {
@@ -34,8 +34,8 @@ type RecorderOptions = {
 };
 
 /** Adds an entry, or updates it in its place. */
-const addEntry = <Entry>(entries: readonly Entry[] | undefined, added: Entry, getKey: (entry: Entry) => unknown) => [
-  ...new Map([...(entries ?? []), added].map((entry) => [getKey(entry), entry])).values(),
+const addEntry = <Entry>(entries: readonly Entry[], added: Entry, getKey: (entry: Entry) => unknown) => [
+  ...new Map([...entries, added].map((entry) => [getKey(entry), entry])).values(),
 ];
 
 /** Keeps the record of a live session. Each change starts from the stored record, so several tabs can share it. */
@@ -44,7 +44,6 @@ export function createRecorder({ workshop, storage, post, onWrite }: RecorderOpt
   // Set a record aside that this release can't read, instead of overwriting it.
   if (readRecord(workshop, storage) === undefined && storage.read(key) !== undefined)
     storage.write(`${key}.unreadable`, storage.read(key));
-  // An earlier release kept the runs in the tab's own log.
   const initial = { ...EMPTY_RECORD, runs: v.parse(v.array(runSchema), readReleasedSessionLog(workshop).runs) };
   const read = () => readRecord(workshop, storage) ?? initial;
   const trackRun = createRunTracker();
@@ -65,7 +64,7 @@ export function createRecorder({ workshop, storage, post, onWrite }: RecorderOpt
     read,
     update,
     recordRun: (opened, links, isPlaying) => update({ runs: trackRun(read().runs, opened, links, isPlaying) }),
-    recordQuestion: (opened) => update({ asked: addQuestion(read().asked ?? [], opened) }),
+    recordQuestion: (opened) => update({ asked: addQuestion(read().asked, opened) }),
     recordPoll: (poll) => update({ polls: addPoll(read().polls, poll) }),
     recordBettingStatus: (ask, status) => update({ closedBets: applyBettingStatus(read(), ask, status) }),
     recordGame: (game) => update({ games: addEntry(read().games, game, ({ rounds }) => rounds[0]?.key) }),

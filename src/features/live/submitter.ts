@@ -5,7 +5,8 @@ import {
   type SubmissionChange,
 } from '../../live-protocol/messages.ts';
 import { applyChange, EMPTY_SUBMISSION } from '../../live-protocol/submissions.ts';
-import { type DeviceStorage, readRoomValue, readTabJson, writeRoomValue } from './browserStorage.ts';
+import { migrateSubmission } from '../../state/migrations/room.ts';
+import { type DeviceStorage, readRoomValue, writeRoomValue } from './browserStorage.ts';
 import { type LiveConnection, postUntilAnswered } from './connection.ts';
 
 /** The participant's name and submission. `bet` and `tried` repeat the latest entries. */
@@ -36,7 +37,7 @@ export const SUBMISSION_KEY = 'lockstep.said';
 /** Keeps what a participant hands in, and delivers it. All tabs of a browser are one participant. */
 export function createSubmitter({ workshop, storage, post, onName, onDelivered }: SubmitterOptions): Submitter {
   const parse = (stored: Stored) => parseSubmissionChange(JSON.stringify(stored?.news ?? {})) ?? {};
-  const initial = (storage.read(SUBMISSION_KEY) ?? readTabJson(SUBMISSION_KEY)) as Stored;
+  const initial = migrateSubmission(SUBMISSION_KEY, storage.read(SUBMISSION_KEY)) as Stored;
   // From an earlier live session, only the name is kept.
   let latest: SubmissionChange = initial?.workshop === workshop ? parse(initial) : { name: parse(initial).name };
   let isDirty = false;

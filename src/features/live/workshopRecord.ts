@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { pollSchema, submissionsSchema } from '../../live-protocol/messages.ts';
+import { migrateWorkshopRecord } from '../../state/migrations/room.ts';
 import {
   type AnsweredPoll,
   listAnsweredPolls,
@@ -33,16 +34,16 @@ const recordSchema = v.object({
   /** The id of the lesson that was projected last. */
   lesson: v.string(),
   runs: v.array(runSchema),
-  /** The keys of the questions that the projector has asked. Earlier releases have none. */
-  asked: v.optional(v.pipe(v.array(v.string()), v.readonly())),
-  /** The goals and choices that were shown. Releases up to 1.3.0 have none. */
-  polls: v.optional(v.pipe(v.array(pollSchema), v.readonly()), []),
-  /** The games and the goals' settings that were shown. Releases up to 1.10.0 have none. */
-  games: v.optional(gamesSchema),
-  settings: v.optional(settingsSchema),
+  /** The keys of the questions that the projector has asked. */
+  asked: v.pipe(v.array(v.string()), v.readonly()),
+  /** The goals and choices that were shown. */
+  polls: v.pipe(v.array(pollSchema), v.readonly()),
+  /** The games and the goals' settings that were shown. */
+  games: gamesSchema,
+  settings: settingsSchema,
   submissions: submissionsSchema,
-  /** The bets as they stood when each run started. Releases up to 1.11.0 have none. */
-  closedBets: v.optional(closedBetsSchema),
+  /** The bets as they stood when each run started. */
+  closedBets: closedBetsSchema,
   areActionsAllowed: v.boolean(),
   revealedQuestion: v.optional(v.string()),
   shownSentences: v.pipe(v.array(v.string()), v.readonly()),
@@ -55,8 +56,12 @@ export const EMPTY_RECORD: WorkshopRecord = {
   updatedAtMs: 0,
   lesson: '',
   runs: [],
+  asked: [],
   polls: [],
+  games: [],
+  settings: [],
   submissions: {},
+  closedBets: [],
   areActionsAllowed: false,
   shownSentences: [],
 };
@@ -72,14 +77,14 @@ export function readRecord(workshop: string, storage: DeviceStorage): WorkshopRe
   const stored = storage.read(getRecordKey(workshop));
   if (typeof stored !== 'object' || stored === null) return undefined;
   if (!parsed.has(stored)) {
-    const result = v.safeParse(recordSchema, stored);
+    const result = v.safeParse(recordSchema, migrateWorkshopRecord(stored));
     parsed.set(stored, result.success ? result.output : undefined);
   }
   return parsed.get(stored);
 }
 
 export const getRecordedRuns = (record: WorkshopRecord): PlayedRun[] =>
-  listPlayedRuns(record.runs, record.asked ?? [], (key) => countRecordedBets(record, key));
+  listPlayedRuns(record.runs, record.asked, (key) => countRecordedBets(record, key));
 
 export const getRecordedPolls = (record: WorkshopRecord): AnsweredPoll[] =>
   listAnsweredPolls(record.polls, (key) => countRecordedBets(record, key));

@@ -1,8 +1,8 @@
 import { create } from 'zustand';
 import type { Lesson } from '../../curriculum/lesson.ts';
+import { migrateProjectorState } from '../../state/migrations/projectorPosition.ts';
 import { type LessonClock, NO_CLOCK } from './lessonClock.ts';
 import type { Interlude } from './notesProtocol.ts';
-import { restoreCardPosition } from './releasedPosition.ts';
 
 /** Kept in `sessionStorage`: per tab, and restored after a reload. */
 type StoredState = {
@@ -26,8 +26,12 @@ const createTabId = (): string => Math.random().toString(36).slice(2, 10);
 
 function loadState(): StoredState {
   try {
-    const { tab, clock, place, isJoining } = JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? '');
-    return { tab, clock: clock ?? restoreCardPosition(place), isJoining: isJoining === true };
+    const {
+      tab,
+      clock = NO_CLOCK,
+      isJoining,
+    } = migrateProjectorState(JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? ''));
+    return { tab, clock, isJoining: isJoining === true };
   } catch {
     return { tab: createTabId(), clock: NO_CLOCK, isJoining: false };
   }

@@ -1,5 +1,6 @@
 import { microsToMs } from '../../simulation/kernel/time.ts';
 import { getLoadedWorld } from '../../state/catalogues.ts';
+import { migrateReloadedRun } from '../../state/migrations/reloadedRun.ts';
 import { createProgramLinks, type LinkedRun, readProgramLink } from '../../state/programLink.ts';
 import { getProgramKey } from '../../state/programProgress.ts';
 import { splitFragment } from '../../state/route.ts';
@@ -66,6 +67,5 @@ export function readReloadedRun(program: Program): LinkedRun | undefined {
   if (stored?.page !== location.hash || !isString(stored.link)) return undefined;
   const run = readProgramLink(getLoadedWorld(program.world)!, program, splitFragment(stored.link).query);
   if (!run.ok || run.value.problem !== undefined) return undefined;
-  // Up to 1.11.0, `own` was beside the link.
-  return Array.isArray(stored.own) ? { ...run.value, own: stored.own } : run.value;
+  return migrateReloadedRun(run.value, stored);
 }

@@ -1,7 +1,9 @@
 import * as v from 'valibot';
 import { pollSchema } from '../../live-protocol/messages.ts';
+import { migrateHandRecord } from '../../state/migrations/room.ts';
 import { saveFile } from '../../state/saveFile.ts';
 import { readStored, writeStored } from '../../state/storage.ts';
+import { isObject } from '../../utils/values.ts';
 import { listAnsweredPolls, listPlayedRuns, runSchema } from './recordedRuns.ts';
 import {
   getSummaryFileName,
@@ -24,21 +26,29 @@ const handRecordSchema = v.object({
   polls: v.pipe(v.array(pollSchema), v.readonly()),
   /** The numbers that the trainer has entered, by the key of the bet or the choice. */
   counts: v.record(v.string(), v.pipe(v.array(countSchema), v.readonly())),
-  /** What the trainer has typed for the room, by text field. Releases up to 1.11.0 have none. */
-  texts: v.optional(v.record(v.string(), v.string())),
+  /** What the trainer has typed for the room, by text field. */
+  texts: v.record(v.string(), v.string()),
 });
 
 export type HandRecord = v.InferOutput<typeof handRecordSchema>;
 
-const EMPTY_RECORD: HandRecord = { updatedAtMs: 0, runs: [], asked: [], polls: [], counts: {} };
+const EMPTY_RECORD: HandRecord = { updatedAtMs: 0, runs: [], asked: [], polls: [], counts: {}, texts: {} };
 const NO_COUNTS: readonly number[] = [];
-
-const isHandRecord = (value: unknown): value is HandRecord => v.is(handRecordSchema, value);
 
 export const getHandRecordKey = (lessonId: string): string => `lockstep.hands.${lessonId}`;
 
-export const readHandRecord = (lessonId: string): HandRecord =>
-  readStored(getHandRecordKey(lessonId), isHandRecord) ?? EMPTY_RECORD;
+/** The storage returns the same object while its text is unchanged, and so must `readHandRecord`. */
+const records = new WeakMap<object, HandRecord>();
+
+export function readHandRecord(lessonId: string): HandRecord {
+  const stored = readStored(getHandRecordKey(lessonId), isObject);
+  if (stored === undefined) return EMPTY_RECORD;
+  if (!records.has(stored)) {
+    const migrated = migrateHandRecord(stored);
+    records.set(stored, v.is(handRecordSchema, migrated) ? migrated : EMPTY_RECORD);
+  }
+  return records.get(stored)!;
+}
 
 export function updateHandRecord(lessonId: string, getChange: (record: HandRecord) => Partial<HandRecord>): void {
   const record = readHandRecord(lessonId);
@@ -67,7 +77,7 @@ export function summarizeHandRecord(record: HandRecord, title: string): SessionS
     polls: listAnsweredPolls(record.polls, getCounts),
     formatPeople: String,
     sentences: groupAnswersByQuestion(
-      Object.fromEntries(Object.entries(record.texts ?? {}).map(([field, text]) => [field, text.trim() ? [text] : []])),
+      Object.fromEntries(Object.entries(record.texts).map(([field, text]) => [field, text.trim() ? [text] : []])),
     ),
     programs: [],
     rules: [],

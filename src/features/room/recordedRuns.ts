@@ -18,7 +18,7 @@ export type RunLinks = {
 };
 
 /** A run played during the workshop. */
-export type RunEntry = RunLinks & {
+type RunEntry = RunLinks & {
   readonly title: string;
   /** The question's key. Empty if the run has no question. */
   readonly ask: string;
@@ -30,7 +30,7 @@ export type RunEntry = RunLinks & {
 export type PlayedRun = RunEntry & {
   readonly bets: readonly number[];
   /** The room was asked to bet. A goal, a choice or a reading also plays a preset, but never asks its question. */
-  readonly isAsked?: boolean;
+  readonly isAsked: boolean;
 };
 
 /** A goal or a choice, with the number of participants who gave each answer. */
@@ -45,7 +45,7 @@ export const runSchema = v.object({
   answers: v.pipe(v.array(v.object({ text: v.string(), right: v.optional(v.literal(true)) })), v.readonly()),
   /** The run was only shown. It is part of the summary if somebody has bet on it. */
   isUnplayed: v.optional(v.boolean()),
-  /** Bet counts from a release that kept no submissions. */
+  /** Bet counts for which the record has no submissions. */
   bets: v.optional(v.array(v.number())),
 });
 
@@ -81,7 +81,7 @@ export function createRunTracker() {
   const originalLinks = new Map<string, string>();
   return (runs: ProjectorRun[], opened: Scenario, links: RunLinks, isPlaying: boolean): ProjectorRun[] => {
     const original = originalLinks.get(links.opened) ?? links.opened;
-    // An earlier release may have asked another question about this run. That entry keeps its bets.
+    // An entry that asked another question about this run keeps its bets.
     const ask = getQuestionKey(opened);
     const candidates = runs.filter((run) => ask === '' || run.ask === '' || run.ask === ask);
     const existing =
@@ -119,7 +119,9 @@ export const listPlayedRuns = (
   runs.flatMap(({ isUnplayed, bets: earlierBets = [], ...run }) => {
     const bets = getCounts(run.ask);
     if (isUnplayed && bets.length === 0) return [];
-    return [{ ...run, bets: bets.length > 0 ? bets : earlierBets, isAsked: asked.includes(run.ask) }];
+    const counts = bets.length > 0 ? bets : earlierBets;
+    const hasBets = counts.some((count) => count > 0);
+    return [{ ...run, bets: counts, isAsked: run.ask !== '' && (hasBets || asked.includes(run.ask)) }];
   });
 
 /** The goals and choices that somebody has met or voted on, in the order in which they were shown. */

@@ -75,10 +75,8 @@ export function renderSessionSummary(
     [escapeHtml(text), right && '<strong>This was right.</strong>', bets > 0 && betWords(bets)]
       .filter(Boolean)
       .join(' ');
-  const formatBet = ({ ask, question, answers, bets, isAsked }: PlayedRun) => {
-    // Earlier releases didn't record what was asked, so only the bets tell. They also recorded a changed run's question.
-    const wasAsked = ask !== '' && (isAsked || bets.some((count) => count > 0));
-    if (!wasAsked || !question || answers.length === 0) return [];
+  const formatBet = ({ question, answers, bets, isAsked }: PlayedRun) => {
+    if (!isAsked || !question || answers.length === 0) return [];
     const items = answers.map((answer, index) => formatAnswer(answer, bets[index] ?? 0));
     return [`<p dir="auto">${escapeHtml(question)}</p>`, list(items)];
   };

@@ -82,15 +82,12 @@ export const ENTRY_KINDS = {
   ),
   ruleCode: define(`rule\\.${ID}\\.code`, 'a rule’s code', text),
   ruleVersions: define(`rule\\.${ID}\\.versions`, VERSIONS, versionList(text)),
-  // Up to version 3, it had the code too, which `workFile.ts` moves out.
   rule: define(
     `rule\\.${ID}`,
     'a rule’s results',
     v.pipe(
       record,
       v.object({
-        code: optionalText,
-        before: optionalText,
         hasPassed: v.optional(v.boolean()),
         version: optionalText,
         passedVersion: optionalText,

@@ -226,7 +226,7 @@ class Merge {
     for (const run of runs) {
       if (this.knownRuns.has(identifyRun(run))) continue;
       this.knownRuns.add(identifyRun(run));
-      // A playground's id as the key would mark the run as a draft.
+      // A playground's id may be the key of a draft.
       const isUsable = /^[\w-]+$/.test(run.key) && !isPlaygroundId(run.key);
       const key = claimKey(isUsable ? run.key : `file-${run.savedAtMs.toString(36)}`, this.runKeys);
       this.write('copy', `lockstep.copy.${key}`, { ...run, key });

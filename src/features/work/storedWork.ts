@@ -1,7 +1,7 @@
 import type { Checked } from '../../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../../simulation/scenarios/validation.ts';
 import { HELD_CODE_KEY, readHeldCode } from '../../state/heldCode.ts';
-import { listKeysToMigrate, withoutLegacyTexts } from '../../state/migrations/legacyTexts.ts';
+import { listMigrationWrites, withoutLegacyTexts } from '../../state/migrations/legacyTexts.ts';
 import { requestPersistentStorage } from '../../state/persistentStorage.ts';
 import { getProgramKey, readDraft } from '../../state/programProgress.ts';
 import { batchStorageChanges, listStoredKeys, readStored, writeStored } from '../../state/storage.ts';
@@ -94,9 +94,8 @@ export async function importWork(file: InputFile): Promise<Checked<MergeResult>>
     if (stored.get(key) === starter && value !== starter) stored.delete(key);
   }
   const result = mergeWork(stored, entries.value, Date.now());
-  // The merge has seen each text under its own keys, so those from older releases move there now.
-  const legacyKeys = result.writes.size > 0 ? listKeysToMigrate() : [];
-  const writes = [...[...stored].filter(([key]) => legacyKeys.includes(key)), ...result.writes];
+  // The merge has seen the migrated values, so those must be stored with its own.
+  const writes = result.writes.size > 0 ? [...listMigrationWrites(stored), ...result.writes] : [];
   // The hold comes first, so that no other tab sees the code without it.
   if (result.newCode.length > 0) writes.unshift([HELD_CODE_KEY, [...new Set([...readHeldCode(), ...result.newCode])]]);
   if (writeAll(writes)) {

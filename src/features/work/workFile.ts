@@ -1,33 +1,13 @@
 import { decodeText } from '../../simulation/scenarios/encoding.ts';
+import { getFirstVersion, WORK_VERSION } from '../../simulation/scenarios/migrations/workVersions.ts';
 import { MAX_SCENARIO_FILE_CHARACTERS, parseScenarioText } from '../../simulation/scenarios/scenarioFile.ts';
 import type { Checked } from '../../simulation/scenarios/types.ts';
 import { accept, describeValue, refuse } from '../../simulation/scenarios/validation.ts';
 import { isWorkFile, WORK_FORMAT } from '../../simulation/scenarios/workFileFormat.ts';
-import { listLegacyTexts, withoutLegacyTexts } from '../../state/migrations/legacyTexts.ts';
+import { migrateWorkEntry } from '../../state/migrations/legacyTexts.ts';
 import { isObject, tryParseJson } from '../../utils/values.ts';
-import { ENTRY_KINDS, type Entry, type EntryKind, findEntryKind, parseEntry, toTextValues } from './entries.ts';
+import { ENTRY_KINDS, type Entry, findEntryKind, parseEntry } from './entries.ts';
 import { extractWorkFile } from './workPage.ts';
-
-/** Raise it for a new kind of entry or a new program, which an older page would call damage. Keep reading the old ones. */
-const WORK_VERSION = 4;
-
-/** The kinds that came after version 1. A file gets the lowest version that fits, so that older pages open it if they can. */
-const FIRST_VERSIONS: { readonly [Kind in EntryKind]?: number } = {
-  tests: 2,
-  tours: 3,
-  ruleCode: 4,
-  ruleVersions: 4,
-  guessVersions: 4,
-  lessonCode: 4,
-  lessonVersions: 4,
-  storyCode: 4,
-  storyVersions: 4,
-};
-
-function getFirstVersion({ kind, value }: Entry): number {
-  const hasNewLesson = kind === 'lessons' && value.some(({ lesson }) => isObject(lesson) && lesson.format === 2);
-  return hasNewLesson ? 4 : (FIRST_VERSIONS[kind] ?? 1);
-}
 
 /** A browser stores about 5 million characters for a site, and each takes at most three bytes in UTF-8. */
 export const MAX_WORK_BYTES = 20_000_000;
@@ -94,12 +74,6 @@ function refuseSyntax(text: string, name: string) {
   return refuse('syntax', `${name} is damaged or cut off${place}: expected complete JSON. Try another copy of it`);
 }
 
-/** Gives each text within an older file's entry its own entries. */
-function splitLegacyEntry({ key, value }: Entry): readonly Entry[] {
-  const texts = listLegacyTexts(key, value).flatMap(([textKey, text]) => toTextValues(textKey, text));
-  return [...texts, [key, withoutLegacyTexts(key, value)] as const].flatMap((part) => parseEntry(...part) ?? []);
-}
-
 function parseWork(text: string, name: string): Checked<readonly Entry[]> {
   const content = tryParseJson(text);
   if (content === undefined && isWorkFile(text)) return refuseSyntax(text, name);
@@ -123,10 +97,10 @@ function parseWork(text: string, name: string): Checked<readonly Entry[]> {
     const kind = findEntryKind(key);
     if (kind === undefined)
       return refuseDamage(key, `It has the entry ${describeValue(key)}, which “Download my work” never writes`);
-    const entry = parseEntry(key, value);
-    if (entry === undefined)
+    const parts = migrateWorkEntry(key, value).map((part) => parseEntry(...part));
+    if (!parts.every((part) => part !== undefined))
       return refuseDamage(key, `Its entry ${describeValue(key)} is invalid: expected ${ENTRY_KINDS[kind].expected}`);
-    entries.push(...splitLegacyEntry(entry));
+    entries.push(...parts);
   }
   return accept(entries);
 }

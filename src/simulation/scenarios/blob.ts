@@ -1,45 +1,13 @@
 import { deflateSync, Inflate, strFromU8, strToU8 } from 'fflate';
 import { decodeBase64url, encodeBase64url } from './base64url.ts';
-import { isJsonObject, isList, type JsonObject } from './json.ts';
+import { isJsonObject, type JsonObject } from './json.ts';
+import { BLOB_FORMATS, getBlobFormat } from './migrations/blobFormat.ts';
 import { parseJson } from './parseJson.ts';
-import type { Checked, Json } from './types.ts';
+import type { Checked } from './types.ts';
 import { accept, describeValue, refuse } from './validation.ts';
 
 /** The length of a 32-bit hash in base 36. */
 const HASH_LENGTH = 7;
-
-/**
- * Versions of the blob format (JSON, raw deflate, base64url). Version 2 marks fields that Lockstep 1.0.0 doesn't know,
- * version 3 one that 1.4.0 doesn't know, and version 4 those that 1.11.0 doesn't know, so that it asks for an update
- * instead of reporting an unknown key.
- */
-const BLOB_FORMATS = ['1', '2', '3', '4'] as const;
-
-/** Longer remarks need version 4. */
-const MAX_FORMAT_3_REMARK_LENGTH = 300;
-
-const listObjects = (list: Json | undefined): readonly JsonObject[] => (isList(list) ? list.filter(isJsonObject) : []);
-
-const needsFormat2 = ({ by, lang, stops }: JsonObject): boolean =>
-  by !== undefined ||
-  lang !== undefined ||
-  listObjects(stops).some((stop) => stop.at !== undefined || stop.stale !== undefined);
-
-/** A lesson's cards have runs of their own. */
-const needsFormat4 = ({ format, story, names, stops, answers, cards, start }: JsonObject): boolean =>
-  (isJsonObject(start) && isJsonObject(start.record) && start.record.unkept !== undefined) ||
-  (cards !== undefined && format === 2) ||
-  story !== undefined ||
-  names !== undefined ||
-  listObjects(stops).some(({ drafted, why }) => drafted || String(why).length > MAX_FORMAT_3_REMARK_LENGTH) ||
-  listObjects(answers).some(({ stale }) => stale) ||
-  listObjects(cards).some(({ run }) => isJsonObject(run) && needsFormat4(run));
-
-function getBlobFormat(content: JsonObject): (typeof BLOB_FORMATS)[number] {
-  if (needsFormat4(content)) return '4';
-  if (content.finding !== undefined) return '3';
-  return needsFormat2(content) ? '2' : '1';
-}
 
 /** Limit on the inflated size, against decompression bombs: 50 MB of zeros fit in a short link. */
 export const MAX_BLOB_BYTES = 65_536;

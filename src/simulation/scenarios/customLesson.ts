@@ -33,7 +33,7 @@ export type CustomLesson = {
   readonly cards: readonly (CustomCard | string)[];
 };
 
-const CARD_TEXTS = ['say', 'after', 'notes'] as const;
+export const CARD_TEXTS = ['say', 'after', 'notes'] as const;
 
 export const MAX_CARDS = 40;
 export const MAX_LESSON_TEXT_LENGTHS = {
@@ -129,27 +129,6 @@ export function checkLesson(input: unknown): Checked<CustomLesson> {
     if (!checked.ok) return checked;
   }
   return accept(lesson as unknown as CustomLesson);
-}
-
-function mapTexts({ cards }: CustomLesson, convert: (text: string) => string): CustomLesson['cards'] {
-  return cards.map((card) => {
-    if (typeof card === 'string') return card;
-    const texts = CARD_TEXTS.flatMap((key) => (card[key] === undefined ? [] : [[key, convert(card[key])]]));
-    return { ...card, ...Object.fromEntries(texts) };
-  });
-}
-
-/** In format 1, a backslash is literal. */
-export const toCurrentFormat = (lesson: CustomLesson): CustomLesson =>
-  lesson.format === 2
-    ? lesson
-    : { ...lesson, format: 2, cards: mapTexts(lesson, (text) => text.replaceAll('\\', '\\\\')) };
-
-/** Format 1 if that reads the same, so that older pages open the lesson. */
-export function toOldestFormat(lesson: CustomLesson): CustomLesson {
-  const current = toCurrentFormat(lesson);
-  const older: CustomLesson = { ...current, format: 1, cards: mapTexts(current, unescapeMarkup) };
-  return JSON.stringify(toCurrentFormat(older)) === JSON.stringify(current) ? older : current;
 }
 
 /** The lesson as shared with readers. */

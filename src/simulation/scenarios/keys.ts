@@ -1,3 +1,4 @@
+import { IGNORED_SCENARIO_KEYS } from './migrations/ignoredKeys.ts';
 import type { Scenario } from './types.ts';
 
 const KEY_ORDER: { readonly [key in keyof Scenario]-?: true } = {
@@ -34,9 +35,6 @@ const KEY_ORDER: { readonly [key in keyof Scenario]-?: true } = {
 
 /** A scenario's fields in canonical order. */
 export const SCENARIO_KEYS = Object.keys(KEY_ORDER) as readonly (keyof Scenario)[];
-
-/** Fields that released files and links may have. They have no effect, so reading a scenario drops them. */
-export const IGNORED_SCENARIO_KEYS: readonly string[] = ['panels'];
 
 /** The fields that a file or link may have. */
 export const ACCEPTED_SCENARIO_KEYS: readonly string[] = [...SCENARIO_KEYS, ...IGNORED_SCENARIO_KEYS];

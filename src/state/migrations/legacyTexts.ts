@@ -1,7 +1,7 @@
 import { isObject } from '../../utils/values.ts';
 import { isOwnLessonKey } from '../lessonPosition.ts';
 import { isString, listStoredKeys, readStored, writeStored } from '../storage.ts';
-import { findTextKey, getLessonTextKey, LESSON_PREFIX, RULE_PREFIX } from '../texts/textKeys.ts';
+import { findTextKey, getCodeKey, getLessonTextKey, LESSON_PREFIX, RULE_PREFIX } from '../texts/textKeys.ts';
 import type { SavedText } from '../texts/types.ts';
 
 /*
@@ -28,8 +28,8 @@ function findRule(key: string, { code, before }: { readonly [field: string]: unk
     : undefined;
 }
 
-/** The texts within a stored value, or within a work file's entry. */
-export function listLegacyTexts(key: string, value: unknown): readonly KeyedText[] {
+/** The texts within a stored value. */
+function listLegacyTexts(key: string, value: unknown): readonly KeyedText[] {
   if (key === LESSONS_KEY && Array.isArray(value)) return value.map(findOwnLesson).filter((text) => text !== undefined);
   const rule = isRuleKey(key) && isObject(value) ? findRule(key, value) : undefined;
   return rule ? [rule] : [];
@@ -45,6 +45,19 @@ export function withoutLegacyTexts(key: string, value: unknown, textKey?: string
   if (!isRuleKey(key) || !isObject(value)) return value;
   const { code: _code, before: _before, ...results } = value;
   return results;
+}
+
+type Entry = readonly [key: string, value: unknown];
+
+/** Gives each text within an entry of a work file up to version 3 its own entries. The caller validates them. */
+export function migrateWorkEntry(key: string, value: unknown): readonly Entry[] {
+  const rest: Entry = [key, withoutLegacyTexts(key, value)];
+  if (!isRuleKey(key) || !isObject(value))
+    return [...listLegacyTexts(key, value).map(([textKey, { code }]): Entry => [getCodeKey(textKey), code]), rest];
+  const texts: Entry[] = [];
+  if (value.code !== undefined) texts.push([getCodeKey(key), value.code]);
+  if (value.before !== undefined) texts.push([`${key}.versions`, [{ code: value.before, savedAtMs: 0 }]]);
+  return [...texts, rest];
 }
 
 const getHolderKey = (textKey: string): string => (textKey.startsWith(LESSON_PREFIX) ? LESSONS_KEY : textKey);
@@ -65,9 +78,11 @@ export const readLegacyText = (textKey: string): SavedText | undefined =>
 export const listLegacyTextKeys = (): readonly string[] =>
   [LESSONS_KEY, ...listStoredKeys(RULE_PREFIX).filter(isRuleKey)].flatMap(readTexts).map(([key]) => key);
 
-/** The storage keys that change when all texts move. */
-export const listKeysToMigrate = (): readonly string[] =>
-  listLegacyTextKeys().flatMap((key) => [`${key}.versions`, `${key}.code`, getHolderKey(key)]);
+/** The writes that move all texts to their own keys. `work` holds the stored values in today's shape. */
+export function listMigrationWrites(work: ReadonlyMap<string, unknown>): readonly Entry[] {
+  const keys = listLegacyTextKeys().flatMap((key) => [`${key}.versions`, `${key}.code`, getHolderKey(key)]);
+  return [...work].filter(([key]) => keys.includes(key));
+}
 
 export function removeLegacyText(textKey: string): void {
   if (readLegacyText(textKey) === undefined) return;

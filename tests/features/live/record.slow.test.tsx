@@ -300,7 +300,14 @@ test('goes on with a record of 1.3.0, which has no goals or choices', () => {
     shownSentences: [],
   };
   storage.write(getRecordKey(workshop), released);
-  expect(createRecorder({ workshop, storage, post, onWrite() {} }).read()).toEqual({ ...released, polls: [] });
+  expect(createRecorder({ workshop, storage, post, onWrite() {} }).read()).toEqual({
+    ...released,
+    asked: [],
+    polls: [],
+    games: [],
+    settings: [],
+    closedBets: [],
+  });
 });
 
 test('reports a storage that refuses, and sets aside a record from a later release', () => {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { listPlayedRuns } from '../../../src/features/room/recordedRuns.ts';
 import { groupAnswersByQuestion, renderSessionSummary } from '../../../src/features/room/sessionSummary.ts';
 import { textFields } from '../../../src/worlds/registry/workshops/textFields.prepared.ts';
 
@@ -21,7 +22,7 @@ test('escapes user text, and links to the runs', () => {
     renderSessionSummary({
       title: UNSAFE_TEXT,
       date: new Date(0),
-      runs: [RUN],
+      runs: [{ ...RUN, isAsked: true }],
       formatBets: (bets) => `${bets} bet on it.`,
       polls: [
         { kind: 'goal', key: 'goal', question: UNSAFE_TEXT, options: [], counts: [2] },
@@ -53,12 +54,12 @@ test('escapes user text, and links to the runs', () => {
 });
 
 test.each([
-  ['a changed run that an earlier release has recorded', { ask: '' }, false],
-  ['a bet that an earlier release has recorded', {}, true],
-  ['a run without bets that an earlier release has recorded', { bets: [] }, false],
-  ['a run that was played without its bet', { bets: [], isAsked: false }, false],
-  ['a bet that nobody has placed', { bets: [], isAsked: true }, true],
-])('lists the question only if it was asked: %s', (_, run, isListed) => {
+  ['a changed run that an earlier release has recorded', { ask: '' }, [], false],
+  ['a bet that an earlier release has recorded', {}, [], true],
+  ['a run without bets that an earlier release has recorded', { bets: [] }, [], false],
+  ['a run that was played without its bet', { bets: [] }, ['another'], false],
+  ['a bet that nobody has placed', { bets: [] }, [RUN.ask], true],
+])('lists the question only if it was asked: %s', (_, run, asked, isListed) => {
   const summary = {
     title: '',
     date: new Date(0),
@@ -69,7 +70,8 @@ test.each([
     programs: [],
     rules: [],
   };
-  const page = parseHtml(renderSessionSummary({ ...summary, runs: [{ ...RUN, ...run }] }));
+  const runs = listPlayedRuns([{ ...RUN, ...run }], asked, () => []);
+  const page = parseHtml(renderSessionSummary({ ...summary, runs }));
   expect(page.querySelectorAll('li')).toHaveLength(isListed ? RUN.answers.length : 0);
   expect(page.querySelectorAll('a')).toHaveLength(2);
 });

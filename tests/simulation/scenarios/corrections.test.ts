@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
-import { type Correction, ENGINE_VERSION, isCorrected } from '../../../src/simulation/scenarios/engine.ts';
+import { ENGINE_VERSION } from '../../../src/simulation/scenarios/engine.ts';
 import { readLink } from '../../../src/simulation/scenarios/link.ts';
+import { type Correction, isCorrected } from '../../../src/simulation/scenarios/migrations/corrections.ts';
 import { checkScenario } from '../../../src/simulation/scenarios/schema.ts';
 import { catalogue } from '../../../src/worlds/registry/library.ts';
 

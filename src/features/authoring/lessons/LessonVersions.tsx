@@ -1,6 +1,7 @@
 import { useState } from 'react';
-import { type CustomLesson, toCurrentFormat } from '../../../simulation/scenarios/customLesson.ts';
+import type { CustomLesson } from '../../../simulation/scenarios/customLesson.ts';
 import { unescapeMarkup } from '../../../simulation/scenarios/lessonText.ts';
+import { toCurrentFormat } from '../../../simulation/scenarios/migrations/lessonFormat.ts';
 import {
   type DeletedLesson,
   getLessonDraft,

@@ -1,11 +1,6 @@
 import { useState } from 'react';
-import {
-  type CustomLesson,
-  checkLesson,
-  MAX_CARDS,
-  toCurrentFormat,
-  toOldestFormat,
-} from '../../../simulation/scenarios/customLesson.ts';
+import { type CustomLesson, checkLesson, MAX_CARDS } from '../../../simulation/scenarios/customLesson.ts';
+import { toCurrentFormat, toOldestFormat } from '../../../simulation/scenarios/migrations/lessonFormat.ts';
 import { asSentence } from '../../../simulation/scenarios/validation.ts';
 import { getLessonState, setLessonState, useLessonPosition } from '../../../state/lessonPosition.ts';
 import {

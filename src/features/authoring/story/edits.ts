@@ -2,6 +2,7 @@ import { getEntryMicros } from '../../../playback/editableScenario.ts';
 import { getExtendedUntilMs } from '../../../playback/playground.ts';
 import { microsToMs, msToMicros } from '../../../simulation/kernel/time.ts';
 import { UNTITLED } from '../../../simulation/scenarios/authorsText.ts';
+import { findAuthorName } from '../../../simulation/scenarios/migrations/authorName.ts';
 import { MAX_STOPS } from '../../../simulation/scenarios/shape.ts';
 import type { AnswerOption, Scenario } from '../../../simulation/scenarios/types.ts';
 import { isAnswerCurrent } from '../../../state/bets.ts';
@@ -10,7 +11,6 @@ import { maxOf } from '../../../utils/math.ts';
 import { findOwnHeadline, hasQuestion, type OpenedStory } from '../../story/openedStory.ts';
 import type { TimedStop } from '../../story/steps.ts';
 import type { OwnSteps } from '../../story/useTimedStops.ts';
-import { findAuthorName } from '../authorName.ts';
 import { sanitizeText } from '../sanitizeText.ts';
 
 export type Bet = { readonly question: string; readonly answers: readonly AnswerOption[] };

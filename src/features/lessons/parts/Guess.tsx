@@ -31,7 +31,7 @@ function useGuess(id: string) {
   const byHand = useRoom()?.byHand;
   if (byHand)
     return {
-      text: byHand.texts?.[id] ?? '',
+      text: byHand.texts[id] ?? '',
       recordKey: byHand.storageKey,
       save: (text: string) => byHand.setText(id, text),
     };

@@ -25,7 +25,7 @@ type ReplayPanelProps = {
   readonly onPhase: (phase: Phase) => void;
 };
 
-/** Leads to the form as the user left it, or else to one that is filled from the replay. Older links have no finding. */
+/** Leads to the form as the user left it, or else to one that is filled from the replay. A run without a finding leads to the empty form. */
 function useBackAction(finding: JsonObject | undefined): PanelAction {
   const origin = useReplayOrigin((state) => state.origin);
   if (finding === undefined) return { label: 'Check your configuration', onPress: () => location.assign(to.check()) };

@@ -44,7 +44,7 @@ function LoadedCustomLesson({
 }: CustomLessonProps & { readonly saved: SavedLesson; readonly content: CustomContent }) {
   const path = getLessonPath(content);
   const stepId = useStepState()?.id;
-  // The editor and version 1.2.0 store only a card, and the author may have removed the step since.
+  // The editor stores only a card, and the author may have removed the step since.
   const first = (content.cards[card] ?? content.cards.at(-1)!).steps[0]!;
   const placed = findStep(path, stepId) ?? findStep(path, first.id)!;
   const { key, lesson } = saved;

@@ -1,7 +1,7 @@
 import type { Lesson, StageId } from '../../../curriculum/lesson.ts';
-import { getLessonPath, isFinalStep, type PlacedStep } from '../../../curriculum/lessonPath.ts';
+import { getLessonPath, isFinalStep } from '../../../curriculum/lessonPath.ts';
 import { getStages } from '../../../curriculum/stages.ts';
-import { getStepIds, getTextFields, type Step } from '../../../curriculum/step.ts';
+import { getStepIds, type Step } from '../../../curriculum/step.ts';
 import { sumBy } from '../../../utils/math.ts';
 import { capitalize } from '../../../utils/text.ts';
 import { getForWorld, type WorldId } from '../ids.ts';
@@ -27,8 +27,6 @@ export type Workshop = {
   readonly stages: readonly {
     readonly id: StageId;
     readonly title: string;
-    /** The keys of the saved answers and rules that show that the learner has reached this stage. */
-    readonly storageKeys: readonly string[];
     /** Every id that opens a step of this stage, including optional and replaced ones. */
     readonly stepIds: readonly string[];
   }[];
@@ -43,29 +41,6 @@ export type Workshop = {
 const SLOT_MINUTES = 15;
 /** A workshop's first step with its program's editor. */
 const BUILD_STEP_ID = 'build';
-
-/** These steps have moved, or become optional. Stored work shows that the learner reached the stage that had them. */
-const RELEASED_STAGES: { readonly [storageKey: string]: StageId } = {
-  'lockstep.guess.three-counts': 'observe',
-  'lockstep.guess.after-a-timeout': 'discuss',
-  'lockstep.rule.after-failure': 'implement',
-  'lockstep.rule.choose-worker': 'implement',
-  'lockstep.rule.may-still-act': 'implement',
-  'lockstep.chosen.01-work-queues': 'implement',
-  'lockstep.chosen.02-sharing-work': 'implement',
-  'lockstep.chosen.03-leader-election': 'implement',
-};
-
-function getStorageKeys(step: Step, lesson: string): readonly string[] {
-  // *Build* edits the same code, and every release with programs saves the learner's place.
-  if (step.kind === 'program') return [];
-  if (step.kind !== 'code') return Object.keys(getTextFields(step)).map((field) => `lockstep.guess.${field}`);
-  return [`lockstep.rule.${step.exercise}`, ...(step.sliders === undefined ? [] : [`lockstep.chosen.${lesson}`])];
-}
-
-/** Work in any other optional step shows nothing, because earlier releases had those steps elsewhere. */
-const findReachedStage = (storageKey: string, { stage, detour }: PlacedStep): StageId | undefined =>
-  RELEASED_STAGES[storageKey] ?? (detour === undefined ? stage : undefined);
 
 function getCSharpCheck(steps: readonly Step[]): string {
   const program = steps.find((step) => step.kind === 'program')?.program;
@@ -90,9 +65,6 @@ function summarise({ id, world, number, title, about }: Lesson): Workshop {
     stages: stages.map((stage) => ({
       id: stage.id,
       title: stage.title,
-      storageKeys: [...path.all.values()].flatMap((placed) =>
-        getStorageKeys(placed.step, id).filter((key) => findReachedStage(key, placed) === stage.id),
-      ),
       stepIds: [...path.all.values()].flatMap((placed) => (placed.stage === stage.id ? getStepIds(placed.step) : [])),
     })),
     buildStepIds: [...path.all.values()].flatMap(({ step, index }) =>

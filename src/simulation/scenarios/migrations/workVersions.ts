@@ -1,0 +1,23 @@
+import { isObject } from '../../../utils/values.ts';
+
+/** Raise it for a new kind of entry or a new program, which an older page would call damage. Keep reading the old ones. */
+export const WORK_VERSION = 4;
+
+/** The kinds that came after version 1. A file gets the lowest version that fits, so that older pages open it if they can. */
+const FIRST_VERSIONS: { readonly [kind: string]: number } = {
+  tests: 2,
+  tours: 3,
+  ruleCode: 4,
+  ruleVersions: 4,
+  guessVersions: 4,
+  lessonCode: 4,
+  lessonVersions: 4,
+  storyCode: 4,
+  storyVersions: 4,
+};
+
+export function getFirstVersion({ kind, value }: { readonly kind: string; readonly value: unknown }): number {
+  const hasNewLesson =
+    kind === 'lessons' && Array.isArray(value) && value.some(({ lesson }) => isObject(lesson) && lesson.format === 2);
+  return hasNewLesson ? 4 : (FIRST_VERSIONS[kind] ?? 1);
+}

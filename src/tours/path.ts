@@ -45,7 +45,7 @@ export const replayChoices = (tour: Tour, choices: readonly Choice[]): Path =>
 
 /** The way to a beat's first screen or to its result, as the main button would take it. An unknown beat opens the first. */
 export function openBeat(tour: Tour, id: string | null, showsResult = false): Path {
-  const index = tour.beats.findIndex((beat) => beat.id === id || beat.formerIds?.some((former) => former === id));
+  const index = tour.beats.findIndex((beat) => beat.id === id);
   const needsResult = showsResult && tour.beats[index]?.result !== undefined;
   const isThere = ({ beat, kind }: Screen) => beat > index || (beat === index && (!needsResult || kind === 'result'));
   let path: Path = [getFirstScreen(tour)];

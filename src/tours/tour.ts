@@ -94,8 +94,6 @@ export type Patch = { readonly members: readonly Address[]; readonly colour: str
 type BeatBase<Run, Part extends string> = {
   /** Its name in the URL, so a released one stays. */
   readonly id: string;
-  /** The ids of removed beats, whose links open this one. */
-  readonly formerIds?: readonly string[];
   /** Without it, the beat continues the run of the beat before. */
   readonly start?: Start;
   readonly prepare?: readonly Preparation<Run>[];

@@ -65,13 +65,6 @@ test('nothing follows the last screen', () => {
   expect(extendPath(tour, path, null)).toBe(path);
 });
 
-test('a removed beat opens the one that lists it', () => {
-  expect(openBeat(createTour(kill, { ...bet, formerIds: ['gone'] }), 'gone').at(-1)).toMatchObject({
-    beat: 2,
-    kind: 'bet',
-  });
-});
-
 test('a link to a result opens it, without a bet', () => {
   expect(openBeat(createTour(kill, bet), 'bet', true).at(-1)).toMatchObject({ beat: 2, kind: 'result', bets: [] });
 });

@@ -1,3 +1,4 @@
+import { migrateBeatId } from '../../simulation/scenarios/migrations/tourBeats.ts';
 import { saveBookmark } from '../../state/bookmarks.ts';
 import { saveFinishedTour } from '../../state/finishedTours.ts';
 import { parseRoute, to } from '../../state/route.ts';
@@ -37,7 +38,7 @@ export function readPath(tour: Tour, name: string): Path {
     const { beat, isResult } = getPlace(tour, path);
     if (beat === linked.beat && isResult === linked.isResult) return path;
   }
-  return openBeat(tour, linked.beat, linked.isResult);
+  return openBeat(tour, migrateBeatId(name, linked.beat), linked.isResult);
 }
 
 function toUrl(name: string, { beat, isResult }: Place & { readonly beat: string }): string {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
+import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
 import { DISPATCHER, type Job } from '../../../../src/worlds/distribution/model/protocol/index.ts';
 import { getHeldJobs } from '../../../../src/worlds/distribution/model/protocol/worker.ts';
 import type { Distribution } from '../../../../src/worlds/distribution/model/types.ts';
@@ -200,5 +201,6 @@ testTour<Distribution>(tour, {
 test('still has every beat id of 1.11.0', () => {
   const released = `job backlog round-robin slow slow-share in-flight break fail-fast health-check breaker repair
     spike timeouts retries limit shedding at-work outlier-detection checks end`.split(/\s+/);
-  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
+  const opened = released.map((id) => migrateBeatId('load-balancing', id));
+  expect(tour.beats.map(({ id }) => id)).toEqual(expect.arrayContaining(opened));
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
+import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
 import { LOCK_SERVICE, STORAGE } from '../../../../src/worlds/leader-election/model/protocol/addresses.ts';
 import type { LeaderElection } from '../../../../src/worlds/leader-election/model/types.ts';
 import { tour } from '../../../../src/worlds/leader-election/teaching/tour/tour.ts';
@@ -193,5 +194,6 @@ testTour<LeaderElection>(tour, {
 test('still has every beat id of 1.11.0', () => {
   const released = `leader crash heartbeats cut split-brain twice lock stuck lease expiry failover freeze wake check
     freeze-again check-then-write token fence refused old-leader-first idempotent at-work checks end`.split(/\s+/);
-  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
+  const opened = released.map((id) => migrateBeatId('leader-election', id));
+  expect(tour.beats.map(({ id }) => id)).toEqual(expect.arrayContaining(opened));
 });

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
+import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
 import { openBeat } from '../../../../src/tours/path.ts';
 import { getTargetName } from '../../../../src/tours/picture.ts';
 import { entriesFrom } from '../../../../src/worlds/replicated-queue/model/protocol/log.ts';
@@ -280,7 +281,8 @@ test('a link to any beat of 1.11.0 still opens a beat', () => {
     'three-copies', 'stale-candidate', 'overlap', 'voting-rule', 'safety', 'partition', 'two-leaders',
     'heal', 'overwrite', 'summary', 'at-work', 'checks', 'end',
   ];
-  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
+  const opened = released.map((id) => migrateBeatId('raft', id));
+  expect(tour.beats.map(({ id }) => id)).toEqual(expect.arrayContaining(opened));
 });
 
 test.each([

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
 import { openBeat } from '../../../../src/tours/path.ts';
 import { getNextScreen, type Screen } from '../../../../src/tours/screen.ts';
 import { getApp, getApps, getCommittedLikes, getDatabase } from '../../../../src/worlds/shared-state/model/queries.ts';
@@ -197,5 +198,6 @@ describe('the race', () => {
 test('still has every beat id of 1.11.0', () => {
   const released = `like two-apps race lost-update transaction lock wait isolation atomic jobs claim claim-twice
     for-update blocked skip-locked freeze held-lock at-work checks end`.split(/\s+/);
-  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
+  const opened = released.map((id) => migrateBeatId('shared-state', id));
+  expect(tour.beats.map(({ id }) => id)).toEqual(expect.arrayContaining(opened));
 });

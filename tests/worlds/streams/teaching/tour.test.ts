@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
 import { openBeat } from '../../../../src/tours/path.ts';
 import { getTargetName } from '../../../../src/tours/picture.ts';
 import { getGroup, getLag, getTopics } from '../../../../src/worlds/streams/model/queries.ts';
@@ -176,7 +177,8 @@ test('a link to any beat of 1.11.0 still opens a beat', () => {
     'commit-first', 'idempotent', 'lag', 'group', 'partitions', 'keys', 'order',
     'session-timeout', 'rebalance', 'other-groups', 'retention', 'at-work', 'checks', 'end',
   ];
-  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
+  const opened = released.map((id) => migrateBeatId('streams', id));
+  expect(tour.beats.map(({ id }) => id)).toEqual(expect.arrayContaining(opened));
 });
 
 test.each([

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { getProcess, getProcesses } from '../../../../src/simulation/kernel/processLookup.ts';
+import { migrateBeatId } from '../../../../src/simulation/scenarios/migrations/tourBeats.ts';
 import { BROKER, RESULT_STORE } from '../../../../src/worlds/shared/model/addresses.ts';
 import type { WorkQueue } from '../../../../src/worlds/work-queue/model/types.ts';
 import { tour } from '../../../../src/worlds/work-queue/teaching/tour/tour.ts';
@@ -147,5 +148,6 @@ test('a link to any beat of 1.11.0 still opens a beat', () => {
     'outage', 'recovery', 'broken-job', 'poison', 'dead-letter', 'redrive', 'summary',
     'at-work', 'checks', 'end',
   ];
-  expect(tour.beats.flatMap(({ id, formerIds = [] }) => [id, ...formerIds])).toEqual(expect.arrayContaining(released));
+  const opened = released.map((id) => migrateBeatId('queues', id));
+  expect(tour.beats.map(({ id }) => id)).toEqual(expect.arrayContaining(opened));
 });

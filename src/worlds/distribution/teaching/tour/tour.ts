@@ -316,7 +316,6 @@ const overload: readonly PoolBeat[] = [
   },
   {
     id: 'choose-limit',
-    formerIds: ['shedding'],
     show: ['in flight'],
     ask: `Here’s ${seconds(TURN.spikeMs)} of that spike. Choose a limit that gets at least ${TURN.inTime} jobs done before their clients time out.`,
     lingerMs: TURN.spikeMs,
@@ -346,7 +345,6 @@ const ending: readonly PoolBeat[] = [
   },
   {
     id: 'checks',
-    formerIds: ['outlier-detection'],
     start: start({ breakerFailures: BREAKER_FAILURES }),
     prepare: [{ commands: () => [...BREAK, ...startTraffic()], until: ({ failed }) => failed === 1 }],
     until: isBreakerOpen,

@@ -186,7 +186,6 @@ const leases: readonly ElectionBeat[] = [
   },
   {
     id: 'expiry',
-    formerIds: ['failover'],
     prepare: [{ lingerMs: 300 }],
     showAfterQuestion: ['requests', 'denials'],
     ask: 'The bar shows the time left, and each renewal refills it. Kill coordinator 1 again.',
@@ -295,7 +294,6 @@ const freezes: readonly ElectionBeat[] = [
   },
   {
     id: 'check-then-write',
-    formerIds: ['freeze-again'],
     prepare: [{ until: isC1Preparing }, { commands: () => [FREEZE], until: hasC2Assigned }],
     ask: `Coordinator 1 checked, heard yes, and froze. Coordinator 2 has assigned ${job(1)}. When coordinator 1 wakes, will the check prevent a duplicate?`,
     bet: {
@@ -390,7 +388,6 @@ const ending: readonly ElectionBeat[] = [
   },
   {
     id: 'checks',
-    formerIds: ['at-work'],
     start: startFenced(),
     prepare: [{ commands: () => submitUpTo(3, 1) }],
     until: ({ writes, waiting }) => writes.length === 3 && waiting === 0,

@@ -349,7 +349,6 @@ const toVoteTag = (now: Cluster, address: Address): Tag =>
 const safety: readonly RaftBeat[] = [
   {
     id: 'stale-candidate',
-    formerIds: ['three-copies'],
     prepare: [
       { until: isCalm },
       {
@@ -514,7 +513,6 @@ const ending: readonly RaftBeat[] = [
   },
   {
     id: 'end',
-    formerIds: ['summary'],
     result:
       'That’s Raft: a **leader** orders the writes, and a **majority** commits them. Now break it yourself, in a playground that stores jobs instead of prices.',
   },

@@ -96,7 +96,6 @@ const likes: readonly AppsBeat[] = [
   },
   {
     id: 'race',
-    formerIds: ['two-apps'],
     start: start({ autoCommit: true }),
     ask: 'Start again at 10, with two apps. The row is their **shared state**. Two likes should make 12, but try to lose one. Tap either app to run its next statement.',
     tap: {
@@ -134,7 +133,6 @@ const fixes: readonly AppsBeat[] = [
   },
   {
     id: 'wait',
-    formerIds: ['isolation'],
     ask: 'App 2 waits for the lock. With PostgreSQL’s default settings, what will it do once app 1 commits?',
     bet: {
       options: ['Write 12', 'Write 11', 'Get an error'],

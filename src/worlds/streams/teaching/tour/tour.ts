@@ -101,7 +101,6 @@ const log: readonly StreamBeat[] = [
   },
   {
     id: 'read',
-    formerIds: ['consumer'],
     reveal: ['consumer'],
     ask: 'A service that reads the log is a **consumer**. When this one has saved all three photos, how many records will be left in the log?',
     bet: { options: ['All three', 'None'], outcome: ({ log }) => (log.kept === 3 ? 'All three' : 'None') },
@@ -184,7 +183,6 @@ const chooseBatch: StreamBeat = {
 const crashes: readonly StreamBeat[] = [
   {
     id: 'crash',
-    formerIds: ['batch'],
     prepare: [{ commands: () => submitUpTo(6), until: isWorkingAfter(5), lingerMs: 200 }],
     ask: 'Of three new records, the consumer has saved two. Tap to kill it during the third.',
     tap: { ...killBriefly, commands: (target) => [{ do: 'crash', target }] },
@@ -276,7 +274,6 @@ const scaling: readonly StreamBeat[] = [
   },
   {
     id: 'keys',
-    formerIds: ['partitions'],
     start: start({ partitions: 2, consumers: 2, staticMembers: false }),
     prepare: [betweenFetches],
     reveal: ['partitions', 'numbers'],

@@ -85,7 +85,6 @@ const sharing: readonly QueueBeat[] = [
   },
   {
     id: 'workers',
-    formerIds: ['spike'],
     prepare: [
       {
         commands: () => submitUpTo(5),
@@ -143,7 +142,6 @@ const crashes: readonly QueueBeat[] = [
   },
   {
     id: 'timeout',
-    formerIds: ['rescued'],
     ask: `The queue still has ${job(2)}. When will the other worker get it?`,
     bet: {
       options: ['Immediately', 'Later', 'Never'],
@@ -292,7 +290,6 @@ const retries: readonly QueueBeat[] = [
   },
   {
     id: 'poison',
-    formerIds: ['broken-job'],
     prepare: [
       { until: ({ isIdle }) => isIdle },
       {
@@ -349,7 +346,6 @@ const ending: readonly QueueBeat[] = [
   },
   {
     id: 'end',
-    formerIds: ['summary'],
     tags: () => [
       { address: 'worker-1', words: 'ack, backoff', tone: 'working' },
       { address: RESULT_STORE, words: 'idempotent', tone: 'working' },

@@ -59,7 +59,6 @@ export function getCountedLevels(
 export function parseFileReport(data: unknown): FileReport | undefined {
   if (!isFileReport(data)) return undefined;
   const { program, name, language, code, results, failures, mistake } = data;
-  // Another version of the package may have other levels.
   const listKnown = <T>(byLevel: { readonly [level: string]: T }) =>
     Object.entries(byLevel).filter(([id]) => getLevelIds(program).includes(id));
   const shorten = (sentence: string) => sentence.slice(0, MAX_SENTENCE_LENGTH);

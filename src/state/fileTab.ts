@@ -12,22 +12,27 @@ import { readTabValue, writeTabValue } from './tabStorage.ts';
  * the file and its runs through `postMessage`. The other end is `features/programs/workshopRelay.ts`.
  */
 
-/** `stopped` means that the command doesn't answer, and `closed` that its tab doesn't. */
-export type FileTabStatus = 'connected' | 'stopped' | 'closed';
+/**
+ * `stopped` means that the command doesn't answer, and `closed` that its tab doesn't. `wrongPackage` means that the
+ * command is of another version, whose levels and runs may differ, so the workshop has refused it.
+ */
+export type FileTabStatus = 'connected' | 'stopped' | 'closed' | 'wrongPackage';
 
-/** Releases up to 1.8.0 post and read only the fields of a report. */
 export type FromFileTab =
-  | (Partial<FileReport> & {
+  | {
       readonly packageFile: string;
       readonly status: FileTabStatus;
       readonly file: ServedFile;
+      /** Undefined until the file has a grade or a mistake. */
+      readonly report: FileReport | undefined;
       /** No message has been acknowledged yet. */
       readonly isFirst: boolean;
-    })
+    }
   | { readonly requestId: number; readonly response: RunResponse | PlanResponse | undefined };
 
 export type ToFileTab =
-  | { readonly do: 'acknowledge' | 'disconnect' }
+  | { readonly do: 'acknowledge' }
+  | { readonly do: 'disconnect'; readonly requiredPackage?: string }
   | { readonly do: 'run'; readonly requestId: number; readonly request: RunRequest }
   | { readonly do: 'tryPlan'; readonly requestId: number; readonly request: PlanRequest };
 
@@ -35,8 +40,8 @@ type FileTabState = {
   readonly status: FileTabStatus;
   /** Set until the user disconnects. */
   readonly file?: ServedFile | undefined;
-  /** False if the file is known only from a report. Another version's runs may not replay in this one. */
-  readonly relaysRuns: boolean;
+  /** Whether `file` came from its tab, and not from the stored report. */
+  readonly isRelayed: boolean;
   /** The last report since this page was loaded. A room gets only these, and not a stored file from another day. */
   readonly report?: FileReport | undefined;
   /** The user has pressed *Disconnect* in this tab, and so has chosen the page's own code. */
@@ -50,20 +55,16 @@ type FileTabState = {
 const PROGRAM_KEY = 'lockstep.fileTab.program';
 const CLOSED_CHECK_INTERVAL_MS = 1_000;
 
-function toServedFile(report: FileReport): ServedFile {
-  return { ...report, code: report.code ?? '', revision: 0, version: 0, status: 'done', gradedRuns: 0 };
-}
-
 /** After a reload, the stored report stands in until the file tab is heard, so that the page's own code doesn't run. */
 function restoreFile(): ServedFile | undefined {
   const programId = readTabValue(PROGRAM_KEY, isString);
   const report = programId === undefined ? undefined : readFileReport(programId);
-  return report && toServedFile(report);
+  return report && { ...report, code: report.code ?? '', revision: 0, version: 0, status: 'done', gradedRuns: 0 };
 }
 
 export const fileTabStore = createStore<FileTabState>(() => ({
   status: 'closed',
-  relaysRuns: false,
+  isRelayed: false,
   file: restoreFile(),
 }));
 const { getState: get, setState: set } = fileTabStore;
@@ -87,7 +88,7 @@ function post(message: ToFileTab): void {
 function send<Response>(message: Request): Promise<Response | undefined> {
   return new Promise((resolve) => {
     pending.set(message.requestId, { message, resolve: (response) => resolve(response as Response | undefined) });
-    if (get().relaysRuns) post(message);
+    post(message);
   });
 }
 
@@ -116,26 +117,32 @@ export async function requestPlan(request: PlanRequest, signal: AbortSignal): Pr
 
 const keepIfEqual = <T>(before: T, value: T): T => (JSON.stringify(before) === JSON.stringify(value) ? before : value);
 
+/** The file and the levels from before stay. */
+function refuseTab(refused: Window, origin: string): void {
+  refused.postMessage({ do: 'disconnect', requiredPackage: packageFile } satisfies ToFileTab, origin);
+  tab = undefined;
+  set({ status: 'wrongPackage' });
+}
+
 function onMessage({ origin, source, data }: MessageEvent<unknown>): void {
   // A reload loses the result of `window.open`, but the other tab's `opener` stays, and is readable across origins.
   const isFromFileTab = origin === tabOrigin && (source as Window | null)?.opener === window;
   if (!isFromFileTab || !isObject(data)) return;
-  if (pending.has(data.requestId)) return settleRequest(data.requestId, data.response);
+  if ('requestId' in data) return settleRequest(data.requestId, data.response);
+  if (data.packageFile !== packageFile) return refuseTab(source as Window, origin);
+  if (parseFileReport(data.file) === undefined) return;
 
-  const received = parseFileReport(data);
-  const relaysRuns = data.packageFile === packageFile && parseFileReport(data.file) !== undefined;
-  const file = relaysRuns ? (data.file as ServedFile) : received && toServedFile(received);
-  if (file === undefined) return;
+  const file = data.file as ServedFile;
   const before = get();
   const status = data.status === 'stopped' || data.status === 'closed' ? data.status : 'connected';
-  const report = keepIfEqual(before.report, received);
+  const report = keepIfEqual(before.report, parseFileReport(data.report));
   tab = source as Window;
   post({ do: 'acknowledge' });
   // A file tab that has reloaded has lost the requests.
-  if (relaysRuns && data.isFirst === true) for (const { message } of pending.values()) post(message);
+  if (data.isFirst === true) for (const { message } of pending.values()) post(message);
   if (report !== undefined && report !== before.report) saveFileReport(report);
   writeTabValue(PROGRAM_KEY, file.program);
-  set({ status, relaysRuns, report, file: keepIfEqual(before.file, file) });
+  set({ status, isRelayed: true, report, file: keepIfEqual(before.file, file) });
 }
 
 /** Keeps listening on every step and page. */
@@ -155,8 +162,6 @@ export function openFileTab(port: number): boolean {
   return true;
 }
 
-export const focusFileTab = (): void => tab?.focus();
-
 /** The stored report and the passed levels stay. */
 export function disconnectFileTab(): void {
   post({ do: 'disconnect' });
@@ -167,5 +172,5 @@ export function disconnectFileTab(): void {
   tab = undefined;
   saveFileTabOrigin(undefined);
   writeTabValue(PROGRAM_KEY, undefined);
-  set({ status: 'closed', relaysRuns: false, prefersDraft: true }, true);
+  set({ status: 'closed', isRelayed: false, prefersDraft: true }, true);
 }

@@ -59,7 +59,7 @@ export function CodePanel({ store, intro, ending, hasLevelHelp: wantsLevelHelp =
   // The steps of a found run take the place of a brief.
   const hasBrief = level.plan === undefined;
   // A file that is known only from a report has no texts for C#.
-  const hasTexts = state.fileTab?.relaysRuns ?? true;
+  const hasTexts = state.fileTab?.isRelayed ?? true;
   const hasLevelHelp = wantsLevelHelp && hasTexts;
   const editor = store.kind === 'browser' ? store : undefined;
   const canType = useCanType() || file !== undefined;

@@ -1,7 +1,8 @@
 import { useStore } from 'zustand';
 import { formatFileAndLine, locateLine, splitListing } from '../../grader/programs/listing.ts';
 import type { ServedFile } from '../../grader/programs/servedFile.ts';
-import { disconnectFileTab, focusFileTab } from '../../state/fileTab.ts';
+import { packageFile } from '../../package/packageFile.prepared.ts';
+import { disconnectFileTab, type FileTabStatus } from '../../state/fileTab.ts';
 import { Button, cx } from '../../ui/index.ts';
 import { renderInlineCode } from '../../ui/inlineCode.tsx';
 import { Label } from '../../ui/Label.tsx';
@@ -9,7 +10,7 @@ import { countRuns } from '../../worlds/shared/programs/program.ts';
 import styles from './FileStatus.module.css';
 import type { ProgramStore } from './programStore.ts';
 import { WriteCSharp } from './RunCSharp.tsx';
-import { useIsWorkshopConnected } from './workshopRelay.ts';
+import { useIsWorkshopConnected, useRequiredPackage } from './workshopRelay.ts';
 
 /* What the page says about the file that `lockstep build --watch` serves. */
 
@@ -44,12 +45,15 @@ export function FileHeading({ store, file }: Props) {
 
 function WorkshopStatus() {
   const isConnected = useIsWorkshopConnected();
+  const requiredPackage = useRequiredPackage();
   if (isConnected === undefined) return null;
+  const problem =
+    requiredPackage === undefined
+      ? `This tab can’t reach the workshop. Press “In C#” there, then “Connect” with port ${location.port}.`
+      : `The workshop needs the package ${requiredPackage}. Stop your command with Ctrl+C, then go back to the workshop’s tab to get that package and connect again.`;
   return (
     <span role="status" className={styles.workshop}>
-      {isConnected
-        ? 'Connected. Keep this tab open, and carry on in the workshop’s tab.'
-        : `This tab can’t reach the workshop. Press “In C#” there, then “Connect” with port ${location.port}.`}
+      {isConnected ? 'Connected. Keep this tab open, and carry on in the workshop’s tab.' : problem}
     </span>
   );
 }
@@ -75,17 +79,20 @@ export function Disconnected() {
   );
 }
 
+function describeDisconnection(status: FileTabStatus, fileName: string): string {
+  if (status === 'stopped') return 'The command has stopped. Run it again, and this tab reconnects by itself.';
+  if (status === 'wrongPackage')
+    return `Your command is from another version of Lockstep. Press “Connect again” to get ${packageFile}. Your file and your passed levels stay.`;
+  return `Waiting for the tab of ${fileName}. If you’ve closed it, connect again.`;
+}
+
 /** It stands above the picture, because a narrow window has the code below the fold. */
 export function FileProblem({ store, file }: Props) {
   const { mistake, isDisconnected, fileTab } = useStore(store);
   if (isDisconnected && fileTab)
     return (
       <div className={cx(styles.disconnected, styles.reconnect)}>
-        <p role="alert">
-          {fileTab.status === 'stopped'
-            ? 'The command has stopped. Run it again, and this tab reconnects by itself.'
-            : `Waiting for the tab of ${file.name}. If you’ve closed it, connect again.`}
-        </p>
+        <p role="alert">{describeDisconnection(fileTab.status, file.name)}</p>
         <WriteCSharp program={store.program} label="Connect again" />
       </div>
     );
@@ -102,15 +109,8 @@ export function FileProblem({ store, file }: Props) {
 
 /** Stands in for the picture until the file has run once. */
 export function FileNotice({ store, file }: Props) {
-  const { mistake, isDisconnected, fileTab } = useStore(store);
+  const { mistake, isDisconnected } = useStore(store);
   if (isDisconnected) return null;
-  if (fileTab?.relaysRuns === false)
-    return (
-      <div className={styles.notice}>
-        <p>{`Your package is another version of Lockstep, so watch and break ${file.name} in its own tab. Your levels still count here.`}</p>
-        <Button onClick={focusFileTab}>Go to its tab</Button>
-      </div>
-    );
   const activity = file.status === 'compiling' ? 'Compiling' : 'Running';
   return (
     <p role="status" className={styles.notice}>

@@ -2,6 +2,7 @@ import { type FormEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { DEFAULT_PORT, type LanguageId } from '../../grader/programs/servedFile.ts';
 import { formatPackageCommand } from '../../package/packageCommand.ts';
+import { packageFile } from '../../package/packageFile.prepared.ts';
 import { describeDotnetSdk, NODE_REQUIREMENT } from '../../package/requirements.ts';
 import { readFileReport } from '../../state/fileReports.ts';
 import { fileTabStore, openFileTab } from '../../state/fileTab.ts';
@@ -106,6 +107,7 @@ function Connect({ programId }: { readonly programId: string }) {
   const [port, setPort] = useState(() => readFileTabOrigin()?.split(':')[2] ?? String(DEFAULT_PORT));
   const [tab, setTab] = useState<'opened' | 'blocked'>();
   const file = useStore(fileTabStore, (state) => (state.status === 'connected' ? state.file : undefined));
+  const isWrongPackage = useStore(fileTabStore, (state) => state.status === 'wrongPackage');
 
   function connect(event: FormEvent): void {
     event.preventDefault();
@@ -114,6 +116,8 @@ function Connect({ programId }: { readonly programId: string }) {
 
   function getStatus(): string {
     if (tab === 'blocked') return 'Your browser blocked the new tab. Allow pop-ups for this site and try again.';
+    if (isWrongPackage)
+      return `Your command is from another version of Lockstep. Stop it with Ctrl+C, get ${packageFile}, run the command above, and connect again.`;
     if (file?.program === programId) return `${file.name} is connected. Keep its tab open, and each save runs here.`;
     if (file !== undefined)
       return `${file.name} is connected, but this step needs another program. Stop its command with Ctrl+C, then run the one above.`;

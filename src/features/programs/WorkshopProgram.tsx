@@ -182,7 +182,6 @@ function EditorStep(props: StepProps) {
   const unconnectedFile = useStored(() => (isProjected || fileTab ? undefined : readFileReport(program.id)));
   const reachedLevel = reached.at(-1)!.id;
   useEffect(() => fileTabStore.setState({ reachedLevel, earlyLevel }), [reachedLevel, earlyLevel]);
-  const canPlay = !isDisconnected && fileTab?.relaysRuns !== false;
   const isBuilding = step.task === 'build';
   const canType = useCanType();
   const differsFromPlan = usePlan().language === 'csharp' && store.kind === 'browser';
@@ -193,12 +192,14 @@ function EditorStep(props: StepProps) {
   const writeCSharp: ProgramAction = { label: 'In C#', perform: () => setShowsCSharpSetup(true) };
   const action = leadsToCSharp ? writeCSharp : (milestone?.action ?? levelAction ?? failingTest);
   const start =
-    waitsForStart && canPlay ? { label: 'Start', icon: <PlayIcon />, perform: session?.getState().play } : undefined;
+    waitsForStart && !isDisconnected
+      ? { label: 'Start', icon: <PlayIcon />, perform: session?.getState().play }
+      : undefined;
   const task = isBuilding || code !== ranCode || mistake !== undefined ? action : start;
   const leave = next && toAction(next);
   const restart = isBuilding
     ? undefined
-    : { label: 'Start again', perform: canPlay ? () => store.showLevel(true) : undefined };
+    : { label: 'Start again', perform: isDisconnected ? undefined : () => store.showLevel(true) };
   // The projector doesn't wait for the trainer's own solution, and shows each of the step's levels before it leaves.
   const laterOwnLevel =
     upToOpenLevel.length > 0 ? own.find(({ id }) => upToOpenLevel.every((seen) => seen.id !== id)) : undefined;

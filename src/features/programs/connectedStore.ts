@@ -4,8 +4,8 @@ import { addPassedLevels, saveOpenLevel } from '../../state/programProgress.ts';
 import { isFreePlay, type Program } from '../../worlds/shared/programs/program.ts';
 import { createServedStore, type ServedStore } from './servedStore.ts';
 
-const findFileKey = (programId: string, { file, relaysRuns } = fileTabStore.getState()): string | undefined =>
-  file?.program === programId ? `${file.name} ${relaysRuns}` : undefined;
+const findFileKey = (programId: string, { file, isRelayed } = fileTabStore.getState()): string | undefined =>
+  file?.program === programId ? `${file.name} ${isRelayed}` : undefined;
 
 /** Undefined unless this tab is connected to a file of the program. Another key needs another store. */
 export const useConnectedFileKey = (programId: string): string | undefined =>
@@ -28,10 +28,10 @@ export function createConnectedStore(
   const savePassedLevels = () => addPassedLevels(program.id, store.getState().passedLevels);
 
   function follow(): void {
-    const { file, status, relaysRuns } = fileTabStore.getState();
+    const { file, status, isRelayed } = fileTabStore.getState();
     const shown = store.getState();
     if (findFileKey(program.id) !== key || (file === shown.file && status === shown.fileTab?.status)) return;
-    store.setState({ fileTab: { status, relaysRuns } });
+    store.setState({ fileTab: { status, isRelayed } });
     store.update(status === 'connected' ? file : undefined);
     savePassedLevels();
   }

@@ -83,7 +83,7 @@ export type ProgramState = {
   /** That command doesn't answer. */
   readonly isDisconnected?: boolean;
   /** Set in a workshop's tab, which reaches that command through the command's own tab. */
-  readonly fileTab?: { readonly status: FileTabStatus; readonly relaysRuns: boolean };
+  readonly fileTab?: { readonly status: FileTabStatus; readonly isRelayed: boolean };
   /** Set for a participant's code on the projector, and for a recorded starter. */
   readonly language?: LanguageId;
   readonly link?: OpenedProgramLink;

@@ -10,8 +10,11 @@ import { fetchPlan, fetchRun, reportWorkshopConnection } from './buildClient.ts'
 /** The file is repeated, because the workshop's tab misses messages while it reloads. */
 const REPEAT_INTERVAL_MS = 2_000;
 
-/** Undefined until the workshop has answered, which releases up to 1.8.0 never do. */
+/** Undefined until the workshop has answered. */
 export const useIsWorkshopConnected = create<boolean | undefined>(() => undefined);
+
+/** The workshop's own package, once it has refused this one. */
+export const useRequiredPackage = create<string | undefined>(() => undefined);
 
 /** Relays the file and its runs to the tab that opened this one, if that is at the origin of `--workshop`. */
 export function startWorkshopRelay() {
@@ -30,7 +33,7 @@ export function startWorkshopRelay() {
     if (file?.workshopOrigin === undefined) return;
     if (!window.opener) setConnected(false);
     const isConnected = useIsWorkshopConnected.getState();
-    if (isConnected !== false) post({ ...report, packageFile, status, file, isFirst: isConnected === undefined });
+    if (isConnected !== false) post({ report, packageFile, status, file, isFirst: isConnected === undefined });
   }
 
   function setConnected(isConnected: boolean): void {
@@ -58,7 +61,10 @@ export function startWorkshopRelay() {
     if (origin !== file?.workshopOrigin || source !== window.opener) return;
     if (data?.do === 'run') void relayRun(data.requestId, data.request);
     if (data?.do === 'tryPlan') void relayPlan(data.requestId, data.request);
-    if (data?.do === 'disconnect') setConnected(false);
+    if (data?.do === 'disconnect') {
+      useRequiredPackage.setState(data.requiredPackage);
+      setConnected(false);
+    }
     if (data?.do !== 'acknowledge') return;
     setConnected(true);
     // In a hidden tab, Chrome slows a timer that keeps repeating to once a minute.
@@ -68,7 +74,7 @@ export function startWorkshopRelay() {
 
   function signOff(): void {
     if (file === undefined || !useIsWorkshopConnected.getState()) return;
-    post({ ...report, packageFile, status: 'closed', file, isFirst: false });
+    post({ report, packageFile, status: 'closed', file, isFirst: false });
     reportWorkshopConnection(false);
     useIsWorkshopConnected.setState(undefined);
   }

@@ -1,11 +1,21 @@
+import { act, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { startWorkshopRelay } from '../../../src/features/programs/workshopRelay.ts';
+import { createConnectedStore } from '../../../src/features/programs/connectedStore.ts';
+import { FileHeading, FileProblem } from '../../../src/features/programs/FileStatus.tsx';
+import { WriteCSharpDialog } from '../../../src/features/programs/RunCSharp.tsx';
+import { createServedStore } from '../../../src/features/programs/servedStore.ts';
+import {
+  startWorkshopRelay,
+  useIsWorkshopConnected,
+  useRequiredPackage,
+} from '../../../src/features/programs/workshopRelay.ts';
 import { packageFile } from '../../../src/package/packageFile.prepared.ts';
 import { readFileReport } from '../../../src/state/fileReports.ts';
 import { disconnectFileTab, fileTabStore, openFileTab, requestPlan, requestRun } from '../../../src/state/fileTab.ts';
 import { readDraft, readPassedLevels } from '../../../src/state/programProgress.ts';
 import { toSubmittedProgram } from '../../../src/state/programSubmission.ts';
 import { programList } from '../../../src/worlds/registry/workshops/programList.prepared.ts';
+import { workerProgram } from '../../../src/worlds/work-queue/teaching/program/program.ts';
 import { createPlan } from '../../support/faultPlans.ts';
 
 const REPORT = {
@@ -17,12 +27,13 @@ const REPORT = {
 } as const;
 
 const FILE = { ...REPORT, revision: 1, version: 1, status: 'done', gradedRuns: 1 } as const;
-const RELAYED = { ...REPORT, packageFile, status: 'connected', file: FILE };
+const RELAYED = { packageFile, status: 'connected', file: FILE, report: REPORT };
+const withReport = (fields: object) => ({ ...RELAYED, report: { ...REPORT, ...fields } });
 const REQUEST = { version: 1, level: 'failures', seed: 1 };
 const fileTab = { opener: window, postMessage: vi.fn() };
 
 function receive(fields: object): void {
-  const message = { origin: 'http://localhost:5000', source: fileTab, data: REPORT, ...fields };
+  const message = { origin: 'http://localhost:5000', source: fileTab, data: RELAYED, ...fields };
   window.dispatchEvent(Object.assign(new Event('message'), message));
 }
 
@@ -41,7 +52,7 @@ afterEach(() => {
 
 test.each(programList)('a file’s levels count in order, and leave the draft alone: $id', ({ id, levels }) => {
   const [first, second, third] = levels.map((level) => level.id);
-  receive({ data: { ...REPORT, program: id, results: { [first!]: 'passed', [second!]: 2, [third!]: 'passed' } } });
+  receive({ data: withReport({ program: id, results: { [first!]: 'passed', [second!]: 2, [third!]: 'passed' } }) });
   expect(readPassedLevels(id)).toEqual([first]);
   expect(readFileReport(id)?.code).toBe(REPORT.code);
   expect(readDraft(id)).toBeUndefined();
@@ -52,18 +63,19 @@ test.each([
   { source: { opener: null } },
   { source: null },
   { data: null },
-  { data: { ...REPORT, program: 'unknown' } },
-  { data: { ...REPORT, code: 7 } },
-  { data: { ...REPORT, failures: { failures: {} } } },
-  { data: { ...REPORT, mistake: { sentence: 7 } } },
-  { data: { ...REPORT, results: { failures: {} } } },
+  { data: { ...RELAYED, file: undefined } },
+  { data: withReport({ program: 'unknown' }) },
+  { data: withReport({ code: 7 }) },
+  { data: withReport({ failures: { failures: {} } }) },
+  { data: withReport({ mistake: { sentence: 7 } }) },
+  { data: withReport({ results: { failures: {} } }) },
 ])('ignores a message with %j', (fields) => {
   receive(fields);
   expect(Object.keys(localStorage)).toEqual([]);
 });
 
 test('drops oversized code and unknown levels, but keeps the grade', () => {
-  receive({ data: { ...REPORT, code: 'x'.repeat(200_000), results: { ...REPORT.results, unknown: 'passed' } } });
+  receive({ data: withReport({ code: 'x'.repeat(200_000), results: { ...REPORT.results, unknown: 'passed' } }) });
   expect(readFileReport('worker')).toEqual({ ...REPORT, code: undefined });
 });
 
@@ -83,16 +95,66 @@ test('the file’s tab posts only to the origin from the command line, and repea
     vi.advanceTimersToNextTimer();
   }
   relay.stop();
-  expect(postMessage.mock.calls).toEqual(Array(2).fill([expect.objectContaining(REPORT), 'https://workshop.example']));
+  expect(postMessage.mock.calls).toEqual(
+    Array(2).fill([expect.objectContaining({ report: REPORT }), 'https://workshop.example']),
+  );
 });
 
-test.each<{ sender: string; data: object; relaysRuns: boolean }>([
-  { sender: 'this version', data: RELAYED, relaysRuns: true },
-  { sender: '1.8.0', data: REPORT, relaysRuns: false },
-  { sender: 'another version', data: { ...RELAYED, packageFile: 'lockstep-99.0.0.tgz' }, relaysRuns: false },
-])('shows the file of $sender, and asks for its runs: $relaysRuns', ({ data, relaysRuns }) => {
-  receive({ data });
-  expect(fileTabStore.getState()).toMatchObject({ status: 'connected', file: REPORT, relaysRuns });
+test('shows the file of a command from its own package', () => {
+  receive({});
+  expect(fileTabStore.getState()).toMatchObject({ status: 'connected', file: FILE, report: REPORT });
+});
+
+test.each([
+  { sender: 'an older package', data: { ...REPORT, packageFile: 'lockstep-1.9.0.tgz', file: FILE } },
+  { sender: 'a package that doesn’t name itself', data: REPORT },
+  { sender: 'a newer package', data: { ...RELAYED, packageFile: 'lockstep-99.0.0.tgz' } },
+])('refuses $sender, asks for its own, and connects to that', ({ data }) => {
+  render(<WriteCSharpDialog program={workerProgram} onClose={() => {}} />);
+  const readStatus = () => document.querySelector('form [role="status"]')?.textContent;
+  act(() => receive({ data }));
+  expect(readStatus()).toContain(packageFile);
+  expect(fileTabStore.getState().file).toBeUndefined();
+  expect(Object.keys(localStorage)).toEqual([]);
+  const refusal = { do: 'disconnect', requiredPackage: packageFile };
+  expect(fileTab.postMessage.mock.calls).toEqual([[refusal, 'http://localhost:5000']]);
+
+  act(() => receive({}));
+  expect(readStatus()).not.toContain(packageFile);
+  expect(readPassedLevels('worker')).toEqual(['failures']);
+});
+
+test('a step keeps its file and its levels while it asks for the package', () => {
+  receive({});
+  receive({ data: { ...withReport({ code: '// later', results: {} }), packageFile: 'lockstep-1.9.0.tgz' } });
+  render(<FileProblem store={createConnectedStore(workerProgram, null)!} file={FILE} />);
+  expect(screen.getByRole('alert').textContent).toContain(packageFile);
+  expect(readFileReport('worker')).toEqual(REPORT);
+  expect(readPassedLevels('worker')).toEqual(['failures']);
+});
+
+test('a refused tab asks for the workshop’s package', () => {
+  const opener = { postMessage() {} };
+  const file = { ...FILE, workshopOrigin: 'https://workshop.example' };
+  vi.stubGlobal('opener', opener);
+  const relay = startWorkshopRelay();
+  onTestFinished(() => {
+    relay.stop();
+    useIsWorkshopConnected.setState(undefined);
+    useRequiredPackage.setState(undefined);
+  });
+  relay.update(file);
+  const data = { do: 'disconnect', requiredPackage: 'lockstep-99.0.0.tgz' };
+  receive({ data, origin: file.workshopOrigin, source: opener });
+  const neverAnswer = () => new Promise<never>(() => {});
+  render(<FileHeading store={createServedStore(workerProgram, null, file, neverAnswer, neverAnswer)} file={file} />);
+  expect(screen.getByRole('status').textContent).toContain(data.requiredPackage);
+});
+
+test('a late answer doesn’t count as another package', () => {
+  receive({});
+  receive({ data: { requestId: 1, response: undefined } });
+  expect(fileTabStore.getState().status).toBe('connected');
 });
 
 test('repeats a request to a tab that has reloaded, and ignores the answer to an earlier one', async () => {
@@ -124,7 +186,7 @@ test('has several plans in flight beside a run, until they are answered or abort
 test('after disconnecting, it keeps the levels and ignores further saves', () => {
   receive({});
   disconnectFileTab();
-  receive({ data: { ...REPORT, code: '// later' } });
+  receive({ data: withReport({ code: '// later' }) });
   expect(fileTabStore.getState().file).toBeUndefined();
   expect(readFileReport('worker')).toEqual(REPORT);
   expect(readPassedLevels('worker')).toEqual(['failures']);

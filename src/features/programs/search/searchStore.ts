@@ -41,8 +41,8 @@ type SearchState = {
   readonly results: { readonly [test: string]: TestResult };
 };
 
-const canRun = ({ ranCode, file, fileTab, isDisconnected }: ProgramState): boolean =>
-  ranCode !== undefined && !isDisconnected && file?.mistake === undefined && fileTab?.relaysRuns !== false;
+const canRun = ({ ranCode, file, isDisconnected }: ProgramState): boolean =>
+  ranCode !== undefined && !isDisconnected && file?.mistake === undefined;
 
 /** A client that can't give an outcome ends the whole task, and so its runner never answers. */
 const toRunner =

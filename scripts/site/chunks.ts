@@ -94,6 +94,8 @@ export const CHUNKS: Readonly<Record<string, readonly string[]>> = {
   versions: ['features/versions/', 'ui/useUndo.tsx'],
   // Every reader of files recognises saved work, and none of them should load the code that merges it.
   'work-offer': ['simulation/scenarios/workFileFormat.ts', 'features/work/WorkButtons.tsx'],
+  // No link needs the decoders.
+  'file-text': ['simulation/scenarios/scenarioFile.ts', 'simulation/scenarios/encoding.ts', 'utils/decodeLeniently.ts'],
   // A room and its notes need these, and must not load the programs for them.
   'file-tab': ['state/fileTab.ts', 'state/programSubmission.ts', 'grader/programs/listing.ts'],
   continue: ['app/front/ContinueLink.tsx'],

@@ -1,5 +1,5 @@
-import { detectEncoding } from '../../simulation/scenarios/encoding.ts';
 import { IS_WORK_FILE, isWorkFile } from '../../simulation/scenarios/workFileFormat.ts';
+import { decodeLeniently } from '../../utils/decodeLeniently.ts';
 import { capitalize } from '../../utils/text.ts';
 import { type ConfigFile, formatPlace, type Refusal, type StackKeys, UNNAMED } from './types.ts';
 
@@ -29,13 +29,12 @@ export function refuseNothing(files: readonly string[], stack: StackKeys | undef
   return refuseFile('The files', 'nothing', `have no ${wanted}: ${next}`);
 }
 
-/** Decodes UTF-8 or UTF-16. Keys and settings are ASCII, so other invalid bytes, as in a Latin-1 comment, do no harm. */
 export function decodeConfig(name: string, bytes: Uint8Array): ConfigFile | Refusal {
   if (isWorkFile(bytes)) return refuseFile(name, 'syntax', `${IS_WORK_FILE}.`);
   if (bytes.length > MAX_CONFIG_BYTES) return refuseFile(name, 'size', TOO_LARGE);
-  const text = new TextDecoder(detectEncoding(bytes)).decode(bytes);
+  const text = decodeLeniently(bytes);
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they mark a binary file
-  const isBinary = /[\x00-\x08\x0e-\x19]/.test(text);
+  const isBinary = /[\x01-\x08\x0e-\x19]/.test(text);
   return isBinary
     ? refuseFile(name, 'syntax', 'is not text: expected properties, YAML, JSON or C#, in UTF-8 or UTF-16.')
     : { name, text };

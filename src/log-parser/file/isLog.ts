@@ -1,6 +1,7 @@
 import { parseJson } from '../../simulation/scenarios/parseJson.ts';
 import { MAX_SCENARIO_FILE_BYTES } from '../../simulation/scenarios/scenarioFile.ts';
 import { isWorkFile } from '../../simulation/scenarios/workFileFormat.ts';
+import { decodeLeniently } from '../../utils/decodeLeniently.ts';
 
 /** Larger files would exhaust memory. */
 export const MAX_LOG_BYTES = 100_000_000;
@@ -25,7 +26,7 @@ const isArchive = ([first, second, third]: Uint8Array): boolean =>
 
 /** Pictures, PDF, RTF, HTML and XML, any of which may mention times and links. */
 const DOCUMENT_START =
-  /^(?:.PNG\r\n|GIF8[79]a|RIFF.{0,4}WEBP|\ufffd{3}.{0,4}(?:JFIF|Exif)|%PDF-|\{\\rtf|<(?:!doctype|!--|html|head|svg|\?xml))/is;
+  /^(?:.PNG\r\n|GIF8[79]a|RIFF.{0,4}WEBP|[\u00ff\ufffd].{2,6}(?:JFIF|Exif)|%PDF-|\{\\rtf|<(?:!doctype|!--|html|head|svg|\?xml))/is;
 
 /** Two or more short names with a separator between them, and a second line. */
 const TABLE_START = /^"?[\w@]+(?:[ .-]\w+){0,2}"?(?:([,;\t|]) ?"?[\w@]+(?:[ .-]\w+){0,2}"?)+\r?\n[^\n]*\1/;
@@ -56,13 +57,7 @@ export const hasLogName = (name: string): boolean => LOG_NAME.test(name);
 const wrapsEntries = (text: string): boolean =>
   OBJECT_ARRAY_FIELD.test(text) && !SCENARIO_FIELD.test(text) && countTimedLines(text) > 0;
 
-/** The encoding is still unknown; removing NUL bytes and the byte order mark makes UTF-16 readable. */
-const sniff = (bytes: Uint8Array): string =>
-  new TextDecoder()
-    .decode(bytes.subarray(0, SNIFF_BYTES))
-    .replaceAll('\0', '')
-    .replace(/^\ufffd{2}(?!\ufffd)/, '')
-    .trim();
+const sniff = (bytes: Uint8Array): string => decodeLeniently(bytes.subarray(0, SNIFF_BYTES)).trim();
 
 /**
  * For input that `isLog` has turned down: why it is no scenario either. Undefined if it may be a broken one, whose

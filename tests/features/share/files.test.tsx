@@ -23,6 +23,7 @@ const TITLE = 'Größer: a worker dies';
 const TEXT = `{\r\n  "format": 1,\r\n  "preset": "worker-dies",\r\n  "title": "${TITLE}"\r\n}\r\n`;
 
 const utf16 = (text: string) => Buffer.from(text, 'utf16le');
+const UNMARKED = 'a.json is not text in UTF-8 (line 1): save it with the encoding UTF-8';
 const UNREADABLE = 'is not text in UTF-8 (line 4): save it with the encoding UTF-8';
 
 async function openInPage(name: string, bytes: Buffer): Promise<string> {
@@ -46,8 +47,9 @@ it.each([
   ['UTF-8 with a byte order mark', Buffer.from(`\ufeff${TEXT}`), TITLE],
   ['UTF-16, as PowerShell 5 writes it', utf16(`\ufeff${TEXT}`), TITLE],
   ['UTF-16 big-endian', utf16(`\ufeff${TEXT}`).swap16(), TITLE],
-  ['UTF-16 without a byte order mark', utf16(TEXT), TITLE],
-  ['UTF-16 big-endian without a byte order mark', utf16(TEXT).swap16(), TITLE],
+  ['UTF-16 without a byte order mark', utf16(TEXT), UNMARKED],
+  ['UTF-16 big-endian without a byte order mark', utf16(TEXT).swap16(), UNMARKED],
+  ['ASCII in UTF-16 without a byte order mark, which is valid UTF-8', utf16('{}'), UNMARKED],
   ['ANSI', Buffer.from(TEXT, 'latin1'), `a.json ${UNREADABLE}`],
   [
     'UTF-16 truncated inside a character',

@@ -274,7 +274,7 @@ test.each([
 test.each([
   { name: 'a byte order mark and CRLF', bytes: Buffer.from(`\ufeff${TEXT.replaceAll('\n', '\r\n')}`) },
   { name: 'UTF-16', bytes: Buffer.from(`\ufeff${TEXT}`, 'utf16le') },
-  { name: 'big-endian UTF-16', bytes: Buffer.from(TEXT, 'utf16le').swap16() },
+  { name: 'big-endian UTF-16', bytes: Buffer.from(`\ufeff${TEXT}`, 'utf16le').swap16() },
   {
     name: 'one line and another order',
     bytes: Buffer.from(JSON.stringify({ work: ROOM, version: 1, format: 'lockstep-work' })),

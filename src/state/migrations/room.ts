@@ -4,7 +4,7 @@ import { readTabValue } from '../tabStorage.ts';
 
 /* What the browsers in a room have stored: the presenter's records, and a participant's submission. */
 
-/** A live session's record gained `polls` in 1.4.0, `games` and `settings` in 1.11.0, and `closedBets` after that. */
+/** A live session's first records had none of these lists: `polls` came in 1.4.0, and `closedBets` after 1.11.0. */
 export const migrateWorkshopRecord = (stored: object): object => ({
   asked: [],
   polls: [],

@@ -5,7 +5,7 @@ import { getPlainRun } from './stepOpening.ts';
 import type { StepProps } from './stepParts.tsx';
 import type { StepMoves } from './useStepMoves.tsx';
 
-/** The run of a replaced step, which an older link names. It plays with its own text, and leads to its replacement. */
+/** The run of a replaced step, which a link names. It plays with its own text, and leads to its replacement. */
 export function ReplacedStep({ step, placed, moves, onPhase }: Omit<StepProps<RunStep>, 'scenario'>) {
   const scenario = useStepScenario(step);
   if (scenario === undefined) return null;

@@ -177,6 +177,19 @@ describe('fates', () => {
 });
 
 describe('errors', () => {
+  test('a job has recovered only if it was retried after the error', () => {
+    const failed = (second: number, job: number) => [
+      received(second, job),
+      celery(second + 1, 'INFO', `Task app.sync[${uuid(job)}] retry: Retry in 1s: TimeoutError('slow')`),
+    ];
+    const loggedAndDone = succeeded(30, 3).toSpliced(1, 0, celery(30, 'ERROR', `app.sync[${uuid(3)}]: cache is down`));
+    const { errors } = read(...failed(0, 1), ...succeeded(5, 1), ...failed(10, 2), ...failed(15, 2), ...loggedAndDone);
+    expect(errors).toMatchObject([
+      { kind: 'failure', jobCount: 2, retriedCount: 2, recoveredCount: 1 },
+      { kind: 'line', jobCount: 1, fates: { done: 1 }, retriedCount: 0, recoveredCount: 0 },
+    ]);
+  });
+
   test('attempts from before an error are not its retries', () => {
     const { errors } = table(['a', 0, 1, 'failed', 'first'], ['a', 5, 6, 'dead', 'second'], ['b', 90, 91, 'completed']);
     expect(errors.map(({ message, retriedCount }) => [message, retriedCount])).toEqual([

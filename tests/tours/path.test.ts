@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { getProcesses } from '../../src/simulation/kernel/processLookup.ts';
 import type { WorldView } from '../../src/simulation/kernel/types.ts';
 import { extendPath, getChoices, openBeat, replayChoices } from '../../src/tours/path.ts';
+import { isLastScreen } from '../../src/tours/screen.ts';
 import { startFrom } from '../../src/tours/start.ts';
 import type { Beat, Tour } from '../../src/tours/tour.ts';
 import type { WorkQueue } from '../../src/worlds/work-queue/model/types.ts';
@@ -57,6 +58,13 @@ test.each([
   { choice: null, bets: [] },
 ])('the run decides the bet $choice', ({ choice, bets }) => {
   expect(replayChoices(createTour(kill, bet), [null, null, null, choice]).at(-1)!.bets).toEqual(bets);
+});
+
+test('the last screen has every bet, each decided by its own beat', () => {
+  const tour = createTour(kill, bet, { ...bet, id: 'second' }, { ...bet, id: 'third' });
+  const last = replayChoices(tour, [null, null, null, 'One', null, 'Two', null, 'One', null]).at(-1)!;
+  expect(isLastScreen(tour, last)).toBe(true);
+  expect(last.bets.map(({ isWon }) => isWon)).toEqual([true, false, true]);
 });
 
 test('nothing follows the last screen', () => {
